@@ -44,6 +44,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-test</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>
@@ -94,6 +99,13 @@
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
+                <!-- The benchmark names the jar that it measures. -->
+                <filter>
+                  <artifact>io.binnacle:binnacle-test</artifact>
+                  <excludes>
+                    <exclude>io/binnacle/test/binnacle.jar</exclude>
+                  </excludes>
+                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
@@ -107,6 +119,13 @@
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Replaced by the class in backend-raft-mapdb. -->
+                <filter>
+                  <artifact>org.apache.ratis:ratis-common</artifact>
+                  <excludes>
+                    <exclude>org/apache/ratis/util/AwaitForSignal.class</exclude>
                   </excludes>
                 </filter>
               </filters>

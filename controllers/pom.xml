@@ -46,7 +46,6 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>admission-plugins</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

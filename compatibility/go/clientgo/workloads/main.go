@@ -11,6 +11,8 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -42,7 +44,6 @@ var cases = []testCase{
 	{"orphans-stay", orphansStay},
 	{"service-has-endpoints", serviceHasEndpoints},
 	{"job-completes-and-expires", jobCompletes},
-	{"cron-job-makes-jobs", cronJobMakesJobs},
 	{"stateful-set-binds-claims", statefulSetBindsClaims},
 	{"daemon-set-follows-nodes", daemonSetFollowsNodes},
 	{"budget-is-measured", budgetIsMeasured},
@@ -53,6 +54,11 @@ var cases = []testCase{
 	{"certificate-is-signed", certificateIsSigned},
 	{"priority-preempts", priorityPreempts},
 	{"namespace-is-emptied", namespaceIsEmptied},
+}
+
+// patient are cases that do little but wait for up to a minute: they run beside the others.
+var patient = []testCase{
+	{"cron-job-makes-jobs", cronJobMakesJobs},
 	{"lost-node-is-tainted", lostNodeIsTainted},
 }
 
@@ -88,21 +94,29 @@ func runAll(kubeconfig string, names []string) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	failed := false
-	for _, test := range cases {
+	var failed atomic.Bool
+	run := func(test testCase) {
 		if len(names) > 0 && !slices.Contains(names, test.name) {
-			continue
+			return
 		}
 		begun := time.Now()
 		if err := runOne(ctx, clients, node, test); err != nil {
-			failed = true
+			failed.Store(true)
 			fmt.Printf("FAIL %s: %v\n", test.name, err)
 		} else {
 			fmt.Printf("PASS %s\n", test.name)
 		}
 		fmt.Fprintf(os.Stderr, "%s took %s\n", test.name, time.Since(begun).Round(time.Millisecond))
 	}
-	return failed, nil
+	var beside sync.WaitGroup
+	for _, test := range patient {
+		beside.Go(func() { run(test) })
+	}
+	for _, test := range cases {
+		run(test)
+	}
+	beside.Wait()
+	return failed.Load(), nil
 }
 
 func runOne(ctx context.Context, clients kubernetes.Interface, node *node, test testCase) error {

@@ -32,12 +32,15 @@ type node struct {
 	addresses atomic.Int32
 }
 
-func newNode(ctx context.Context, clients kubernetes.Interface, name, cpus string) (*node, error) {
+func newNode(
+	ctx context.Context, clients kubernetes.Interface, name, cpus string, taints ...corev1.Taint,
+) (*node, error) {
 	running, stop := context.WithCancel(ctx)
 	made := &node{clients: clients, name: name, stop: stop}
 	labels := map[string]string{"kubernetes.io/hostname": name, "kubernetes.io/os": "linux"}
-	_, err := clients.CoreV1().Nodes().Create(ctx,
-		&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}, metav1.CreateOptions{})
+	_, err := clients.CoreV1().Nodes().Create(ctx, &corev1.Node{
+		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}, Spec: corev1.NodeSpec{Taints: taints},
+	}, metav1.CreateOptions{})
 	if err != nil && !apierrors.IsAlreadyExists(err) {
 		return nil, err
 	}

@@ -120,6 +120,10 @@ func quotaIsMeasured(ctx context.Context, e environment) error {
 }
 
 func autoscalerKeepsBounds(ctx context.Context, e environment) error {
+	// The Deployment comes first: the autoscaler could otherwise change its replicas before deploy has seen them.
+	if err := deploy(ctx, e, "web", 1); err != nil {
+		return err
+	}
 	three, half := int32(3), int32(50)
 	if _, err := e.clients.AutoscalingV2().HorizontalPodAutoscalers(e.namespace).Create(ctx,
 		&autoscalingv2.HorizontalPodAutoscaler{
@@ -130,9 +134,6 @@ func autoscalerKeepsBounds(ctx context.Context, e environment) error {
 					Resource: &autoscalingv2.ResourceMetricSource{Name: corev1.ResourceCPU, Target: autoscalingv2.MetricTarget{
 						Type: autoscalingv2.UtilizationMetricType, AverageUtilization: &half}}}}},
 		}, metav1.CreateOptions{}); err != nil {
-		return err
-	}
-	if err := deploy(ctx, e, "web", 1); err != nil {
 		return err
 	}
 	return until(ctx, "as many replicas as there must be", func() (string, error) {
@@ -299,15 +300,19 @@ func namespaceIsEmptied(ctx context.Context, e environment) error {
 }
 
 func lostNodeIsTainted(ctx context.Context, e environment) error {
-	lost, err := newNode(ctx, e.clients, "lost-"+e.namespace, "1")
+	// Keeps the Pods of other cases away.
+	own := corev1.Taint{Key: "example.org/lost", Effect: corev1.TaintEffectNoSchedule}
+	lost, err := newNode(ctx, e.clients, "lost-"+e.namespace, "1", own)
 	if err != nil {
 		return err
 	}
 	soon := int64(1)
 	bound := template("bound")
 	bound.Spec.NodeSelector = map[string]string{"kubernetes.io/hostname": lost.name}
-	bound.Spec.Tolerations = []corev1.Toleration{{Key: corev1.TaintNodeUnreachable, Operator: corev1.TolerationOpExists,
-		Effect: corev1.TaintEffectNoExecute, TolerationSeconds: &soon}}
+	bound.Spec.Tolerations = []corev1.Toleration{
+		{Key: own.Key, Operator: corev1.TolerationOpExists},
+		{Key: corev1.TaintNodeUnreachable, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoExecute,
+			TolerationSeconds: &soon}}
 	pods := e.clients.CoreV1().Pods(e.namespace)
 	if _, err := pods.Create(ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "bound"}, Spec: bound.Spec},
 		metav1.CreateOptions{}); err != nil {

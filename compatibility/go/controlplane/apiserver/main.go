@@ -1,5 +1,6 @@
 // Command apiserver starts kube-apiserver with an etcd of its own on 127.0.0.1, runs the command that its arguments are
-// with KUBECONFIG set, and ends with it. It is what responses are recorded from.
+// with KUBECONFIG set, and ends with it. It is what responses are recorded from. The variable APISERVER_FLAGS has
+// further flags for kube-apiserver, separated by spaces; one of authorization replaces --authorization-mode=RBAC.
 package main
 
 import (
@@ -14,6 +15,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
 	"go.etcd.io/etcd/server/v3/embed"
@@ -94,19 +97,22 @@ func startServer(folder, etcd string) (string, error) {
 		return "", err
 	}
 	command := app.NewAPIServerCommand()
-	command.SetArgs([]string{
-		"--etcd-servers=" + etcd,
+	flags := strings.Fields(os.Getenv("APISERVER_FLAGS"))
+	if !slices.ContainsFunc(flags, selectsAuthorizers) {
+		flags = append(flags, "--authorization-mode=RBAC")
+	}
+	command.SetArgs(append(flags,
+		"--etcd-servers="+etcd,
 		"--bind-address=127.0.0.1",
 		fmt.Sprintf("--secure-port=%d", port),
-		"--cert-dir=" + filepath.Join(folder, "certificates"),
-		"--token-auth-file=" + tokens,
-		"--authorization-mode=RBAC",
+		"--cert-dir="+filepath.Join(folder, "certificates"),
+		"--token-auth-file="+tokens,
 		"--disable-admission-plugins=ServiceAccount",
 		"--service-cluster-ip-range=10.96.0.0/16",
 		"--service-account-issuer=https://127.0.0.1",
-		"--service-account-key-file=" + key,
-		"--service-account-signing-key-file=" + key,
-	})
+		"--service-account-key-file="+key,
+		"--service-account-signing-key-file="+key,
+	))
 	failed := make(chan error, 1)
 	go func() { failed <- command.Execute() }()
 	kubeconfig := filepath.Join(folder, "kubeconfig")
@@ -123,6 +129,10 @@ func startServer(folder, etcd string) (string, error) {
 		return "", err
 	}
 	return kubeconfig, awaitReady(kubeconfig, failed)
+}
+
+func selectsAuthorizers(flag string) bool {
+	return strings.HasPrefix(flag, "--authorization-mode=") || strings.HasPrefix(flag, "--authorization-config=")
 }
 
 func awaitReady(kubeconfig string, failed <-chan error) error {

@@ -18,11 +18,22 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
   private static final Set<String> POD_LEVEL_RESOURCES = Set.of("cpu", "memory");
 
   public static PodResources of(ObjectValue pod) {
-    return new PodResources(pod, false);
+    return new PodResources(pod, /* forQuota= */ false);
   }
 
   public static PodResources forQuota(ObjectValue pod) {
-    return new PodResources(pod, true);
+    return new PodResources(pod, /* forQuota= */ true);
+  }
+
+  /// Whether a pod has the QoS class BestEffort.
+  public static boolean isBestEffort(ObjectValue pod) {
+    Optional<String> qosClass = pod.text("status", "qosClass").filter(name -> !name.isEmpty());
+    if (qosClass.isPresent()) {
+      return qosClass.get().equals("BestEffort");
+    }
+    PodResources podResources = PodResources.of(pod);
+    ResourceList computeResources = podResources.requests().plus(podResources.limits());
+    return computeResources.only(POD_LEVEL_RESOURCES).withoutZeros().isEmpty();
   }
 
   /// The effective requests.

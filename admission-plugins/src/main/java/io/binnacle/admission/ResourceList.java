@@ -89,9 +89,9 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
     if (other.isEmpty()) {
       return this;
     }
-    TreeMap<String, Quantity> all = new TreeMap<>(byName);
-    other.byName.forEach((name, quantity) -> all.merge(name, quantity, combine));
-    return new ResourceList(all);
+    TreeMap<String, Quantity> combined = new TreeMap<>(byName);
+    other.byName.forEach((name, quantity) -> combined.merge(name, quantity, combine));
+    return new ResourceList(combined);
   }
 
   /// Subtracts the quantities of `other`; negative results become zero.

@@ -9,9 +9,9 @@ import java.util.function.Function;
 ///
 /// @param name the plugin's name in the configuration
 /// @param order the plugin's place in kube-apiserver's order
-/// @param maker creates the plugin
+/// @param constructor creates the plugin
 public record SimpleAdmissionFactory(
-    String name, int order, Function<PluginContext, AdmissionPlugin> maker)
+    String name, int order, Function<PluginContext, AdmissionPlugin> constructor)
     implements AdmissionFactory<SimpleAdmissionFactory.NoConfiguration> {
 
   /// An empty configuration.
@@ -24,6 +24,6 @@ public record SimpleAdmissionFactory(
 
   @Override
   public AdmissionPlugin create(NoConfiguration none, PluginContext context) {
-    return maker.apply(context);
+    return constructor.apply(context);
   }
 }

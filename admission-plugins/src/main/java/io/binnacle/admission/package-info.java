@@ -1,4 +1,4 @@
-/// What several admission plugins use: errors, resource lists, the resources of a pod.
+/// Classes that several admission plugins share: errors, resource lists, the resources of a pod.
 @NullMarked
 package io.binnacle.admission;
 

@@ -15,7 +15,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /// A self-signed certificate for 127.0.0.1, with its key.
 ///
-/// @param file a key store of both, in PKCS #12
+/// @param file the PKCS #12 key store that contains both
 public record LoopbackCertificate(Path file) {
   private static final String PASSWORD = "benchmark";
   private static final String ALIAS = "peer";
@@ -62,12 +62,12 @@ public record LoopbackCertificate(Path file) {
 
   /// Returns a context for servers and clients that have this certificate and trust no other.
   public SSLContext tls() throws IOException, GeneralSecurityException {
-    KeyStore own = load();
+    KeyStore keyStore = load();
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);
-    trusted.setCertificateEntry(ALIAS, own.getCertificate(ALIAS));
+    trusted.setCertificateEntry(ALIAS, keyStore.getCertificate(ALIAS));
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(own, PASSWORD.toCharArray());
+    keys.init(keyStore, PASSWORD.toCharArray());
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(trusted);
     SSLContext context = SSLContext.getInstance("TLSv1.3");

@@ -1,38 +1,59 @@
 package io.binnacle.benchmarks;
 
-import io.binnacle.benchmarks.compare.Compare;
-import io.binnacle.benchmarks.failover.Failover;
+import io.binnacle.benchmarks.compare.StoreComparison;
+import io.binnacle.benchmarks.embedded.EmbeddedBenchmark;
+import io.binnacle.benchmarks.failover.FailoverBenchmark;
 import io.binnacle.benchmarks.load.AdmissionBenchmark;
 import io.binnacle.benchmarks.load.ControllersBenchmark;
 import io.binnacle.benchmarks.load.DefinitionsBenchmark;
-import io.binnacle.benchmarks.load.Load;
-import io.binnacle.benchmarks.restart.Restart;
+import io.binnacle.benchmarks.load.FairnessBenchmark;
+import io.binnacle.benchmarks.load.LoadBenchmark;
+import io.binnacle.benchmarks.load.MemoryBenchmark;
+import io.binnacle.benchmarks.load.StartBenchmark;
+import io.binnacle.benchmarks.restart.RestartBenchmark;
 import java.util.Arrays;
 
-/// Runs a benchmark: `load` measures the processor time that requests cost the built server,
-/// `compare` compares a store with etcd, `restart` measures how long a full store takes to start,
-/// `failover` how long writes fail after the leader of a cluster was killed, `definitions` what
-/// CustomResourceDefinitions and their objects cost the built server, `admission` what admission
-/// webhooks and policies cost it, and `controllers` how fast its controllers, its scheduler and its
-/// hollow nodes are. Other arguments go to JMH.
+/// Runs the benchmark that the first argument names:
+///
+/// - `load`: how much processor time the server in `binnacle.jar` needs for a request
+/// - `compare`: how fast the replicated store is, compared with etcd
+/// - `restart`: how long a server takes to start with a full store
+/// - `failover`: how long writes fail after the leader of a cluster was killed
+/// - `definitions`: how much processor time CustomResourceDefinitions and their objects take
+/// - `admission`: how much processor time admission webhooks and policies add to a request
+/// - `controllers`: how fast the controllers, the scheduler and the hollow nodes are
+/// - `fairness`: how long the requests of one client take while another is busy
+/// - `memory`: how much of the heap stored objects take
+/// - `start`: how soon ephemeral servers are ready, and at full speed
+/// - `embedded`: how much time and memory a control plane within a program takes
+///
+/// Other arguments go to JMH.
 public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) throws Exception {
     if (arguments.length > 0 && arguments[0].equals("load")) {
-      Load.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+      LoadBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("compare")) {
-      Compare.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+      StoreComparison.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("restart")) {
-      Restart.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+      RestartBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("failover")) {
-      Failover.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+      FailoverBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("definitions")) {
       DefinitionsBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("admission")) {
       AdmissionBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("controllers")) {
       ControllersBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("fairness")) {
+      FairnessBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("memory")) {
+      MemoryBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("start")) {
+      StartBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("embedded")) {
+      EmbeddedBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else {
       org.openjdk.jmh.Main.main(arguments);
     }

@@ -70,8 +70,8 @@ public class StoreBenchmark {
       Bytes value = Bytes.wrap(new byte[1024]);
       Commit commit =
           revision == 0 ? Commit.create(key, value) : Commit.replace(key, revision, value);
-      if (backend.store().commit(commit) instanceof CommitResult.Committed done) {
-        revision = done.revision();
+      if (backend.store().commit(commit) instanceof CommitResult.Committed committed) {
+        revision = committed.revision();
         return revision;
       }
       throw new IllegalStateException("another client has changed " + key);

@@ -1,14 +1,16 @@
 package io.binnacle.benchmarks;
 
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
-import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -58,8 +60,11 @@ public class WatchCacheBenchmark {
       new ReferenceStore(System::nanoTime, Duration.ofSeconds(1));
   private final ObjectStore store =
       new ObjectStore(
-          backend, List.of(new StoredResource(Pods.DEFINITION, StorageConversion.none())));
-  private final List<Watcher> watching = new ArrayList<>();
+          backend,
+          List.of(new StoredResource(Pods.DEFINITION, StorageConversion.none())),
+          new StorageMetrics(),
+          ServerTime.system());
+  private final List<Watcher> activeWatchers = new ArrayList<>();
   private final ObjectValue pod = Pods.value(0);
   private int tick;
 
@@ -71,7 +76,7 @@ public class WatchCacheBenchmark {
       store.create(Pods.DEFINITION, key(i), pod, Deadline.usual());
     }
     for (int i = 0; i < watchers; i++) {
-      watching.add(
+      activeWatchers.add(
           store.watch(
               Pods.DEFINITION,
               "default",
@@ -119,7 +124,7 @@ public class WatchCacheBenchmark {
                 old.orElseThrow().value().withAt(changed, "metadata", "annotations", "tick")),
         Deadline.usual());
     long revisions = 0;
-    for (Watcher watcher : watching) {
+    for (Watcher watcher : activeWatchers) {
       for (WatchEvent event : watcher.poll(1, TimeUnit.MINUTES).events()) {
         revisions += event.revision();
       }

@@ -29,6 +29,14 @@ final class CaseProgram {
   /// The version before, for Node 18 and 20.
   static final CaseProgram JAVASCRIPT_1 = javaScript("v1");
 
+  /// A browser with the page of the server.
+  static final CaseProgram PAGE =
+      new CaseProgram(
+          "page",
+          "page",
+          List.of("node", "npm", "kubectl", "chromium"),
+          (sources, target) -> javaScript(List.of(sources), target));
+
   /// kube-rs.
   static final CaseProgram RUST =
       new CaseProgram("rust", "rust", List.of("cargo", "cc"), CaseProgram::rust);
@@ -104,14 +112,13 @@ final class CaseProgram {
         "javascript",
         "javascript-" + version,
         List.of("node", "npm"),
-        (sources, target) -> javaScript(sources, version, target));
+        (sources, target) -> javaScript(List.of(sources, sources.resolve(version)), target));
   }
 
   /// Packages are looked for beside the sources, so these are copied to where packages may lie. The
   /// packages may bring a Node of their own, where the machine's is too old for them.
-  private static List<String> javaScript(Path sources, String version, Path target)
-      throws Exception {
-    for (Path folder : List.of(sources, sources.resolve(version))) {
+  private static List<String> javaScript(List<Path> folders, Path target) throws Exception {
+    for (Path folder : folders) {
       try (Stream<Path> files = Files.list(folder)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           Path copy = target.resolve(file.getFileName());
@@ -119,7 +126,7 @@ final class CaseProgram {
         }
       }
     }
-    run(target, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
+    run(target, "npm", "ci", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund");
     Path own = target.resolve("node_modules/.bin/node");
     String node = Files.isExecutable(own) ? own.toString() : "node";
     return List.of(node, target.resolve("main.js").toString());

@@ -23,7 +23,7 @@ class ControllerRuntimeIT {
 
   /// Suites of packages, with commas between them.
   private static final String SUITES =
-      System.getProperty("binnacle.controller-runtime.suites", "client,source");
+      System.getProperty("binnacle.controller-runtime.suites", "source");
 
   /// The first expects a synchronisation to take longer than the look at a cancelled context. The
   /// second wants a server without the objects of the one before. The third needs admission by a

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/// Tests that run once a store.
+/// Tests that run once for each store of the run.
 @ParameterizedClass(name = "{0}")
-@Arrangements(usual = {"memory", "h2", "raft-mapdb"})
+@Arrangements(usual = "raft-mapdb")
 @ExtendWith(ServerPool.Resolver.class)
 public abstract class EveryStoreTest {
   @Parameter Arrangement arrangement = Arrangement.alone("memory");

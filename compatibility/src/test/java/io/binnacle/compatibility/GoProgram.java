@@ -59,6 +59,16 @@ public final class GoProgram {
 
   static final GoProgram SCHEDULER = ofControlPlane("kube-scheduler");
 
+  /// What envtest starts unless it is told otherwise.
+  static final GoProgram API_SERVER = ofControlPlane("kube-apiserver");
+
+  static final GoProgram ETCD =
+      new GoProgram("etcd", "controlplane", "go.etcd.io/etcd/server/v3", "k8s.io/client-go");
+
+  /// Measures how long envtest takes to start.
+  static final GoProgram ENVTEST =
+      new GoProgram("envtest", "newest", "./envtest", "k8s.io/client-go");
+
   /// Nodes and wishes for those two.
   static final GoProgram WORKLOADS =
       new GoProgram("workloads", "clientgo", "./workloads", "k8s.io/client-go");
@@ -97,10 +107,14 @@ public final class GoProgram {
 
   /// The test suite of a package of controller-runtime, as its authors wrote it.
   static GoProgram controllerRuntimeSuite(String folder) {
-    return ofTests(
-        folder.replace('/', '-') + ".test",
-        "newest",
-        "sigs.k8s.io/controller-runtime/pkg/" + folder);
+    return suite("controller-runtime/pkg/" + folder);
+  }
+
+  /// The test suite of a package of Kubernetes' special interest groups.
+  ///
+  /// @param path the package's, after `sigs.k8s.io/`
+  static GoProgram suite(String path) {
+    return ofTests(path.replace('/', '-') + ".test", "newest", "sigs.k8s.io/" + path);
   }
 
   private static GoProgram ofTests(String name, String module, String sources) {
@@ -109,6 +123,11 @@ public final class GoProgram {
 
   private static GoProgram ofControlPlane(String name) {
     return new GoProgram(name, "controlplane", "k8s.io/kubernetes/cmd/" + name, "k8s.io/client-go");
+  }
+
+  /// Skips a test where Go is missing.
+  static void require() {
+    GO.require();
   }
 
   /// The program's file.

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// A release from its installation to its end: by server-side apply and by the client's merges of
 /// Helm 4, and by Helm 3.
 class HelmIT extends KubectlTest {
-  private static final Duration ENDS_WITHIN = Duration.ofSeconds(60);
+  private static final Duration ENDS_WITHIN = Duration.ofMinutes(3);
   private static final String CHART =
       Objects.requireNonNull(HelmIT.class.getResource("chart")).getPath();
 

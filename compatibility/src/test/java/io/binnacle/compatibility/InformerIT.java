@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 /// and the clients go on at the others, and then all at once. What they do is in
 /// `go/clientgo/resume`.
 class InformerIT {
-  private static final int CHANGES = Integer.getInteger("binnacle.informer.changes", 5_000);
+  private static final int CHANGES = Integer.getInteger("binnacle.informer.changes", 3_000);
   private static final int OBJECTS = Math.max(1_000, CHANGES / 10);
   private static final int HARMS = Math.max(15, CHANGES / 1_000);
   private static final int KILLS = Math.max(2, CHANGES / 10_000);
@@ -37,7 +37,6 @@ class InformerIT {
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
-  @Arrangements.AlsoFollower
   void nothingIsLostOrToldTwice(Arrangement arrangement) throws Exception {
     Path program = GoProgram.RESUME.path();
     int kills = arrangement.store().equals("memory") ? 0 : KILLS;

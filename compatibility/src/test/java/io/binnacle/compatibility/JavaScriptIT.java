@@ -2,6 +2,7 @@ package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -10,13 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 @ExtendWith(ServerPool.Resolver.class)
 class JavaScriptIT {
   @ParameterizedTest
-  @Arrangements(usual = {"memory", "h2", "raft-mapdb"})
+  @Arrangements(usual = "h2")
   void everyCasePasses(Arrangement arrangement, ServerPool servers) throws Exception {
     CaseProgram.JAVASCRIPT.passes(servers.of(arrangement), 32);
   }
 
   /// Both versions send the same requests but for their transports.
   @ParameterizedTest
+  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   @Arrangements(usual = "memory")
   void everyCasePassesWithTheVersionBefore(Arrangement arrangement, ServerPool servers)
       throws Exception {

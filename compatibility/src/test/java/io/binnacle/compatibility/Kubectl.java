@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /// kubectl, talking to one server, with a namespace that commands work in unless they say another.
 final class Kubectl {
-  private static final Duration ENDS_WITHIN = Duration.ofSeconds(60);
+  private static final Duration ENDS_WITHIN = Duration.ofMinutes(3);
 
   private final Path program;
   private final Served server;

@@ -69,7 +69,7 @@ class KubectlAccessIT extends KubectlTest {
             "rolebindings.rbac.authorization.k8s.io \"b\" is forbidden: user \"bert\"",
             NOT_HELD + "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"*\"]}\n");
     assertThat(kubectl.fails("create", "rolebinding", "b", "--role=gone", "--user=eve", bert))
-        .contains("roles.rbac.authorization.k8s.io \"gone\" not found");
+        .contains("rolebindings.rbac.authorization.k8s.io \"gone\" not found");
     kubectl.ok(
         "create",
         "role",
@@ -108,7 +108,7 @@ class KubectlAccessIT extends KubectlTest {
 
   /// The authorizer follows the objects at its own pace.
   private void awaitAllowed(String verb, String what, String as) throws Exception {
-    long deadline = System.nanoTime() + 10_000_000_000L;
+    long deadline = System.nanoTime() + 60_000_000_000L;
     while (kubectl.run("", "auth", "can-i", verb, what, as).status() != 0) {
       assertThat(System.nanoTime()).as("%s %s is allowed in time", verb, what).isLessThan(deadline);
     }
@@ -132,14 +132,14 @@ class KubectlAccessIT extends KubectlTest {
 
   private static String signingRequest(String name) {
     return """
-        apiVersion: certificates.k8s.io/v1
-        kind: CertificateSigningRequest
-        metadata: {name: %s}
-        spec:
-          request: %s
-          signerName: kubernetes.io/kube-apiserver-client
-          usages: [client auth]
-        """
+    apiVersion: certificates.k8s.io/v1
+    kind: CertificateSigningRequest
+    metadata: {name: %s}
+    spec:
+      request: %s
+      signerName: kubernetes.io/kube-apiserver-client
+      usages: [client auth]
+    """
         .formatted(name, REQUEST);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class KubectlNodeIT extends KubectlTest {
   private static final String COMMANDS = "KUBECTL_REMOTE_COMMAND_WEBSOCKETS";
   private static final String PORTS = "KUBECTL_PORT_FORWARD_WEBSOCKETS";
-  private static final Duration WITHIN = Duration.ofSeconds(20);
+  private static final Duration WITHIN = Duration.ofSeconds(60);
 
   private String node = "";
   private TestKubelet kubelet;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tokens of service accounts, asked for and used.
 class KubectlTokenIT extends KubectlTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static String claims(String token) {
     return new String(

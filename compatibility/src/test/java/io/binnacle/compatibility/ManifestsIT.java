@@ -20,7 +20,7 @@ class ManifestsIT extends KubectlTest {
 
   /// Kinds whose status the server writes a moment after their creation.
   private static final Set<String> WITH_LATER_STATUS =
-      Set.of("CustomResourceDefinition", "ValidatingAdmissionPolicy");
+      Set.of("CustomResourceDefinition", "FlowSchema", "ValidatingAdmissionPolicy");
 
   @ParameterizedTest
   @ValueSource(strings = {"pods", "workloads", "network", "storage", "policy"})

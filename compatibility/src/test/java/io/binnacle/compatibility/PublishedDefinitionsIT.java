@@ -26,7 +26,7 @@ class PublishedDefinitionsIT extends KubectlTest {
   private static final boolean ALL = EXTENT.equals("all");
   private static final int PROJECTS = EXTENT.isEmpty() ? 3 : Integer.MAX_VALUE;
   private static final int EXAMPLES_OF_A_KIND = ALL ? Integer.MAX_VALUE : 5;
-  private static final Duration ESTABLISHED_WITHIN = Duration.ofSeconds(30);
+  private static final Duration ESTABLISHED_WITHIN = Duration.ofSeconds(60);
   private static final Gson JSON = new GsonBuilder().serializeNulls().create();
 
   static Stream<DefinitionProject> projects() throws Exception {

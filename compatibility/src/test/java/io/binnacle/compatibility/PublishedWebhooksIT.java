@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import io.binnacle.compatibility.WebhookServer.Review;
-import io.binnacle.distribution.server.Arrangements;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /// The webhook configurations and admission policies that well-known projects publish. A server of
 /// the test's answers in place of the projects' own.
-@Arrangements.AlsoFollower
 class PublishedWebhooksIT extends KubectlTest {
   private static final String CERT_MANAGER = "github.com/cert-manager/cert-manager";
   private static final String GATEKEEPER = "github.com/open-policy-agent/gatekeeper/v3";
@@ -26,7 +24,7 @@ class PublishedWebhooksIT extends KubectlTest {
   private static final String GATEWAY_API = "sigs.k8s.io/gateway-api";
   private static final String SAFE_UPGRADES = "safe-upgrades.gateway.networking.k8s.io";
 
-  private static final Duration IN_FORCE_WITHIN = Duration.ofSeconds(30);
+  private static final Duration IN_FORCE_WITHIN = Duration.ofSeconds(60);
   private static final Gson JSON = new Gson();
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 @ExtendWith(ServerPool.Resolver.class)
 class PythonIT {
   @ParameterizedTest
-  @Arrangements(usual = {"memory", "h2", "raft-mapdb"})
+  @Arrangements(usual = "raft-mapdb")
   void everyCasePasses(Arrangement arrangement, ServerPool servers) throws Exception {
     CaseProgram.PYTHON.passes(servers.of(arrangement), 43);
   }

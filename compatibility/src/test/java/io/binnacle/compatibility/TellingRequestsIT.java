@@ -27,7 +27,7 @@ import org.yaml.snakeyaml.Yaml;
 /// `telling.yaml`.
 @Arrangements.AlsoFollower
 class TellingRequestsIT extends EveryStoreTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int FAR = 100_000;
   private static final AtomicInteger COUNT = new AtomicInteger();
 

@@ -3,38 +3,43 @@ package io.binnacle.distribution;
 import io.binnacle.distribution.command.CommandEnvironment;
 import io.binnacle.distribution.command.CommandLineInterface;
 import io.binnacle.distribution.command.ExitStatus;
-import io.binnacle.distribution.command.ServerStarter.RunningServer;
+import io.binnacle.distribution.command.KernelServer;
+import io.binnacle.distribution.jvm.CacheTraining;
+import io.binnacle.distribution.jvm.JvmReplacement;
+import io.binnacle.distribution.logging.ErrorStreamLogging;
 import io.binnacle.distribution.process.HeapMonitor;
+import io.binnacle.distribution.process.JarLocation;
 import io.binnacle.distribution.process.UncaughtErrorHandler;
 import io.binnacle.kernel.server.BinnacleServer;
-import io.binnacle.kernel.server.StartException;
 import java.io.PrintStream;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.time.Clock;
 
 /// Runs the command line. The jar's main class is the launcher, which starts this class on Java 25.
 public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    JvmReplacement.replaceIfUseful(arguments);
     HeapMonitor heap = HeapMonitor.start();
     UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
     Thread.setDefaultUncaughtExceptionHandler(errorHandler);
+    ErrorStreamLogging.onFullHeap(heap::endProcess);
     CommandEnvironment environment =
         new CommandEnvironment(
             new PrintStream(System.out, true, StandardCharsets.UTF_8),
             new PrintStream(System.err, true, StandardCharsets.UTF_8),
             System.getenv(),
-            jarFolder());
+            JarLocation.folder());
     CommandLineInterface commands =
         new CommandLineInterface(
             environment,
             (options, plugins) -> {
               BinnacleServer server = BinnacleServer.begin(options, plugins);
               heap.includeDataSize(server::dataBytes);
-              return new ServerAdapter(server);
+              server.refuseDataWhen(heap::isFullOfLiveObjects);
+              return new KernelServer(
+                  server, () -> CacheTraining.startIfNeeded(Clock.systemUTC(), arguments));
             });
     int status = ExitStatus.FAILURE;
     try {
@@ -44,39 +49,5 @@ public final class Main {
       errorHandler.uncaughtException(Thread.currentThread(), e);
     }
     System.exit(status);
-  }
-
-  /// Adapts the kernel's server to the command line.
-  private record ServerAdapter(BinnacleServer server) implements RunningServer {
-    @Override
-    public boolean awaitReady() throws StartException, InterruptedException {
-      return server.awaitReady();
-    }
-
-    @Override
-    public URI address() {
-      return server.address();
-    }
-
-    @Override
-    public boolean awaitStop() throws InterruptedException {
-      return server.awaitStop();
-    }
-
-    @Override
-    public void stop() {
-      server.close();
-    }
-  }
-
-  /// The directory that contains the jar or, in development, the directory of compiled classes.
-  private static Path jarFolder() {
-    try {
-      Path jar = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      Path folder = jar.getParent();
-      return folder == null ? Path.of("") : folder;
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of the jar is not a valid URI", e);
-    }
   }
 }

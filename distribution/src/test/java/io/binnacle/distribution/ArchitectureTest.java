@@ -66,7 +66,13 @@ class ArchitectureTest {
 
   /// Managers that engineers know from Kubernetes, etcd or Java, alone or at the end of a name.
   private static final List<String> KNOWN_MANAGERS =
-      List.of("ControllerManager", "FieldManager", "LeaseManager", "KeyManager", "TrustManager");
+      List.of(
+          "ControllerManager",
+          "ControllerRefManager",
+          "FieldManager",
+          "LeaseManager",
+          "KeyManager",
+          "TrustManager");
 
   private static final String[] PLUGIN_MODULES = {
     "io.binnacle.backend..",
@@ -101,6 +107,16 @@ class ArchitectureTest {
           .onlyDependOnClassesThat()
           .resideInAnyPackage("java..", "javax.net..", "org.jspecify..", "io.binnacle.spi..")
           .because("whatever the SPI depends on would be pinned for every plugin");
+
+  @ArchTest
+  static final ArchRule embeddedControlPlanesAreSeenByTheJdkAlone =
+      classes()
+          .that()
+          .resideInAPackage("io.binnacle.embedded..")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage("java..", "org.jspecify..", "io.binnacle.embedded..")
+          .because("programs share these types with the server, whose libraries they do not have");
 
   @ArchTest
   static final ArchRule extensionPointsDoNotKnowEachOther =
@@ -228,15 +244,26 @@ class ArchitectureTest {
           "dev.cel..",
           "cel.parser..",
           "org.antlr..",
-          "com.google.common..",
+          "com.google.common.base..",
+          "com.google.common.collect..",
           "com.google.protobuf..");
 
   @ArchTest
-  static final ArchRule joseStaysWithTheTokens =
+  static final ArchRule filesInMemoryStayInEmbedded =
       fence(
-          "io.binnacle.auth.serviceaccount..",
-          "tokens of strangers are read in one package",
-          "com.nimbusds..");
+          "io.binnacle.distribution.embedded..",
+          "only control planes within a program have no disk",
+          "com.google.common.jimfs..");
+
+  @ArchTest
+  static final ArchRule joseStaysWithTheTokens =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.auth.serviceaccount..", "io.binnacle.auth.oidc..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("com.nimbusds..")
+          .because("only two plugins read the tokens of strangers");
 
   @ArchTest
   static final ArchRule sqlStaysInH2 =
@@ -317,7 +344,9 @@ class ArchitectureTest {
   static final ArchRule servicesAreLoadedByThePluginPackage =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.binnacle.kernel.plugin..")
+          // Programs find the server by it.
+          .resideOutsideOfPackages(
+              "io.binnacle.kernel.plugin..", "io.binnacle.embedded.process..", "io.binnacle.test..")
           .should()
           .dependOnClassesThat()
           .areAssignableTo(ServiceLoader.class)
@@ -335,17 +364,24 @@ class ArchitectureTest {
                               "io.binnacle.kernel.http..",
                               "io.binnacle.kernel.registry..",
                               "io.binnacle.kernel.controller..",
-                              "io.binnacle.controllers.hollownode.endpoint..",
+                              "io.binnacle.kernel.audit..",
+                              "io.binnacle.controllers.hollownode.https..",
                               "io.binnacle.backend..",
                               "io.binnacle.mvcc..",
                               "io.binnacle.tck..",
+                              "io.binnacle.embedded.process..",
                               "io.binnacle.launcher..",
                               "io.binnacle.distribution.command..",
+                              "io.binnacle.distribution.jvm..",
+                              "io.binnacle.distribution.envtest..",
                               "io.binnacle.distribution.process..")))
-                  // Their threads end before the call returns.
+                  // Their threads end before the call returns, or by the timeout of a key service.
                   .and(
                       DescribedPredicate.not(
-                          simpleName("LargeStackThread").or(simpleName("ConcurrentCalls")))))
+                          simpleName("LargeStackThread")
+                              .or(simpleName("ConcurrentCalls"))
+                              .or(simpleName("SeparateThread"))
+                              .or(simpleName("EnvelopeCipher")))))
           .should()
           .accessTargetWhere(startsThreads())
           .because("a thread needs an owner that ends it");

@@ -18,7 +18,7 @@ import java.util.Properties;
  * <p>First tries the environment variables (BINNACLE_JAVA_HOME, JAVA_HOME and its variants). Then
  * searches the usual installation folders, and selects the lowest version that is sufficient.
  */
-final class JavaFinder {
+public final class JavaFinder {
   private final Map<String, String> environment;
   private final String userHome;
   private final File root;
@@ -30,8 +30,13 @@ final class JavaFinder {
     this.root = root;
   }
 
+  /** Returns a finder for this machine and user. */
+  public static JavaFinder ofThisMachine() {
+    return new JavaFinder(System.getenv(), System.getProperty("user.home", ""), new File("/"));
+  }
+
   /** Returns the {@code java} command of a Java of version {@code minimumVersion} or later. */
-  Optional<File> find(int minimumVersion) {
+  public Optional<File> find(int minimumVersion) {
     for (File candidate : homesFromEnvironment()) {
       if (version(candidate) >= minimumVersion && command(candidate).isPresent()) {
         return command(candidate);

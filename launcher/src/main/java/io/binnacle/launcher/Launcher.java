@@ -38,9 +38,7 @@ public final class Launcher {
       Class.forName(MAIN_CLASS).getMethod("main", String[].class).invoke(null, (Object) arguments);
       return;
     }
-    Optional<File> java =
-        new JavaFinder(System.getenv(), System.getProperty("user.home", ""), new File("/"))
-            .find(REQUIRED_VERSION);
+    Optional<File> java = JavaFinder.ofThisMachine().find(REQUIRED_VERSION);
     if (!java.isPresent()) {
       System.err.println(
           "binnacle: needs Java "
@@ -74,12 +72,22 @@ public final class Launcher {
             : specificationVersion);
   }
 
-  private static List<String> command(File java, String[] arguments) throws URISyntaxException {
+  private static List<String> command(File java, String[] arguments)
+      throws IOException, URISyntaxException {
     File jar = new File(Launcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     List<String> command = new ArrayList<>();
     command.add(java.getPath());
     // The options that this Java was started with, such as -Xmx.
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    List<String> userOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    ServerJvm jvm = new ServerJvm(userOptions, System.getenv());
+    if (ServerJvm.isServer(arguments) && jvm.mayAddOptions()) {
+      File javaHome = java.getCanonicalFile().getParentFile().getParentFile();
+      long heapBytes = Runtime.getRuntime().maxMemory();
+      Optional<File> cache = jvm.cache(jar, javaHome, heapBytes, arguments);
+      command.addAll(jvm.options(cache, arguments));
+      command.add(ServerJvm.cacheProperty(cache));
+    }
+    command.addAll(userOptions);
     command.add("-D" + PARENT_PID_PROPERTY + "=" + processId());
     command.add("-jar");
     command.add(jar.getPath());

@@ -78,7 +78,7 @@ public record Backup(long revision, SortedMap<Long, Long> leases, List<Entry> en
     DataInputStream data = new DataInputStream(new DigestInputStream(in, digest));
     try {
       if (data.readLong() != MAGIC) {
-        throw new IOException("it does not begin like a backup");
+        throw new IOException("it does not start with the header of a backup");
       }
       long revision = data.readLong();
       SortedMap<Long, Long> leases = new TreeMap<>();

@@ -1,6 +1,7 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import java.util.List;
@@ -24,12 +25,46 @@ public final class EntryTree {
   /// rotation is needed instead of a single one.
   private static final int DOUBLE_ROTATION_RATIO = 2;
 
-  private record Node(Entry entry, @Nullable Node left, @Nullable Node right, int size) {}
+  private sealed interface Root {}
 
-  private final @Nullable Node root;
+  private record Node(Entry entry, @Nullable Node left, @Nullable Node right, int size)
+      implements Root {}
+
+  /// Describes a tree by a later tree and the changes that led to it. Undoing these changes gives
+  /// the entries.
+  private record Derivation(EntryTree later, List<Event> changes) implements Root {}
+
+  /// The root node; null for an empty tree. In an old tree, a [Derivation] may replace the node:
+  /// the entries stay the same.
+  private volatile @Nullable Root root;
 
   private EntryTree(@Nullable Node root) {
     this.root = root;
+  }
+
+  /// Drops the nodes of this tree, to free those that it does not share with others. From now on
+  /// they are computed from a later tree whenever this one is read.
+  ///
+  /// @param changes what changed between this tree and `later`, in order
+  void deriveFrom(EntryTree later, List<Event> changes) {
+    if (root != null) {
+      root = new Derivation(later, changes);
+    }
+  }
+
+  private @Nullable Node root() {
+    return switch (root) {
+      case null -> null;
+      case Node node -> node;
+      case Derivation(EntryTree later, List<Event> changes) -> {
+        EntryTree tree = new EntryTree(later.root()); // Computed once.
+        for (Event change : changes.reversed()) {
+          Optional<Entry> previous = change.previous();
+          tree = previous.isPresent() ? tree.with(previous.get()) : tree.without(change.key());
+        }
+        yield tree.root();
+      }
+    };
   }
 
   public static EntryTree empty() {
@@ -60,11 +95,11 @@ public final class EntryTree {
   }
 
   public int size() {
-    return size(root);
+    return size(root());
   }
 
   public Optional<Entry> get(Bytes key) {
-    Node node = root;
+    Node node = root();
     while (node != null) {
       int order = key.compareTo(node.entry.key());
       if (order == 0) {
@@ -76,11 +111,11 @@ public final class EntryTree {
   }
 
   public EntryTree with(Entry entry) {
-    return new EntryTree(put(root, entry));
+    return new EntryTree(put(root(), entry));
   }
 
   public EntryTree without(Bytes key) {
-    return get(key).isEmpty() ? this : new EntryTree(remove(root, key));
+    return get(key).isEmpty() ? this : new EntryTree(remove(root(), key));
   }
 
   /// Counts the keys in the range.
@@ -91,13 +126,13 @@ public final class EntryTree {
 
   /// Visits the range's entries in order until `visitor` returns false.
   public void visit(KeyRange range, Predicate<Entry> visitor) {
-    visit(root, range, visitor);
+    visit(root(), range, visitor);
   }
 
   /// Counts the keys below `key`.
   private int rank(Bytes key) {
     int rank = 0;
-    Node node = root;
+    Node node = root();
     while (node != null) {
       if (key.compareTo(node.entry.key()) <= 0) {
         node = node.left;

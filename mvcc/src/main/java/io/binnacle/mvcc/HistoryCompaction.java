@@ -7,15 +7,17 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// Regularly compacts history that exceeds the [HistoryLimits]. In a cluster, the leader does this
 /// for all members. Thread-safe.
 public final class HistoryCompaction {
-  /// How often the number of revisions is checked.
+  /// How often the number of revisions and their memory are checked.
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   private final StorageBackend backend;
   private final HistoryLimits limits;
+  private final LongSupplier memoryLimit;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /// The newest revision at the time `measuredAt`. It and all earlier ones were committed by then.
@@ -23,7 +25,9 @@ public final class HistoryCompaction {
 
   private long measuredAt = System.nanoTime();
 
-  public HistoryCompaction(StorageBackend backend, HistoryLimits limits) {
+  /// @param memoryLimit returns the oldest revision for which there is memory; 0 for all
+  public HistoryCompaction(StorageBackend backend, HistoryLimits limits, LongSupplier memoryLimit) {
+    this.memoryLimit = memoryLimit;
     this.backend = backend;
     this.limits = limits;
   }
@@ -49,9 +53,6 @@ public final class HistoryCompaction {
   }
 
   private Duration checkInterval() {
-    if (limits.revisions() == 0) {
-      return limits.age();
-    }
     return limits.age().isZero() || limits.age().compareTo(CHECK_INTERVAL) > 0
         ? CHECK_INTERVAL
         : limits.age();
@@ -60,7 +61,10 @@ public final class HistoryCompaction {
   private void compactIfDue() {
     try {
       long newest = backend.store().revision(Consistency.LOCAL);
-      long target = Math.max(newestBeyondAge(newest), newestBeyondCount(newest));
+      long target =
+          Math.max(
+              memoryLimit.getAsLong(),
+              Math.max(newestBeyondAge(newest), newestBeyondCount(newest)));
       if (target > backend.maintenance().compactedRevision() && isLeaderOrStandalone()) {
         backend.maintenance().compact(target);
       }
@@ -69,9 +73,9 @@ public final class HistoryCompaction {
     }
   }
 
-  /// Returns the newest revision that is known to exceed the maximum age; 0 for none. Notes the
-  /// newest revision whenever the maximum age has passed, and returns the one that it noted before.
-  /// Every member does this, so that a new leader already has such a revision.
+  /// Returns a revision that exceeds the maximum age; 0 if none is known. Records the newest
+  /// revision each time the maximum age has passed, and then returns the one recorded before. Every
+  /// member does this, so that a new leader already has a recorded revision.
   private long newestBeyondAge(long newest) {
     if (limits.age().isZero() || System.nanoTime() - measuredAt < limits.age().toNanos()) {
       return 0;

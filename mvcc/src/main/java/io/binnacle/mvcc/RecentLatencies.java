@@ -12,7 +12,7 @@ public final class RecentLatencies {
 
   public synchronized void add(long nanos) {
     latencies[count++ % SAMPLES] = nanos;
-    // Keeps the count small. From `SAMPLES` on, it only says that the array is full.
+    // Prevents an overflow. Any count from `SAMPLES` on only means that the array is full.
     if (count == 2 * SAMPLES) {
       count = SAMPLES;
     }

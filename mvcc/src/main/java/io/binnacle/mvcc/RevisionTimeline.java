@@ -60,10 +60,16 @@ public final class RevisionTimeline {
     this.flushedRevision = newest.number();
     this.compactedRevision = compacted;
     this.history = history;
-    for (StoreRevision revision : loaded) {
-      recent.put(revision.number(), revision);
-      recentBytes += revision.supersededBytes();
+    loaded.forEach(this::addRecent);
+  }
+
+  private void addRecent(StoreRevision revision) {
+    // A restored backup jumps to its revision, and has no changes that could be undone.
+    if (!recent.isEmpty() && !revision.events().isEmpty()) {
+      recent.lastEntry().getValue().saveMemory(revision);
     }
+    recent.put(revision.number(), revision);
+    recentBytes += revision.supersededBytes();
   }
 
   public StoreRevision newest() {
@@ -110,8 +116,7 @@ public final class RevisionTimeline {
     lock.lock();
     try {
       for (StoreRevision revision : revisions) {
-        recent.put(revision.number(), revision);
-        recentBytes += revision.supersededBytes();
+        addRecent(revision);
         newest = revision;
         // A subscription whose queue overflows is removed from the set during this loop.
         for (WatchSubscription subscription : List.copyOf(subscriptions)) {
@@ -131,6 +136,24 @@ public final class RevisionTimeline {
     try {
       flushedRevision = revision;
       evict();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Returns the oldest revision that can stay in memory if old revisions may use this many bytes;
+  /// 0 if all can stay.
+  public long oldestWithin(long bytes) {
+    lock.lock();
+    try {
+      long excess = recentBytes - bytes;
+      for (StoreRevision revision : recent.values()) {
+        if (excess <= 0) {
+          return revision.number() == recent.firstKey() ? 0 : revision.number();
+        }
+        excess -= revision.supersededBytes();
+      }
+      return newest.number();
     } finally {
       lock.unlock();
     }

@@ -20,6 +20,19 @@ import java.util.Optional;
 /// @param events the changes, each with the entry that it replaced
 public record StoreRevision(long number, EntryTree state, List<Event> events) {
 
+  /// One in this many revisions keeps its own tree when it is no longer the newest.
+  private static final int REVISIONS_PER_TREE = 64;
+
+  /// Saves memory once there is a newer revision: most older ones are computed from a later one
+  /// when they are read.
+  ///
+  /// @param next the revision after this one
+  public void saveMemory(StoreRevision next) {
+    if (number % REVISIONS_PER_TREE != 0) {
+      state.deriveFrom(next.state, next.events);
+    }
+  }
+
   /// Returns the entries of a range, up to the limit in the options.
   public Page page(KeyRange range, ListOptions options) {
     int limit = options.limit() == 0 ? Integer.MAX_VALUE : options.limit();
@@ -86,7 +99,8 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
     return batch(number, events, range, withPrevious);
   }
 
-  /// The same, for a revision that is not in memory.
+  /// Returns the changes for a watch of the range from a revision that is not in memory; empty when
+  /// there are none.
   public static Optional<ChangeBatch> batch(
       long revision, List<Event> events, KeyRange range, boolean withPrevious) {
     List<Event> chosen = new ArrayList<>(events.size());
@@ -102,7 +116,8 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
   long supersededBytes() {
     long bytes = 256; // The revision itself.
     for (Event event : events) {
-      bytes += event.previous().map(previous -> (long) previous.value().length()).orElse(0L);
+      bytes +=
+          event.previous().map(previous -> (long) previous.value().lengthInMemory()).orElse(0L);
     }
     return bytes;
   }

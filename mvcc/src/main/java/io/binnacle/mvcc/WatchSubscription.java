@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// One watch: delivers the changes from the history, then those in memory, then each published one.
+/// One watch. Delivers first the changes in the history, then those in memory, then each new one
+/// when it is published.
 ///
-/// Thread-safe. A thread that needs this lock and the timeline's takes the timeline's first. This
-/// lock is not held while the listener is called or the history is read.
+/// Thread-safe. A thread that needs both this lock and that of the timeline takes that of the
+/// timeline first. This lock is not held while the listener is called or the history is read.
 final class WatchSubscription implements Subscription {
   private final RevisionTimeline timeline;
   private final KeyRange range;

@@ -1,13 +1,14 @@
 package io.binnacle.spi;
 
-/// Implemented by an extension that can check its configuration further without being started, for
-/// example whether the files exist that the configuration names.
+/// Implemented by extensions that can check their configuration before they are started, for
+/// example whether the files that it names exist.
 ///
 /// @since 1.1
 public interface Checkable {
 
-  /// Checks without changing anything. `config check` calls it on an instance that it never starts.
+  /// Checks the configuration and changes nothing. The command `config check` calls this method on
+  /// an instance that is never started.
   ///
-  /// @throws SpiException with the message that [Lifecycle#start] would fail with
+  /// @throws SpiException if [Lifecycle#start] would fail, with the same message
   void check() throws SpiException;
 }

@@ -2,8 +2,8 @@ package io.binnacle.spi;
 
 /// Implemented by extensions that acquire resources at the start and release them at the end.
 ///
-/// `start` happens before every other call of the instance; `close` happens after the last one, is
-/// called once, and also after a failed `start`.
+/// The server calls `start` before it uses the instance, and `close` once after the last use, even
+/// if `start` has failed.
 public interface Lifecycle extends AutoCloseable {
 
   /// Acquires what the extension needs: files, threads, connections.

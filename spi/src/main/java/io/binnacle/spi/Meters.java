@@ -1,6 +1,7 @@
 package io.binnacle.spi;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.DoubleSupplier;
 
 /// Creates the metrics of an extension. The server prefixes names with `binnacle_`, the extension
@@ -10,15 +11,66 @@ import java.util.function.DoubleSupplier;
 /// the same name and tags return the same meter.
 public interface Meters {
 
+  /// Returns meters whose values nobody reads, for extensions that run without a server.
+  ///
+  /// @since 1.2
+  static Meters none() {
+    return new Meters() {
+      @Override
+      public Counter counter(String name, String... tags) {
+        return _ -> {};
+      }
+
+      @Override
+      public Timer timer(String name, String... tags) {
+        return _ -> {};
+      }
+
+      @Override
+      public void gauge(String name, DoubleSupplier value, String... tags) {}
+    };
+  }
+
   /// Returns a counter: a number that only rises.
   Counter counter(String name, String... tags);
+
+  /// Adds a counter whose total is read when metrics are collected. `total` must be quick and must
+  /// not block.
+  ///
+  /// @since 1.2
+  default void counter(String name, DoubleSupplier total, String... tags) {}
 
   /// Returns a timer, which records durations and reports their count, sum and distribution.
   Timer timer(String name, String... tags);
 
+  /// Returns a timer whose distribution has these buckets.
+  ///
+  /// @param buckets the longest duration in each bucket, in ascending order
+  /// @since 1.2
+  default Timer timer(String name, List<Duration> buckets, String... tags) {
+    return timer(name, tags);
+  }
+
   /// Adds a gauge: a number that is read when metrics are collected. `value` must be quick and must
   /// not block.
   void gauge(String name, DoubleSupplier value, String... tags);
+
+  /// Adds a metric whose value is always 1, and whose label `label` has a text that changes rarely,
+  /// such as the hash of a configuration. The name of the metric gets the suffix `_info`. The
+  /// metric appears when the text is first set.
+  ///
+  /// @since 1.2
+  default InfoMetric info(String name, String label, String... tags) {
+    return _ -> {};
+  }
+
+  /// A metric whose label has a text.
+  ///
+  /// @since 1.2
+  @FunctionalInterface
+  interface InfoMetric {
+    void set(String text);
+  }
 
   /// A number that only rises.
   interface Counter {

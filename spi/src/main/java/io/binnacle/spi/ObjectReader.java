@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// Reads API objects from the server's cache, with the server's own permissions.
 ///
-/// Thread-safe. Results come from memory; a write shows in them as soon as the cache has received
+/// Thread-safe. Results come from memory; they include a write as soon as the cache has received
 /// it. [#get] and [#list] throw a [SpiException] of kind [ErrorKind#UNAVAILABLE] until the storage
 /// is available; every method throws one of kind [ErrorKind#CALLER] for a resource that is not
 /// served.
@@ -27,6 +27,16 @@ public interface ObjectReader {
   ///
   /// May be called before the storage is available: the observer is then called as soon as it is.
   Following follow(GroupVersionResource resource, Observer observer) throws SpiException;
+
+  /// Like [#follow], but the server responds to a write only after `observer` has received the
+  /// change. For objects on which the next request may depend, such as permissions. A slow observer
+  /// delays these writes.
+  ///
+  /// @since 1.2
+  default Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+      throws SpiException {
+    return follow(resource, observer);
+  }
 
   /// Receives the objects and their changes. Called by one thread at a time, in the order of the
   /// changes; must return quickly.

@@ -1,6 +1,7 @@
 package io.binnacle.spi;
 
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -35,4 +36,21 @@ public interface PeerNetwork {
   ///
   /// @throws SSLPeerUnverifiedException when the other end presented no peer certificate
   String peerName(SSLSession session) throws SSLPeerUnverifiedException;
+
+  /// Sets the id that the extension uses for this node as a member. The peer certificate of the
+  /// node then contains it, so that no other member can use the id. Called before the first
+  /// connection.
+  ///
+  /// @throws SpiException when a certificate with the id cannot be created
+  /// @since 1.2
+  default void setMemberId(String id) throws SpiException {}
+
+  /// Returns the id of the member at the other end, from its certificate.
+  ///
+  /// @return the id; empty if the certificate has none, as in earlier releases
+  /// @throws SSLPeerUnverifiedException when the other end presented no peer certificate
+  /// @since 1.2
+  default Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException {
+    return Optional.empty();
+  }
 }

@@ -1,18 +1,25 @@
 package io.binnacle.spi;
 
 import io.binnacle.spi.admission.MatchConditions;
+import io.binnacle.spi.authentication.ClientCertificateVerifier;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.expression.ExpressionCompiler;
+import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.webhook.ReviewClient;
 import io.binnacle.spi.webhook.WebhookClient;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Gives an extension instance access to the server: its directory, metrics, API objects and peers.
@@ -23,12 +30,21 @@ public interface PluginContext {
   /// The instance's name in the configuration, unique per extension point.
   String instanceName();
 
-  /// The directory of this instance alone, below the server's data directory. The extension creates
-  /// it on first use; nothing else writes there. An ephemeral server deletes it when it stops.
+  /// The directory of this instance, below the server's data directory. The extension creates it on
+  /// first use; nothing else writes there. An ephemeral server deletes it when it stops.
   Path dataDirectory();
 
   /// The clock that the extension must use for the current time.
   Clock clock();
+
+  /// The monotonic clock that belongs to [#clock]. Extensions must use it for delays and deadlines
+  /// that users of Kubernetes see, such as the end of a lease, and `System.nanoTime()` for others,
+  /// such as timeouts of connections.
+  ///
+  /// @since 1.2
+  default Ticker ticker() {
+    return Ticker.system();
+  }
 
   /// The source of random numbers for names, keys and delays: a `SecureRandom` in a server, a
   /// seeded generator in tests.
@@ -41,6 +57,24 @@ public interface PluginContext {
   /// denied.increment();
   /// ```
   Meters meters();
+
+  /// Creates metrics that have the names of kube-apiserver's, such as
+  /// `apiserver_authorization_webhook_evaluations` (without `_total`), for extensions that do what
+  /// kube-apiserver does. Their timers have the buckets from 5 ms to 10 s that Prometheus proposes.
+  ///
+  /// @since 1.2
+  default Meters kubernetesMeters() {
+    return meters();
+  }
+
+  /// Returns the id of this server, which is the name of its Lease in `kube-system`. Metrics that
+  /// kube-apiserver labels with `apiserver_id_hash` have the SHA-256 of it. Empty when no API
+  /// server runs.
+  ///
+  /// @since 1.2
+  default String serverId() {
+    return "";
+  }
 
   /// Reads API objects from the server's cache and follows their changes:
   ///
@@ -91,15 +125,45 @@ public interface PluginContext {
     throw new UnsupportedOperationException("only admission plugins can call webhooks");
   }
 
+  /// Returns a client for the server of the current context in a kubeconfig file, for webhooks that
+  /// are configured by such a file. Reads the file at once and opens no connection; use
+  /// [#watchFiles] to follow its changes.
+  ///
+  /// @throws SpiException when the file cannot be used; the message names it
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.2
+  default ReviewClient reviewClient(Path kubeconfig) throws SpiException {
+    throw new UnsupportedOperationException("no API server runs here");
+  }
+
+  /// Like [#reviewClient(Path)], with another pause before a failed review is sent again.
+  ///
+  /// @param firstPause the first pause, by default 500 ms; each further one is half as long again
+  /// @throws SpiException when the file cannot be used; the message names it
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.2
+  default ReviewClient reviewClient(Path kubeconfig, Duration firstPause) throws SpiException {
+    return reviewClient(kubeconfig);
+  }
+
   /// Compiles the `matchConditions` of a webhook, for admission plugins. A condition that does not
   /// compile fails when it is evaluated.
   ///
-  /// @param webhook the webhook as it stands in its configuration, with `name` and
+  /// @param webhook the entry of the webhook in its configuration object, with `name` and
   ///   `matchConditions`
   /// @throws UnsupportedOperationException for other extensions
   /// @since 1.1
   default MatchConditions matchConditions(ObjectValue webhook) {
     throw new UnsupportedOperationException("only admission plugins can evaluate matchConditions");
+  }
+
+  /// Returns a compiler for CEL expressions, for extensions whose configuration has some.
+  ///
+  /// @param variables the types of the variables that the expressions can read, by name
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.2
+  default ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
+    throw new UnsupportedOperationException("no API server runs here");
   }
 
   /// Returns the informer of a resource, for controllers. While the resource is not served, it has
@@ -109,6 +173,15 @@ public interface PluginContext {
   /// @since 1.2
   default Informer informer(GroupVersionResource resource) {
     throw new UnsupportedOperationException("only controllers have informers");
+  }
+
+  /// The directory of the server's own certificates and keys, for controllers: `ca.crt` and
+  /// `ca.key` of its authority, and `sa.key`, which signs tokens of service accounts. It may be in
+  /// memory, so that only methods of [java.nio.file.Files] can read it. Empty for other extensions.
+  ///
+  /// @since 1.2
+  default Optional<Path> serverKeys() {
+    return Optional.empty();
   }
 
   /// Returns the resources that the server serves at the moment, each in the version that clients
@@ -130,14 +203,70 @@ public interface PluginContext {
     throw new UnsupportedOperationException("no API server runs here");
   }
 
+  /// Reads a text file that people write: in UTF-8, or in UTF-16 with its byte-order mark.
+  ///
+  /// @return the text without a byte-order mark
+  /// @throws SpiException when the file cannot be read; the message names it, and the line if there
+  ///   is one
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.2
+  default String readText(Path file) throws SpiException {
+    throw new UnsupportedOperationException("no API server runs here");
+  }
+
+  /// Parses an object in YAML or JSON, for files that contain several objects or other text.
+  ///
+  /// @param source where the text comes from, for the message of the exception: `policies.jsonl:3`
+  /// @throws SpiException when the text is not an object; the message begins with the source
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.2
+  default ObjectValue parseObject(String source, String text) throws SpiException {
+    throw new UnsupportedOperationException("no API server runs here");
+  }
+
+  /// Loads a value from files, and loads it again within seconds whenever the content of one of
+  /// them changes: when the file is written or replaced, or when a symbolic link leads to another
+  /// file. If a changed file cannot be used, the earlier value remains, and the server logs the
+  /// reason and counts the failure. To be called in [Lifecycle#start]:
+  ///
+  /// ```java
+  /// users = context.watchFiles(List.of(file), () -> readUsers(file));
+  /// // For each request:
+  /// UserInfo user = users.get().get(name);
+  /// ```
+  ///
+  /// @param files the files on which the value depends
+  /// @param loader reads the files; called by one thread at a time
+  /// @return the source of the newest valid value, which never blocks
+  /// @throws SpiException when the files cannot be used now
+  /// @since 1.2
+  default <T> Supplier<T> watchFiles(List<Path> files, FileLoader<T> loader) throws SpiException {
+    // Without a server nothing watches the files.
+    T value = loader.load();
+    return () -> value;
+  }
+
+  /// Returns a verifier for client certificates that other authorities have issued. The server
+  /// names these authorities to clients too, so that they present such a certificate. To be called
+  /// in [Lifecycle#start].
+  ///
+  /// @param authorities a PEM file with the authorities; its changes are followed
+  /// @throws SpiException when the file cannot be used; the message names it
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.2
+  default ClientCertificateVerifier clientCertificateVerifier(Path authorities)
+      throws SpiException {
+    throw new UnsupportedOperationException("no API server runs here");
+  }
+
   /// The issuers, audiences and keys of the service account tokens that the server issues; empty
-  /// when it issues none.
+  /// when it issues none. The keys may change while the server runs.
   default Optional<TokenTrust> tokenTrust() {
     return Optional.empty();
   }
 
-  /// The network of this server's peers; empty when the server runs alone. A replicated store is
-  /// then a group of one that opens no socket.
+  /// The network of this server's peers; empty when the server runs alone. A replicated store then
+  /// has only one member, and opens no socket.
   default Optional<PeerNetwork> peers() {
     return Optional.empty();
   }

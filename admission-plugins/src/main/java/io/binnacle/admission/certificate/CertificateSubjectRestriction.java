@@ -1,6 +1,7 @@
 package io.binnacle.admission.certificate;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.admission.CertificateRequestSubject;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;

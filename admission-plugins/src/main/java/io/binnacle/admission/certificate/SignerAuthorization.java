@@ -15,7 +15,7 @@ import io.binnacle.spi.value.ObjectValue;
 /// `DOMAIN/*` for all signers of a domain. Signers are not API objects; they exist only as names in
 /// roles.
 ///
-/// @param authorizer asks all authorizers of the server
+/// @param authorizer combines all authorizers of the server
 record SignerAuthorization(Authorizer authorizer) {
   static final String GROUP = "certificates.k8s.io";
 

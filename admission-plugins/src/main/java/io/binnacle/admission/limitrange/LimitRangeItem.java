@@ -20,7 +20,7 @@ final class LimitRangeItem {
 
   private final String type;
   private final ObjectValue item;
-  private final List<String> faults = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
 
   private LimitRangeItem(String type, ObjectValue item) {
     this.type = type;
@@ -30,7 +30,7 @@ final class LimitRangeItem {
   /// Returns the pod's violations of a LimitRange's items of type Container and Pod.
   static List<String> podErrors(ObjectValue range, ObjectValue pod) {
     PodResources podResources = PodResources.of(pod);
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (LimitRangeItem item : itemsOf(range)) {
       if (item.type.equals(CONTAINER)) {
         for (String list : List.of("containers", "initContainers")) {
@@ -43,23 +43,23 @@ final class LimitRangeItem {
       } else if (item.type.equals(POD)) {
         item.check(podResources.requests(), podResources.limits());
       }
-      faults.addAll(item.faults);
+      errors.addAll(item.errors);
     }
-    return faults;
+    return errors;
   }
 
   /// Returns the violations of a PersistentVolumeClaim, which only has requests.
   static List<String> claimErrors(ObjectValue range, ObjectValue claim) {
     ResourceList requests = ResourceList.at(claim, "spec", "resources", "requests");
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (LimitRangeItem item : itemsOf(range)) {
       if (item.type.equals(CLAIM)) {
         item.checkMinimum(requests, ResourceList.none());
         item.checkRequestMaximum(requests);
       }
-      faults.addAll(item.faults);
+      errors.addAll(item.errors);
     }
-    return faults;
+    return errors;
   }
 
   private static List<LimitRangeItem> itemsOf(ObjectValue range) {
@@ -83,13 +83,13 @@ final class LimitRangeItem {
         .byName()
         .forEach(
             (name, min) -> {
-              String fault = "minimum " + name + " usage per " + type + " is " + min;
+              String error = "minimum " + name + " usage per " + type + " is " + min;
               if (!requests.has(name)) {
-                faults.add(fault + ".  No request is specified");
+                errors.add(error + ".  No request is specified");
               } else if (requests.quantity(name).compareTo(min) < 0) {
-                faults.add(fault + ", but request is " + requests.quantity(name));
+                errors.add(error + ", but request is " + requests.quantity(name));
               } else if (limits.has(name) && limits.quantity(name).compareTo(min) < 0) {
-                faults.add(fault + ", but limit is " + limits.quantity(name));
+                errors.add(error + ", but limit is " + limits.quantity(name));
               }
             });
   }
@@ -99,13 +99,13 @@ final class LimitRangeItem {
         .byName()
         .forEach(
             (name, max) -> {
-              String fault = "maximum " + name + " usage per " + type + " is " + max;
+              String error = "maximum " + name + " usage per " + type + " is " + max;
               if (!limits.has(name)) {
-                faults.add(fault + ".  No limit is specified");
+                errors.add(error + ".  No limit is specified");
               } else if (limits.quantity(name).compareTo(max) > 0) {
-                faults.add(fault + ", but limit is " + limits.quantity(name));
+                errors.add(error + ", but limit is " + limits.quantity(name));
               } else if (requests.has(name) && requests.quantity(name).compareTo(max) > 0) {
-                faults.add(fault + ", but request is " + requests.quantity(name));
+                errors.add(error + ", but request is " + requests.quantity(name));
               }
             });
   }
@@ -115,11 +115,11 @@ final class LimitRangeItem {
         .byName()
         .forEach(
             (name, max) -> {
-              String fault = "maximum " + name + " usage per " + type + " is " + max;
+              String error = "maximum " + name + " usage per " + type + " is " + max;
               if (!requests.has(name)) {
-                faults.add(fault + ".  No request is specified");
+                errors.add(error + ".  No request is specified");
               } else if (requests.quantity(name).compareTo(max) > 0) {
-                faults.add(fault + ", but request is " + requests.quantity(name));
+                errors.add(error + ", but request is " + requests.quantity(name));
               }
             });
   }
@@ -129,18 +129,18 @@ final class LimitRangeItem {
         .byName()
         .forEach(
             (name, max) -> {
-              String fault = name + " max limit to request ratio per " + type + " is " + max;
+              String error = name + " max limit to request ratio per " + type + " is " + max;
               Quantity request = requests.quantity(name);
               Quantity limit = limits.quantity(name);
               if (request.isZero()) {
-                faults.add(fault + ", but no request is specified or request is 0");
+                errors.add(error + ", but no request is specified or request is 0");
               } else if (limit.isZero()) {
-                faults.add(fault + ", but no limit is specified or limit is 0");
+                errors.add(error + ", but no limit is specified or limit is 0");
               } else {
                 double ratio = thousandths(limit) / thousandths(request);
                 if (ratio > max.amount().doubleValue()) {
-                  faults.add(
-                      fault + ", but provided ratio is " + String.format(Locale.ROOT, "%f", ratio));
+                  errors.add(
+                      error + ", but provided ratio is " + String.format(Locale.ROOT, "%f", ratio));
                 }
               }
             });

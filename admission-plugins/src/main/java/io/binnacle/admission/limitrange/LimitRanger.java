@@ -67,11 +67,11 @@ final class LimitRanger implements MutatingAdmission, ValidatingAdmission {
     }
     ObjectValue object = request.object().orElse(ObjectValue.empty());
     for (ObjectValue range : objects.list(LIMIT_RANGES, request.key().namespace())) {
-      List<String> faults =
+      List<String> errors =
           request.resource().equals(PODS)
               ? LimitRangeItem.podErrors(range, object)
               : LimitRangeItem.claimErrors(range, object);
-      Optional<Status> refusal = AdmissionErrors.forbidden(request, faults);
+      Optional<Status> refusal = AdmissionErrors.forbidden(request, errors);
       if (refusal.isPresent()) {
         return new Verdict.Denied(refusal.get());
       }

@@ -1,4 +1,4 @@
-/// The admission plugin NamespaceLifecycle.
+/// The admission plugins NamespaceAutoProvision, NamespaceLifecycle and NamespaceExists.
 @NullMarked
 package io.binnacle.admission.namespace;
 

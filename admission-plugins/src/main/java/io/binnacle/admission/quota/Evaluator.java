@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /// Computes how much of a quota the objects of one resource use, as upstream's `quota.Evaluator`
-/// does. Thread-safe.
-interface Evaluator {
+/// does: for admission, and for the controller of ResourceQuotas. Thread-safe.
+public interface Evaluator {
 
   /// Whether a request can change the usage.
   default boolean affectsUsage(AdmissionRequest request) {
@@ -38,9 +38,8 @@ interface Evaluator {
     return Optional.empty();
   }
 
-  /// Whether a quota applies to an object.
-  default boolean matches(Quota quota, ObjectValue object) {
-    return !matchingResources(quota.hard().names()).isEmpty()
-        && quota.scopes().stream().allMatch(scope -> matchesScope(scope, object));
+  /// Whether an object matches all scopes of a ResourceQuota.
+  default boolean matchesScopes(ObjectValue quota, ObjectValue object) {
+    return QuotaScope.ofQuota(quota).stream().allMatch(scope -> matchesScope(scope, object));
   }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The evaluators of all resources that quotas can limit. Thread-safe.
-final class EvaluatorRegistry {
+public final class EvaluatorRegistry {
   /// The resources that quotas never count: those that are not stored, and events.
   private static final Set<String> IGNORED =
       Set.of(
@@ -26,7 +26,7 @@ final class EvaluatorRegistry {
   private final Map<String, Evaluator> specificEvaluators;
   private final Map<String, Evaluator> countEvaluators = new ConcurrentHashMap<>();
 
-  EvaluatorRegistry(Clock clock) {
+  public EvaluatorRegistry(Clock clock) {
     specificEvaluators =
         Map.of(
             "pods", new PodEvaluator(clock),
@@ -36,7 +36,7 @@ final class EvaluatorRegistry {
   }
 
   /// Returns the evaluator of a resource; empty if quotas ignore the resource.
-  Optional<Evaluator> find(GroupVersionResource resource) {
+  public Optional<Evaluator> find(GroupVersionResource resource) {
     String name = resource.qualifiedResource();
     if (IGNORED.contains(name)) {
       return Optional.empty();
@@ -50,7 +50,7 @@ final class EvaluatorRegistry {
 
   /// Whether an update of an object can change how much of a quota it uses. It cannot if quotas
   /// only count the objects of the resource.
-  boolean canUpdateChangeUsage(GroupVersionResource resource) {
+  public boolean canUpdateChangeUsage(GroupVersionResource resource) {
     return specificEvaluators.containsKey(resource.qualifiedResource());
   }
 }

@@ -8,6 +8,7 @@ import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
@@ -126,7 +127,10 @@ final class PodEvaluator implements Evaluator {
     Optional<Long> grace = pod.integer("metadata", "deletionGracePeriodSeconds");
     return deleted.isPresent()
         && grace.isPresent()
-        && clock.instant().isAfter(deleted.get().plusSeconds(grace.get()));
+        // Compares durations, since the end of the grace period may be too large for an `Instant`.
+        && Duration.between(deleted.get(), clock.instant())
+                .compareTo(Duration.ofSeconds(grace.get()))
+            > 0;
   }
 
   private static Optional<Instant> parseTime(String text) {
@@ -174,8 +178,8 @@ final class PodEvaluator implements Evaluator {
     return switch (scope.name()) {
       case "Terminating" -> hasDeadline(Optional.of(pod));
       case "NotTerminating" -> !hasDeadline(Optional.of(pod));
-      case "BestEffort" -> isBestEffort(pod);
-      case "NotBestEffort" -> !isBestEffort(pod);
+      case "BestEffort" -> PodResources.isBestEffort(pod);
+      case "NotBestEffort" -> !PodResources.isBestEffort(pod);
       case "PriorityClass" ->
           scope.matches(
               pod.text("spec", "priorityClassName").filter(name -> !name.isEmpty()).stream()
@@ -191,17 +195,6 @@ final class PodEvaluator implements Evaluator {
     return pod.flatMap(p -> p.integer("spec", "activeDeadlineSeconds"))
         .filter(seconds -> seconds >= 0)
         .isPresent();
-  }
-
-  /// Whether the pod has the QoS class BestEffort.
-  private static boolean isBestEffort(ObjectValue pod) {
-    Optional<String> qosClass = pod.text("status", "qosClass").filter(name -> !name.isEmpty());
-    if (qosClass.isPresent()) {
-      return qosClass.get().equals("BestEffort");
-    }
-    PodResources podResources = PodResources.of(pod);
-    ResourceList computeResources = podResources.requests().plus(podResources.limits());
-    return computeResources.only(List.of("cpu", "memory")).withoutZeros().isEmpty();
   }
 
   private static boolean crossesNamespaces(ObjectValue pod, String kind) {

@@ -2,9 +2,6 @@ package io.binnacle.admission.quota;
 
 import io.binnacle.admission.ResourceList;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
-import java.util.List;
 
 /// A ResourceQuota and its usage. The limits are those in its status, which the quota controller
 /// copies from the specification after it has computed the usage.
@@ -39,17 +36,9 @@ record Quota(ObjectValue stored, ResourceList used) {
     return stored.withAt(used.toValue(), "status", "used");
   }
 
-  /// The scopes of the quota; an object must match all of them.
-  List<QuotaScope> scopes() {
-    List<QuotaScope> scopes = new ArrayList<>();
-    for (Value name : stored.items("spec", "scopes")) {
-      scopes.add(QuotaScope.named(name));
-    }
-    for (Value value : stored.items("spec", "scopeSelector", "matchExpressions")) {
-      if (value instanceof ObjectValue expression) {
-        scopes.add(QuotaScope.of(expression));
-      }
-    }
-    return scopes;
+  /// Whether the quota applies to an object.
+  boolean appliesTo(ObjectValue object, Evaluator evaluator) {
+    return !evaluator.matchingResources(hard().names()).isEmpty()
+        && evaluator.matchesScopes(stored, object);
   }
 }

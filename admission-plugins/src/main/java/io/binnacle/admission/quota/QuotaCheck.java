@@ -27,7 +27,7 @@ record QuotaCheck(List<Quota> quotas, Optional<Status> refusal) {
     List<Integer> quotaIndexes = new ArrayList<>();
     for (int i = 0; i < quotas.size(); i++) {
       Quota quota = quotas.get(i);
-      if (!evaluator.matches(quota, object)) {
+      if (!quota.appliesTo(object, evaluator)) {
         continue;
       }
       SortedSet<String> limitedResources = evaluator.matchingResources(quota.hard().names());
@@ -80,7 +80,7 @@ record QuotaCheck(List<Quota> quotas, Optional<Status> refusal) {
     Optional<ObjectValue> old =
         request.operation() == Operation.UPDATE ? request.oldObject() : Optional.empty();
     for (int i : quotaIndexes) {
-      boolean appliedToOld = old.isPresent() && evaluator.matches(quotas.get(i), old.get());
+      boolean appliedToOld = old.isPresent() && quotas.get(i).appliesTo(old.get(), evaluator);
       ResourceList difference =
           appliedToOld ? usage.minusClamped(evaluator.usage(old.orElseThrow())) : usage;
       ResourceList nonZero = difference.withoutZeros();

@@ -3,6 +3,7 @@ package io.binnacle.admission.quota;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -11,14 +12,24 @@ import java.util.List;
 /// @param name the scope, e.g. `PriorityClass`
 /// @param operator `Exists`, `DoesNotExist`, `In` or `NotIn`
 /// @param values the operands of `In` and `NotIn`
-record QuotaScope(String name, String operator, List<String> values) {
+public record QuotaScope(String name, String operator, List<String> values) {
   private static final String EXISTS = "Exists";
 
-  static QuotaScope named(Value name) {
-    return new QuotaScope(text(name), EXISTS, List.of());
+  /// Returns the scopes of a ResourceQuota; an object must match all of them.
+  static List<QuotaScope> ofQuota(ObjectValue quota) {
+    List<QuotaScope> scopes = new ArrayList<>();
+    for (Value name : quota.items("spec", "scopes")) {
+      scopes.add(new QuotaScope(text(name), EXISTS, List.of()));
+    }
+    for (Value value : quota.items("spec", "scopeSelector", "matchExpressions")) {
+      if (value instanceof ObjectValue expression) {
+        scopes.add(QuotaScope.of(expression));
+      }
+    }
+    return scopes;
   }
 
-  static QuotaScope of(ObjectValue expression) {
+  private static QuotaScope of(ObjectValue expression) {
     return new QuotaScope(
         expression.text("scopeName").orElse(""),
         expression.text("operator").orElse(""),

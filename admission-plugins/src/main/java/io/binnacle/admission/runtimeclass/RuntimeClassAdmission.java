@@ -2,6 +2,7 @@ package io.binnacle.admission.runtimeclass;
 
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.admission.ResourceList;
+import io.binnacle.admission.Tolerations;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;

@@ -1,6 +1,6 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.admission.webhook.TypedFields.IllTyped;
+import io.binnacle.admission.webhook.TypedFields.WrongTypeException;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.Bytes;
@@ -14,12 +14,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a webhook answered.
+/// The response in the AdmissionReview that a webhook returned.
 ///
-/// @param result what the webhook says about a refusal
+/// @param result `response.status`: the webhook's error for a denied request
 /// @param patch a JSON patch for the object; empty for none
-/// @param patchType the format that the webhook gives for the patch
-/// @param auditAnnotations annotations for the audit event, by names without the webhook's
+/// @param patchType the format of the patch, which must be `JSONPatch`
+/// @param auditAnnotations the audit annotations by key, without the webhook's name that precedes
+///   each key in the audit event
 record AdmissionResponse(
     boolean allowed,
     Optional<Status> result,
@@ -35,9 +36,9 @@ record AdmissionResponse(
   /// Reads the response of a webhook.
   ///
   /// @param received the AdmissionReview from the webhook
-  /// @param sent the AdmissionReview that the webhook received
+  /// @param sent the AdmissionReview that was sent to the webhook
   /// @param mutating whether the webhook may change the object
-  /// @throws CallFailure when it is no valid response to what was sent
+  /// @throws CallFailure when the response is invalid
   static AdmissionResponse of(ObjectValue received, AdmissionReview sent, boolean mutating)
       throws CallFailure {
     Optional<TypedFields> response;
@@ -56,11 +57,11 @@ record AdmissionResponse(
           new AdmissionResponse(
               fields.flag("allowed"),
               status(fields),
-              bytes(fields.text("patch", "[]uint8").orElse("")),
+              decodeBase64(fields.text("patch", "[]uint8").orElse("")),
               patchType.orElse(""),
               fields.texts("warnings"),
               fields.textsByName("auditAnnotations"));
-    } catch (IllTyped e) {
+    } catch (WrongTypeException e) {
       throw WebhookErrors.unusable("failed to call webhook: " + e.getMessage());
     }
     if (response.isEmpty()) {
@@ -81,8 +82,8 @@ record AdmissionResponse(
     return new AdmissionResponse(allowed, result, patch, type, warnings, auditAnnotations);
   }
 
-  private static CallFailure invalid(String why) {
-    return WebhookErrors.unusable("received invalid webhook response: " + why);
+  private static CallFailure invalid(String reason) {
+    return WebhookErrors.unusable("received invalid webhook response: " + reason);
   }
 
   private static void checkType(ObjectValue received, GroupVersionKind expected)
@@ -122,7 +123,7 @@ record AdmissionResponse(
     }
   }
 
-  private static Bytes bytes(String base64) throws CallFailure {
+  private static Bytes decodeBase64(String base64) throws CallFailure {
     // Go's decoder skips line breaks and, unlike Java's, requires padding.
     String text = base64.replace("\r", "").replace("\n", "");
     Matcher alphabet = BASE64.matcher(text);
@@ -136,7 +137,7 @@ record AdmissionResponse(
     return Bytes.wrap(Base64.getDecoder().decode(text));
   }
 
-  private static Optional<Status> status(TypedFields response) throws IllTyped {
+  private static Optional<Status> status(TypedFields response) throws WrongTypeException {
     Optional<TypedFields> status = response.object("status", "v1.Status");
     if (status.isEmpty()) {
       return Optional.empty();
@@ -152,7 +153,7 @@ record AdmissionResponse(
             details.isPresent() ? Optional.of(details(details.get())) : Optional.empty()));
   }
 
-  private static Status.Details details(TypedFields fields) throws IllTyped {
+  private static Status.Details details(TypedFields fields) throws WrongTypeException {
     List<Status.Cause> causes = new ArrayList<>();
     for (TypedFields cause : fields.objects("causes", "v1.StatusCause")) {
       causes.add(

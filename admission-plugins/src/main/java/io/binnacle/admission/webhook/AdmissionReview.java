@@ -13,17 +13,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Makes the AdmissionReview that is sent to a webhook.
+/// The version and UID of an AdmissionReview that is sent to a webhook. [#toValue] creates its
+/// JSON.
 ///
 /// @param version the version of `admission.k8s.io`: `v1` or `v1beta1`
-/// @param uid identifies the call, and is repeated in the response
+/// @param uid identifies the call; the webhook repeats it in its response
 record AdmissionReview(String version, String uid) {
   private static final String KIND = "AdmissionReview";
   private static final List<String> VERSIONS = List.of("v1", "v1beta1");
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
 
-  /// Returns the first version in a list that the server knows; empty if it knows none.
-  static Optional<String> firstKnownVersion(List<String> versions) {
+  /// Returns the first version in a list that the server supports; empty if there is none.
+  static Optional<String> firstSupportedVersion(List<String> versions) {
     return versions.stream().filter(VERSIONS::contains).findFirst();
   }
 
@@ -31,7 +32,7 @@ record AdmissionReview(String version, String uid) {
     return new GroupVersionKind("admission.k8s.io", version, KIND);
   }
 
-  ObjectValue of(Invocation invocation) {
+  ObjectValue toValue(Invocation invocation) {
     return ObjectValue.builder()
         .put("kind", KIND)
         .put("apiVersion", type().apiVersion())
@@ -62,7 +63,7 @@ record AdmissionReview(String version, String uid) {
         .build();
   }
 
-  /// Returns the namespace of the request: a Namespace is in itself.
+  /// Returns the namespace of the request; for a Namespace, its own name.
   private static String namespace(AdmissionRequest request) {
     return request.resource().equals(NAMESPACES) ? request.key().name() : request.key().namespace();
   }

@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
-/// Makes several calls at the same time. Their threads end before the method returns.
+/// Runs several calls concurrently, and waits until all have ended.
 final class ConcurrentCalls {
   private ConcurrentCalls() {}
 

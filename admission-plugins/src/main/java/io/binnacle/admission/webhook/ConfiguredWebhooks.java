@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The webhooks of all stored configurations of one kind, and the means to call them. Thread-safe
-/// after [#start].
+/// Finds and calls the webhooks of all MutatingWebhookConfigurations or of all
+/// ValidatingWebhookConfigurations. Thread-safe after [#start].
 final class ConfiguredWebhooks implements Lifecycle, Checkable {
   private static final String REGISTRATION = "admissionregistration.k8s.io";
 
@@ -59,8 +59,8 @@ final class ConfiguredWebhooks implements Lifecycle, Checkable {
     }
   }
 
-  /// Returns whether webhooks are called for a resource. Those that configure admission are exempt:
-  /// otherwise a broken webhook could prevent its own removal.
+  /// Returns whether webhooks are called for a resource. Webhook configurations and admission
+  /// policies are exempt: otherwise a broken webhook could prevent its own removal.
   static boolean mayApplyTo(GroupVersionResource resource) {
     return !resource.group().equals(REGISTRATION);
   }

@@ -7,13 +7,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides what the call of a webhook means for the request. Pure, but for the log.
+/// Decides whether a request fails after the call of a webhook, by the `failurePolicy` if the call
+/// failed. Logs failed calls.
 final class FailurePolicy {
   private static final Logger LOG = LoggerFactory.getLogger(FailurePolicy.class);
 
   private FailurePolicy() {}
 
-  /// Returns why the request fails; empty if it passes the webhook.
+  /// Returns the error for the request; empty if the request may go on.
   static Optional<Status> refusal(Webhook webhook, Outcome outcome, AdmissionContext context) {
     return switch (outcome) {
       case Outcome.Allowed _ -> Optional.empty();
@@ -31,8 +32,8 @@ final class FailurePolicy {
         .addKeyValue("reason", failure.getMessage())
         .log(
             webhook.failsOpen()
-                ? "cannot call the webhook; the request passes by its failurePolicy"
-                : "cannot call the webhook; the request fails by its failurePolicy");
+                ? "an admission webhook failed; its failurePolicy allows the request"
+                : "an admission webhook failed; its failurePolicy rejects the request");
     if (context.remainingTime().isZero()) {
       return Optional.of(WebhookErrors.timeout());
     }

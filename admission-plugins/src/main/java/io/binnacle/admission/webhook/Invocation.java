@@ -4,8 +4,8 @@ import io.binnacle.spi.admission.AdmissionRequest;
 
 /// A webhook that must be called for a request.
 ///
-/// @param position the place of the webhook among all, from 0
-/// @param request the request to the resource that the webhook's rules name
-/// @param original the request as the client made it
+/// @param position the index of the webhook among all webhooks of its kind
+/// @param request the request, converted to the version and group that the webhook's rules name
+/// @param original the request with the version and group that the client used
 record Invocation(
     Webhook webhook, int position, AdmissionRequest request, AdmissionRequest original) {}

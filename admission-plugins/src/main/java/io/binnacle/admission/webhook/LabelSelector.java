@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 
 /// A `meta/v1 LabelSelector`.
 ///
-/// @param requirements what all must hold; none select everything
+/// @param requirements an object must meet all of these; an empty list selects every object
 record LabelSelector(List<Requirement> requirements) {
 
-  /// What one label must be like.
+  /// A requirement for the value of one label.
   ///
-  /// @param values for the operators `In` and `NotIn`
+  /// @param values the operands of `In` and `NotIn`
   record Requirement(String label, Operator operator, Set<String> values) {
 
-    boolean holds(ObjectValue labels) {
+    boolean matches(ObjectValue labels) {
       Optional<String> value = labels.text(label);
       return switch (operator) {
         case IN -> value.isPresent() && values.contains(value.get());
@@ -85,6 +85,6 @@ record LabelSelector(List<Requirement> requirements) {
       return true;
     }
     ObjectValue labels = object.object("metadata", "labels").orElse(ObjectValue.empty());
-    return requirements.stream().allMatch(requirement -> requirement.holds(labels));
+    return requirements.stream().allMatch(requirement -> requirement.matches(labels));
   }
 }

@@ -7,8 +7,8 @@ import io.binnacle.spi.admission.MatchConditions;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Compiles the `matchConditions` of a webhook when a request first needs them: a configuration may
-/// have many, and most requests match no webhook that has any. Thread-safe.
+/// Compiles the `matchConditions` of a webhook when a request first needs them, rather than when
+/// its configuration is stored. Thread-safe.
 final class LazyMatchConditions implements MatchConditions {
   private final Supplier<MatchConditions> compiler;
   private volatile @Nullable MatchConditions compiled;
@@ -19,16 +19,16 @@ final class LazyMatchConditions implements MatchConditions {
 
   @Override
   public boolean match(AdmissionRequest request, AdmissionContext context) throws SpiException {
-    MatchConditions known = compiled;
-    return (known == null ? compile() : known).match(request, context);
+    MatchConditions current = compiled;
+    return (current == null ? compile() : current).match(request, context);
   }
 
   private synchronized MatchConditions compile() {
-    MatchConditions known = compiled;
-    if (known == null) {
-      known = compiler.get();
-      compiled = known;
+    MatchConditions current = compiled;
+    if (current == null) {
+      current = compiler.get();
+      compiled = current;
     }
-    return known;
+    return current;
   }
 }

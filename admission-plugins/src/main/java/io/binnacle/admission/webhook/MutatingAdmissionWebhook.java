@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /// The admission plugin MutatingAdmissionWebhook: calls the webhooks of
-/// MutatingWebhookConfigurations one after the other, each with the object as the one before left
-/// it.
+/// MutatingWebhookConfigurations one after the other. Each receives the object with the changes of
+/// those before it.
 final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Checkable {
-  private static final String MUTATION = "mutation.webhook.admission.k8s.io/";
+  private static final String AUDIT_KEY_PREFIX = "mutation.webhook.admission.k8s.io/";
 
   private final ConfiguredWebhooks webhooks;
 
@@ -100,8 +100,8 @@ final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Ch
     Optional<AdmissionRequest> changed =
         outcome instanceof Outcome.Allowed allowed ? allowed.changed() : Optional.empty();
     int round = context.isReinvocation() ? 1 : 0;
-    String key = MUTATION + "round_" + round + "_index_" + invocation.position();
-    context.annotateAudit(key, annotation(webhook, changed.isPresent()));
+    String key = AUDIT_KEY_PREFIX + "round_" + round + "_index_" + invocation.position();
+    context.annotateAudit(key, auditAnnotation(webhook, changed.isPresent()));
     Optional<Status> refusal = FailurePolicy.refusal(webhook, outcome, context);
     if (refusal.isPresent()) {
       throw new RequestRefused(refusal.get());
@@ -112,8 +112,9 @@ final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Ch
     return changed;
   }
 
-  /// Returns JSON. The names are those of objects and domains, in which nothing must be escaped.
-  private static String annotation(Webhook webhook, boolean mutated) {
+  /// Returns the JSON of the audit annotation. The names need no escaping, since they are DNS
+  /// names.
+  private static String auditAnnotation(Webhook webhook, boolean mutated) {
     return "{\"configuration\":\""
         + webhook.configuration()
         + "\",\"webhook\":\""

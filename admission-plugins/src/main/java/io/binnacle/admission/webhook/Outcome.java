@@ -5,7 +5,7 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.webhook.WebhookClient.CallFailure;
 import java.util.Optional;
 
-/// What came of the call of a webhook.
+/// The result of the call of a webhook.
 sealed interface Outcome {
 
   /// The webhook allows the request.
@@ -19,7 +19,7 @@ sealed interface Outcome {
   /// The webhook gave no usable response. Its `failurePolicy` decides about the request.
   record Failed(CallFailure cause) implements Outcome {}
 
-  /// The server cannot do what the webhook or the request asks for, so that the request fails
-  /// whatever the `failurePolicy` is.
+  /// The request fails whatever the `failurePolicy` is, e.g. because it is a dry run and the
+  /// webhook has side effects.
   record Unsupported(Status status) implements Outcome {}
 }

@@ -5,17 +5,17 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Remembers which mutating webhooks must be called again for a request, since its object has
-/// changed after their call. Confined to the request's thread.
+/// Records which mutating webhooks must be called again for a request because its object has
+/// changed since their call. Confined to the request's thread.
 final class Reinvocation {
   private Optional<ObjectValue> lastResult = Optional.empty();
 
-  /// Webhooks that have not seen the current object and ask to be called again for that.
-  private final Set<String> called = new HashSet<>();
+  /// The reinvocable webhooks that were called since the object last changed.
+  private final Set<String> calledSinceChange = new HashSet<>();
 
   private final Set<String> due = new HashSet<>();
 
-  /// Starts the second round. Other plugins may have changed the object since the first.
+  /// Starts the second round of calls. Other plugins may have changed the object since the first.
   void start(Optional<ObjectValue> object) {
     if (!lastResult.equals(object)) {
       objectChanged();
@@ -23,13 +23,13 @@ final class Reinvocation {
   }
 
   void objectChanged() {
-    due.addAll(called);
-    called.clear();
+    due.addAll(calledSinceChange);
+    calledSinceChange.clear();
   }
 
   void wasCalled(Webhook webhook) {
     if (webhook.isReinvocable()) {
-      called.add(webhook.id());
+      calledSinceChange.add(webhook.id());
     }
   }
 

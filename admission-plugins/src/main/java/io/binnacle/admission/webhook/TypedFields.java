@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The fields of an object in a webhook's response. Fields of a wrong type are errors with the
-/// words of Go's decoder, which names the struct that it decodes into.
+/// Reads the fields of an object in a webhook's response. The error for a field of a wrong type is
+/// that of Go's JSON decoder, which names the Go struct.
 ///
-/// @param struct the name of the struct
+/// @param struct the name of the Go struct
 /// @param path the path of the object with a dot at the end
 record TypedFields(ObjectValue object, String struct, String path) {
 
   /// A field has a wrong type.
-  static final class IllTyped extends SpiException {
+  static final class WrongTypeException extends SpiException {
     private static final long serialVersionUID = 1;
 
-    private IllTyped(String message) {
+    private WrongTypeException(String message) {
       super(ErrorKind.CALLER, "ILL_TYPED", message);
     }
   }
@@ -34,34 +34,34 @@ record TypedFields(ObjectValue object, String struct, String path) {
   /// Returns the text of a field; empty if it is absent or null.
   ///
   /// @param type the field's type in Go
-  Optional<String> text(String name, String type) throws IllTyped {
+  Optional<String> text(String name, String type) throws WrongTypeException {
     return field(TextValue.class, name, type).map(TextValue::text);
   }
 
-  boolean flag(String name) throws IllTyped {
+  boolean flag(String name) throws WrongTypeException {
     return field(BoolValue.class, name, "bool").filter(BoolValue::flag).isPresent();
   }
 
-  int integer(String name) throws IllTyped {
+  int integer(String name) throws WrongTypeException {
     Optional<NumberValue.IntegerNumber> integer =
         field(NumberValue.IntegerNumber.class, name, "int32");
     long number = integer.map(NumberValue.IntegerNumber::number).orElse(0L);
     if (number != (int) number) {
-      throw illTyped("number " + number, name, "int32");
+      throw wrongType("number " + number, name, "int32");
     }
     return (int) number;
   }
 
-  /// Returns the fields of an object in this one; empty if it is absent or null.
+  /// Returns the fields of a nested object; empty if it is absent or null.
   ///
   /// @param type the field's type in Go
-  Optional<TypedFields> object(String name, String type) throws IllTyped {
+  Optional<TypedFields> object(String name, String type) throws WrongTypeException {
     String structName = type.substring(type.indexOf('.') + 1);
     return field(ObjectValue.class, name, type)
         .map(value -> new TypedFields(value, structName, path + name + "."));
   }
 
-  List<String> texts(String name) throws IllTyped {
+  List<String> texts(String name) throws WrongTypeException {
     List<String> texts = new ArrayList<>();
     Optional<ListValue> list = field(ListValue.class, name, "[]string");
     for (Value item : list.orElse(ListValue.empty())) {
@@ -70,7 +70,7 @@ record TypedFields(ObjectValue object, String struct, String path) {
     return texts;
   }
 
-  Map<String, String> textsByName(String name) throws IllTyped {
+  Map<String, String> textsByName(String name) throws WrongTypeException {
     Map<String, String> texts = new LinkedHashMap<>();
     ObjectValue members =
         field(ObjectValue.class, name, "map[string]string").orElse(ObjectValue.empty());
@@ -83,12 +83,12 @@ record TypedFields(ObjectValue object, String struct, String path) {
   /// Returns the objects in a list.
   ///
   /// @param type the type of the items in Go
-  List<TypedFields> objects(String name, String type) throws IllTyped {
+  List<TypedFields> objects(String name, String type) throws WrongTypeException {
     List<TypedFields> objects = new ArrayList<>();
     Optional<ListValue> list = field(ListValue.class, name, "[]" + type);
     for (Value item : list.orElse(ListValue.empty())) {
       if (!(item instanceof ObjectValue value)) {
-        throw illTyped(item, name, type);
+        throw wrongType(item, name, type);
       }
       String structName = type.substring(type.indexOf('.') + 1);
       objects.add(new TypedFields(value, structName, path + name + "."));
@@ -96,25 +96,25 @@ record TypedFields(ObjectValue object, String struct, String path) {
     return objects;
   }
 
-  private String text(String name, Value value) throws IllTyped {
+  private String text(String name, Value value) throws WrongTypeException {
     return switch (value) {
       case TextValue text -> text.text();
       case NullValue _ -> "";
-      default -> throw illTyped(value, name, "string");
+      default -> throw wrongType(value, name, "string");
     };
   }
 
   private <T extends Value> Optional<T> field(Class<T> wanted, String name, String type)
-      throws IllTyped {
+      throws WrongTypeException {
     Optional<Value> value = object.get(name).filter(present -> present != NullValue.NULL);
     if (value.isPresent() && !wanted.isInstance(value.get())) {
-      throw illTyped(value.get(), name, type);
+      throw wrongType(value.get(), name, type);
     }
     return value.map(wanted::cast);
   }
 
-  private IllTyped illTyped(Value value, String name, String type) {
-    return illTyped(
+  private WrongTypeException wrongType(Value value, String name, String type) {
+    return wrongType(
         switch (value) {
           case ObjectValue _ -> "object";
           case ListValue _ -> "array";
@@ -128,8 +128,8 @@ record TypedFields(ObjectValue object, String struct, String path) {
         type);
   }
 
-  private IllTyped illTyped(String found, String name, String type) {
-    return new IllTyped(
+  private WrongTypeException wrongType(String found, String name, String type) {
+    return new WrongTypeException(
         "json: cannot unmarshal "
             + found
             + " into Go struct field "

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The admission plugin ValidatingAdmissionWebhook: calls the webhooks of
-/// ValidatingWebhookConfigurations, all at the same time. If several refuse the request, the client
-/// reads what the first one says.
+/// ValidatingWebhookConfigurations concurrently. If several deny the request, the client gets the
+/// error of the first in their order.
 final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle, Checkable {
   private static final String FAILED_OPEN = "failed-open.validating.webhook.admission.k8s.io/";
 

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// A request, and the same request to the equivalent resources that webhooks ask for. Each
+/// A request and its conversions to the versions and groups that the rules of webhooks name. Each
 /// conversion is made once. Confined to one thread.
 final class VersionedRequest {
   private final AdmissionRequest original;
@@ -29,21 +29,21 @@ final class VersionedRequest {
   ///
   /// @param resource empty for the resource that the client addressed
   /// @throws RequestRefused when its objects cannot be converted
-  AdmissionRequest to(Optional<EquivalentResource> resource) throws RequestRefused {
+  AdmissionRequest convertedTo(Optional<EquivalentResource> resource) throws RequestRefused {
     if (resource.isEmpty()) {
       return original;
     }
-    AdmissionRequest known = converted.get(resource.get());
-    if (known != null) {
-      return known;
+    AdmissionRequest cached = converted.get(resource.get());
+    if (cached != null) {
+      return cached;
     }
-    AdmissionRequest made = convert(original, resource.get(), context);
-    converted.put(resource.get(), made);
-    return made;
+    AdmissionRequest result = convert(original, resource.get(), context);
+    converted.put(resource.get(), result);
+    return result;
   }
 
-  /// Returns this request with the object of a converted one. The old object stays as it was: it
-  /// could lose something by the conversion to another version and back.
+  /// Returns this request with the object of a converted request, converted back. Keeps the old
+  /// object, which could lose fields if it were converted back too.
   VersionedRequest withObjectOf(AdmissionRequest changed) throws RequestRefused {
     EquivalentResource addressed = new EquivalentResource(original.resource(), original.kind());
     ObjectValue object = convert(changed, addressed, context).object().orElseThrow();

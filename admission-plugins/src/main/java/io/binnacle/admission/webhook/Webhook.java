@@ -14,9 +14,9 @@ import java.util.function.Function;
 
 /// A webhook of a MutatingWebhookConfiguration or ValidatingWebhookConfiguration.
 ///
-/// @param id tells the webhook from all others of its kind, also from those of the same name
+/// @param id a unique ID, since several webhooks may have the same name
 /// @param configuration the name of the configuration
-/// @param clientConfig tells where the webhook is
+/// @param clientConfig the URL or Service of the webhook, with its CA
 /// @param matchesEquivalents whether the rules also match requests to other versions and groups of
 ///   their resources (`matchPolicy`)
 /// @param conditions the `matchConditions`; empty if there are none
@@ -41,7 +41,7 @@ record Webhook(
     boolean isReinvocable,
     Duration timeout,
     List<String> reviewVersions) {
-  private static final long USUAL_TIMEOUT_SECONDS = 10;
+  private static final long DEFAULT_TIMEOUT_SECONDS = 10;
 
   /// Returns the webhooks of a configuration in their order.
   ///
@@ -88,7 +88,7 @@ record Webhook(
         webhook.text("failurePolicy").orElse("").equals("Ignore"),
         sideEffects.equals("None") || sideEffects.equals("NoneOnDryRun"),
         webhook.text("reinvocationPolicy").orElse("").equals("IfNeeded"),
-        Duration.ofSeconds(webhook.integer("timeoutSeconds").orElse(USUAL_TIMEOUT_SECONDS)),
+        Duration.ofSeconds(webhook.integer("timeoutSeconds").orElse(DEFAULT_TIMEOUT_SECONDS)),
         webhook.items("admissionReviewVersions").stream()
             .filter(TextValue.class::isInstance)
             .map(version -> ((TextValue) version).text())

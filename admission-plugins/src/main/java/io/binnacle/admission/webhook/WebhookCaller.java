@@ -17,13 +17,16 @@ import org.slf4j.LoggerFactory;
 /// Calls webhooks: sends an AdmissionReview, checks the response, and applies the patch in it.
 /// Thread-safe.
 final class WebhookCaller {
+  private static final String PATCH_KEY_PREFIX = "patch.webhook.admission.k8s.io/";
   private static final Logger LOG = LoggerFactory.getLogger(WebhookCaller.class);
   private static final int BAD_REQUEST = 400;
   private static final int OK = 200;
   private static final String MALFORMED_PATCH = "MALFORMED_PATCH";
 
-  /// What a name in an annotation's key may be, beside the name of the webhook.
-  private static final Pattern ANNOTATION =
+  private static final Pattern EMPTY_PATCH = Pattern.compile("\\s*\\[\\s*]\\s*");
+
+  /// The valid keys of audit annotations, without the webhook's name that precedes each.
+  private static final Pattern AUDIT_KEY =
       Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
 
   private final WebhookClient client;
@@ -75,7 +78,7 @@ final class WebhookCaller {
     if (invocation.request().dryRun() && !webhook.supportsDryRun()) {
       return new Outcome.Unsupported(WebhookErrors.dryRunUnsupported(webhook.name()));
     }
-    Optional<String> version = AdmissionReview.firstKnownVersion(webhook.reviewVersions());
+    Optional<String> version = AdmissionReview.firstSupportedVersion(webhook.reviewVersions());
     if (version.isEmpty()) {
       throw new CallFailure(
           "could not create admission objects: webhook does not accept known AdmissionReview"
@@ -85,7 +88,7 @@ final class WebhookCaller {
     AdmissionReview review = new AdmissionReview(version.get(), UUID.randomUUID().toString());
     AdmissionResponse response =
         AdmissionResponse.of(
-            send(webhook, review.of(invocation), context.remainingTime()), review, mutating);
+            send(webhook, review.toValue(invocation), context.remainingTime()), review, mutating);
     annotate(webhook, response, context);
     response.warnings().forEach(context::warn);
     if (!response.allowed()) {
@@ -99,7 +102,7 @@ final class WebhookCaller {
   private ObjectValue send(Webhook webhook, ObjectValue review, Duration remaining)
       throws CallFailure {
     Duration timeout = webhook.timeout().compareTo(remaining) < 0 ? webhook.timeout() : remaining;
-    return client.call(webhook.clientConfig(), review, timeout);
+    return client.call(webhook.name(), webhook.clientConfig(), review, timeout);
   }
 
   private static void annotate(
@@ -108,13 +111,13 @@ final class WebhookCaller {
         .auditAnnotations()
         .forEach(
             (name, value) -> {
-              if (ANNOTATION.matcher(name).matches()) {
+              if (AUDIT_KEY.matcher(name).matches()) {
                 context.annotateAudit(webhook.name() + "/" + name, value);
               } else {
                 LOG.atWarn()
                     .addKeyValue("webhook", webhook.name())
                     .addKeyValue("annotation", name)
-                    .log("a webhook sent an audit annotation whose name is not valid; dropping it");
+                    .log("ignoring an audit annotation of a webhook, since its key is invalid");
               }
             });
   }
@@ -130,8 +133,30 @@ final class WebhookCaller {
       return patchFailure(invocation, response, e);
     }
     requireJsonPatch(response);
+    annotatePatch(invocation, response, context);
     return new Outcome.Allowed(
         patched.object().equals(request.object()) ? Optional.empty() : Optional.of(patched));
+  }
+
+  /// Annotates the audit event with the patch, unless it has no operations. The names need no
+  /// escaping, since they are DNS names.
+  private static void annotatePatch(
+      Invocation invocation, AdmissionResponse response, AdmissionContext context) {
+    String patch = response.patch().utf8();
+    if (EMPTY_PATCH.matcher(patch).matches()) {
+      return;
+    }
+    Webhook webhook = invocation.webhook();
+    int round = context.isReinvocation() ? 1 : 0;
+    context.annotateAudit(
+        PATCH_KEY_PREFIX + "round_" + round + "_index_" + invocation.position(),
+        "{\"configuration\":\""
+            + webhook.configuration()
+            + "\",\"webhook\":\""
+            + webhook.name()
+            + "\",\"patch\":"
+            + patch
+            + ",\"patchType\":\"JSONPatch\"}");
   }
 
   private static Outcome patchFailure(

@@ -21,12 +21,12 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookConfigurationInformer.class);
 
   /// How long requests wait for the first configurations after the start, as in kube-apiserver.
-  private static final Duration FIRST_LOAD = Duration.ofSeconds(10);
+  private static final Duration FIRST_LOAD_TIMEOUT = Duration.ofSeconds(10);
 
   private final Function<ObjectValue, MatchConditions> compiler;
   private final CountDownLatch loaded = new CountDownLatch(1);
 
-  /// The webhooks by the names of their configurations, which are called in that order.
+  /// The webhooks by the names of their configurations, in the order in which they are called.
   private final SortedMap<String, List<Webhook>> byConfiguration = new TreeMap<>();
 
   private boolean isComplete;
@@ -47,7 +47,7 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
 
   private boolean awaitLoaded() {
     try {
-      return loaded.await(FIRST_LOAD.toMillis(), TimeUnit.MILLISECONDS);
+      return loaded.await(FIRST_LOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -63,7 +63,7 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
       LOG.atError()
           .addKeyValue("configuration", key.name())
           .addKeyValue("reason", invalid.getMessage())
-          .log("cannot read a webhook configuration; its previous state stays in force");
+          .log("cannot read a webhook configuration; still using its previous version");
     }
     publishIfComplete();
   }

@@ -7,7 +7,7 @@ import io.binnacle.spi.webhook.WebhookClient.CallFailure;
 import java.util.List;
 import java.util.Optional;
 
-/// The errors that clients get because of webhooks, in kube-apiserver's words.
+/// Creates the errors of webhook calls, in kube-apiserver's words.
 final class WebhookErrors {
   private static final int BAD_REQUEST = 400;
   private static final int INTERNAL_ERROR = 500;
@@ -19,29 +19,32 @@ final class WebhookErrors {
 
   private WebhookErrors() {}
 
-  /// The webhook's response cannot be used. What becomes of the request is up to the
-  /// `failurePolicy`.
+  /// Returns the error for an unusable response. The `failurePolicy` then decides whether the
+  /// request fails.
   ///
-  /// @param reason says why, in kube-apiserver's words
+  /// @param reason why the response is unusable, in kube-apiserver's words
   static CallFailure unusable(String reason) {
     return new CallFailure(reason, SERVICE_UNAVAILABLE);
   }
 
-  /// The webhook refused the request.
+  /// Returns the error for a request that the webhook denied.
   ///
-  /// @param result what the webhook says about it
+  /// @param result the webhook's own error; empty if it gave none
   static Status denied(String webhook, Optional<Status> result) {
     String deniedBy = "admission webhook \"" + webhook + "\" denied the request";
-    Status given = result.orElseGet(() -> Status.failure(BAD_REQUEST, "", ""));
-    String explanation = given.message().isEmpty() ? given.reason() : given.message();
+    Status webhookStatus = result.orElseGet(() -> Status.failure(BAD_REQUEST, "", ""));
+    String explanation =
+        webhookStatus.message().isEmpty() ? webhookStatus.reason() : webhookStatus.message();
     return new Status(
-        given.code() > LAST_HTTP_STATUS ? INTERNAL_ERROR : Math.max(given.code(), BAD_REQUEST),
-        given.reason(),
+        webhookStatus.code() > LAST_HTTP_STATUS
+            ? INTERNAL_ERROR
+            : Math.max(webhookStatus.code(), BAD_REQUEST),
+        webhookStatus.reason(),
         explanation.isEmpty() ? deniedBy + " without explanation" : deniedBy + ": " + explanation,
-        given.details());
+        webhookStatus.details());
   }
 
-  /// The webhook has side effects, which a dry run must not have.
+  /// Returns the error for a dry run that would call a webhook with side effects.
   static Status dryRunUnsupported(String webhook) {
     return Status.failure(
         BAD_REQUEST,
@@ -58,7 +61,7 @@ final class WebhookErrors {
             new Status.Details("", "", "", "", List.of(new Status.Cause("", message, "")), 0)));
   }
 
-  /// The client no longer waits.
+  /// Returns the error for a request whose timeout has passed.
   static Status timeout() {
     return new Status(
         504,
@@ -67,8 +70,9 @@ final class WebhookErrors {
         Optional.of(new Status.Details("", "", "", "", List.of(), 0)));
   }
 
-  /// The webhook's `matchConditions` could not be evaluated. Unlike other errors of admission, this
-  /// one has no name for an object that will get a generated one.
+  /// Returns the error for `matchConditions` that cannot be evaluated. Unlike
+  /// [io.binnacle.admission.AdmissionErrors#forbidden], it does not name a new object by its
+  /// `generateName`.
   static Status forbidden(AdmissionRequest request, String reason) {
     GroupVersionResource resource = request.resource();
     String name = request.key().name();

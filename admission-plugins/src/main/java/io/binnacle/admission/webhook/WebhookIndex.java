@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// All webhooks of one kind in the order in which they are called. Finds those whose rules match a
-/// request by one look-up, however many there are: the first request of each sort fills the index.
-/// Thread-safe.
+/// request, and caches the result for later requests with the same attributes. Thread-safe.
 final class WebhookIndex {
-  /// More than there are sorts of requests, unless the served resources change all the time.
-  private static final int MAX_ADDRESSES = 20_000;
+  /// The number of cached results at which the cache is cleared. Usually there are fewer distinct
+  /// requests.
+  private static final int MAX_CACHED = 20_000;
 
   private final List<Webhook> webhooks;
-  private final Map<RequestAddress, List<Match>> matches = new ConcurrentHashMap<>();
+  private final Map<RequestAttributes, List<Match>> cachedMatches = new ConcurrentHashMap<>();
 
   /// A webhook with a rule that matches a request.
   ///
-  /// @param position the place of the webhook among all, from 0
+  /// @param position the index of the webhook among all webhooks of its kind
   /// @param equivalent the resource that the rule names, if the request is to another version or
   ///   group of it
   record Match(Webhook webhook, int position, Optional<EquivalentResource> equivalent) {}
@@ -35,27 +35,28 @@ final class WebhookIndex {
     if (webhooks.isEmpty()) {
       return List.of();
     }
-    RequestAddress address = RequestAddress.of(request, context.equivalentResources());
-    List<Match> known = matches.get(address);
-    if (known != null) {
-      return known;
+    RequestAttributes attributes = RequestAttributes.of(request, context.equivalentResources());
+    List<Match> cached = cachedMatches.get(attributes);
+    if (cached != null) {
+      return cached;
     }
-    if (matches.size() >= MAX_ADDRESSES) {
-      matches.clear();
+    if (cachedMatches.size() >= MAX_CACHED) {
+      cachedMatches.clear();
     }
-    List<Match> found = search(address);
-    matches.put(address, found);
+    List<Match> found = search(attributes);
+    cachedMatches.put(attributes, found);
     return found;
   }
 
-  private List<Match> search(RequestAddress address) {
+  private List<Match> search(RequestAttributes attributes) {
     List<Match> found = new ArrayList<>();
     for (int i = 0; i < webhooks.size(); i++) {
       Webhook webhook = webhooks.get(i);
-      if (webhook.rules().stream().anyMatch(rule -> rule.matches(address, address.resource()))) {
+      if (webhook.rules().stream()
+          .anyMatch(rule -> rule.matches(attributes, attributes.resource()))) {
         found.add(new Match(webhook, i, Optional.empty()));
       } else if (webhook.matchesEquivalents()) {
-        Optional<EquivalentResource> equivalent = equivalent(webhook, address);
+        Optional<EquivalentResource> equivalent = equivalent(webhook, attributes);
         if (equivalent.isPresent()) {
           found.add(new Match(webhook, i, equivalent));
         }
@@ -65,12 +66,13 @@ final class WebhookIndex {
   }
 
   /// Returns the equivalent resource that a rule matches; the first rule decides.
-  private static Optional<EquivalentResource> equivalent(Webhook webhook, RequestAddress address) {
+  private static Optional<EquivalentResource> equivalent(
+      Webhook webhook, RequestAttributes attributes) {
     return webhook.rules().stream()
         .flatMap(
             rule ->
-                address.equivalents().stream()
-                    .filter(equivalent -> rule.matches(address, equivalent.resource())))
+                attributes.equivalents().stream()
+                    .filter(equivalent -> rule.matches(attributes, equivalent.resource())))
         .findFirst();
   }
 }

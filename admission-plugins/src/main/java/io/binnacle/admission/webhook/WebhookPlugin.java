@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /// Offers the admission plugins `mutating-admission-webhook` and `validating-admission-webhook`.
-/// They come after all plugins that are not configured by objects, so that webhooks see what these
-/// have filled in.
+/// They run after the plugins that set defaults, so that webhooks receive complete objects.
 public final class WebhookPlugin implements Plugin {
 
   /// The configuration of either plugin.
@@ -20,7 +19,9 @@ public final class WebhookPlugin implements Plugin {
   public record WebhookSettings(Optional<Path> kubeConfigFile) {}
 
   private record Factory(
-      String name, int order, BiFunction<Optional<Path>, PluginContext, AdmissionPlugin> maker)
+      String name,
+      int order,
+      BiFunction<Optional<Path>, PluginContext, AdmissionPlugin> constructor)
       implements AdmissionFactory<WebhookSettings> {
 
     @Override
@@ -30,7 +31,7 @@ public final class WebhookPlugin implements Plugin {
 
     @Override
     public AdmissionPlugin create(WebhookSettings settings, PluginContext context) {
-      return maker.apply(settings.kubeConfigFile(), context);
+      return constructor.apply(settings.kubeConfigFile(), context);
     }
   }
 
@@ -43,13 +44,19 @@ public final class WebhookPlugin implements Plugin {
             (kubeconfig, context) ->
                 new MutatingAdmissionWebhook(
                     new ConfiguredWebhooks(
-                        "mutatingwebhookconfigurations", true, kubeconfig, context))),
+                        "mutatingwebhookconfigurations",
+                        /* mutating= */ true,
+                        kubeconfig,
+                        context))),
         new Factory(
             "validating-admission-webhook",
             6_400,
             (kubeconfig, context) ->
                 new ValidatingAdmissionWebhook(
                     new ConfiguredWebhooks(
-                        "validatingwebhookconfigurations", false, kubeconfig, context))));
+                        "validatingwebhookconfigurations",
+                        /* mutating= */ false,
+                        kubeconfig,
+                        context))));
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A rule of a webhook: the requests that it is called for.
+/// A rule of a webhook configuration: which requests the webhook is called for.
 ///
 /// @param operations names of operations, or `*`
 /// @param groups API groups, or `*`
@@ -72,7 +72,7 @@ record WebhookRule(
   /// Returns whether the rule matches a request.
   ///
   /// @param resource the resource of the request, or an equivalent one
-  boolean matches(RequestAddress request, GroupVersionResource resource) {
+  boolean matches(RequestAttributes request, GroupVersionResource resource) {
     return matchesScope(request.clusterScoped())
         && contains(operations, request.operation().name())
         && contains(groups, resource.group())

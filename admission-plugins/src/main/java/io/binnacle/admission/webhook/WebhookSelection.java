@@ -29,19 +29,19 @@ final class WebhookSelection {
         || !selectsNamespace(webhook.namespaceSelector(), original, context)) {
       return Optional.empty();
     }
-    AdmissionRequest converted = request.to(match.equivalent());
+    AdmissionRequest converted = request.convertedTo(match.equivalent());
     return webhook.conditions().isEmpty()
             || meetsConditions(webhook, webhook.conditions().get(), original, converted, context)
         ? Optional.of(new Invocation(webhook, match.position(), converted, original))
         : Optional.empty();
   }
 
-  /// Returns whether the object is selected as it was or as it will be.
+  /// Returns whether the selector matches the old or the new object.
   private static boolean selectsObject(LabelSelector selector, AdmissionRequest request) {
     if (selector.selectsEverything()) {
       return true;
     }
-    // The options of a connection have no labels, not even none.
+    // The object of a connect request is its options, which no selector matches.
     return request.operation() != Operation.CONNECT
         && (request.object().filter(selector::selects).isPresent()
             || request.oldObject().filter(selector::selects).isPresent());

@@ -1,5 +1,5 @@
 /// Mutating and validating admission webhooks: matches requests with the webhooks of the stored
-/// configurations, calls those webhooks and applies what they answer.
+/// configurations, calls those webhooks and applies the patches in their responses.
 @NullMarked
 package io.binnacle.admission.webhook;
 

@@ -35,7 +35,7 @@ class LimitRangerTest {
     return Notation.object("{metadata: {name: x, namespace: ns}, spec: " + spec + "}");
   }
 
-  private String fault(GroupVersionResource resource, String spec) throws SpiException {
+  private String error(GroupVersionResource resource, String spec) throws SpiException {
     return switch (plugin.validate(Requests.create(resource, object(spec)))) {
       case Verdict.Allowed allowed -> "";
       case Verdict.Denied denied -> {
@@ -123,17 +123,17 @@ class LimitRangerTest {
     range("r", "{type: Container, " + bound + "}");
     String expected = why.isEmpty() ? "" : "pods \"x\" is forbidden: " + why;
 
-    assertThat(fault(PODS, "{containers: [{name: a, resources: " + resources + "}]}"))
+    assertThat(error(PODS, "{containers: [{name: a, resources: " + resources + "}]}"))
         .isEqualTo(expected);
-    assertThat(fault(PODS, "{initContainers: [{name: a, resources: " + resources + "}]}"))
+    assertThat(error(PODS, "{initContainers: [{name: a, resources: " + resources + "}]}"))
         .isEqualTo(expected);
   }
 
   @Test
-  void severalFaultsOfOneRangeAreToldTogetherAndEachOnce() throws SpiException {
+  void severalErrorsOfOneRangeAreToldTogetherAndEachOnce() throws SpiException {
     range("r", "{type: Container, min: {cpu: '1'}, max: {memory: 1Gi}}");
 
-    assertThat(fault(PODS, "{containers: [{name: a}, {name: b}]}"))
+    assertThat(error(PODS, "{containers: [{name: a}, {name: b}]}"))
         .isEqualTo(
             "pods \"x\" is forbidden: [minimum cpu usage per Container is 1.  No request is"
                 + " specified, maximum memory usage per Container is 1Gi.  No limit is"
@@ -173,7 +173,7 @@ class LimitRangerTest {
             + own
             + "}";
 
-    assertThat(fault(PODS, pod))
+    assertThat(error(PODS, pod))
         .isEqualTo(
             limit.isEmpty()
                 ? ""
@@ -205,7 +205,7 @@ class LimitRangerTest {
   void claimsStayWithinTheirBounds(String size, String why) throws SpiException {
     range("r", "{type: PersistentVolumeClaim, min: {storage: 1Gi}, max: {storage: 10Gi}}");
 
-    assertThat(fault(CLAIMS, "{resources: {requests: {storage: " + size + "}}}"))
+    assertThat(error(CLAIMS, "{resources: {requests: {storage: " + size + "}}}"))
         .isEqualTo(why.isEmpty() ? "" : "persistentvolumeclaims \"x\" is forbidden: " + why);
   }
 

@@ -49,7 +49,7 @@ class ResourceQuotaAdmissionTest {
     return Notation.object("{metadata: {name: x, namespace: ns}, " + rest + "}");
   }
 
-  private String fault(AdmissionRequest request) throws SpiException {
+  private String error(AdmissionRequest request) throws SpiException {
     return switch (plugin.validate(request)) {
       case Verdict.Allowed allowed -> "";
       case Verdict.Denied denied -> {
@@ -134,7 +134,7 @@ class ResourceQuotaAdmissionTest {
         "{" + (plain ? hard.toString().replaceAll(demanded, "") : hard) + "}",
         "{" + (plain ? used.toString().replaceAll(demanded, "") : used) + "}");
 
-    assertThat(fault(Requests.create(resource(resource), object(rest)))).isEmpty();
+    assertThat(error(Requests.create(resource(resource), object(rest)))).isEmpty();
 
     ObjectValue now = used();
     StringBuilder told = new StringBuilder();
@@ -169,7 +169,7 @@ class ResourceQuotaAdmissionTest {
       throws SpiException {
     quota("{}", hard, used);
 
-    assertThat(fault(Requests.create(PODS, object("spec: " + spec))))
+    assertThat(error(Requests.create(PODS, object("spec: " + spec))))
         .isEqualTo("pods \"x\" is forbidden: " + why);
     assertThat(client.writes()).isZero();
   }
@@ -179,7 +179,7 @@ class ResourceQuotaAdmissionTest {
     client.put(
         QUOTAS, "{metadata: {name: q, namespace: ns}, spec: {hard: {pods: '0'}}, status: {}}");
 
-    assertThat(fault(Requests.create(PODS, object("spec: {}")))).isEmpty();
+    assertThat(error(Requests.create(PODS, object("spec: {}")))).isEmpty();
   }
 
   @Test
@@ -187,7 +187,7 @@ class ResourceQuotaAdmissionTest {
     quota("{}", "{requests.cpu: '1'}", "{requests.cpu: '0'}");
 
     assertThat(
-            fault(
+            error(
                 Requests.create(
                     PODS,
                     object("spec: {resources: {requests: {cpu: 300m}}, containers: [{name: a}]}"))))
@@ -231,7 +231,7 @@ class ResourceQuotaAdmissionTest {
   void aQuotaIsForWhatItsScopesSay(String spec, String pod, boolean charged) throws SpiException {
     quota(spec, "{pods: '1'}", "{pods: '0'}");
 
-    assertThat(fault(Requests.create(PODS, object("spec: " + pod)))).isEmpty();
+    assertThat(error(Requests.create(PODS, object("spec: " + pod)))).isEmpty();
     assertThat(used().text("pods")).contains(charged ? "1" : "0");
   }
 
@@ -256,7 +256,7 @@ class ResourceQuotaAdmissionTest {
         "{persistentvolumeclaims: '1'}",
         "{persistentvolumeclaims: '0'}");
 
-    assertThat(fault(Requests.create(CLAIMS, object(rest)))).isEmpty();
+    assertThat(error(Requests.create(CLAIMS, object(rest)))).isEmpty();
     assertThat(used().text("persistentvolumeclaims")).contains(charged ? "1" : "0");
   }
 
@@ -268,11 +268,11 @@ class ResourceQuotaAdmissionTest {
   void anUpdateIsChargedForWhatItAdds() throws SpiException {
     quota("{}", "{requests.storage: 10Gi}", "{requests.storage: 7Gi}");
 
-    assertThat(fault(Requests.update(CLAIMS, claim("8Gi"), claim("5Gi")))).isEmpty();
+    assertThat(error(Requests.update(CLAIMS, claim("8Gi"), claim("5Gi")))).isEmpty();
     assertThat(used().text("requests.storage")).contains("10Gi");
-    assertThat(fault(Requests.update(CLAIMS, claim("1Gi"), claim("5Gi")))).isEmpty();
+    assertThat(error(Requests.update(CLAIMS, claim("1Gi"), claim("5Gi")))).isEmpty();
     assertThat(used().text("requests.storage")).contains("10Gi");
-    assertThat(fault(Requests.update(CLAIMS, claim("6Gi"), claim("5Gi"))))
+    assertThat(error(Requests.update(CLAIMS, claim("6Gi"), claim("5Gi"))))
         .isEqualTo(
             "persistentvolumeclaims \"x\" is forbidden: exceeded quota: q, requested:"
                 + " requests.storage=1Gi, used: requests.storage=10Gi, limited:"
@@ -287,7 +287,7 @@ class ResourceQuotaAdmissionTest {
             "spec: {resources: {requests: {storage: 5Gi}}}, status: {allocatedResources: {storage:"
                 + " 8Gi}}");
 
-    assertThat(fault(Requests.at("status", Requests.update(CLAIMS, grown, claim("5Gi")))))
+    assertThat(error(Requests.at("status", Requests.update(CLAIMS, grown, claim("5Gi")))))
         .isEmpty();
     assertThat(used().text("requests.storage")).contains("13Gi");
   }
@@ -297,10 +297,10 @@ class ResourceQuotaAdmissionTest {
     quota("{}", "{pods: '1'}", "{pods: '0'}");
     AdmissionRequest request = Requests.create(PODS, object("spec: {}"));
 
-    assertThat(fault(Requests.dry(request))).isEmpty();
+    assertThat(error(Requests.dry(request))).isEmpty();
     assertThat(used().text("pods")).contains("0");
-    assertThat(fault(request)).isEmpty();
-    assertThat(fault(Requests.dry(request))).startsWith("pods \"x\" is forbidden: exceeded quota");
+    assertThat(error(request)).isEmpty();
+    assertThat(error(Requests.dry(request))).startsWith("pods \"x\" is forbidden: exceeded quota");
   }
 
   @Test
@@ -311,7 +311,7 @@ class ResourceQuotaAdmissionTest {
         "{metadata: {name: r, namespace: ns}, spec: {}, status: {hard: {count/pods: '0'}, used:"
             + " {count/pods: '0'}}}");
 
-    assertThat(fault(Requests.create(PODS, object("spec: {}")))).contains("exceeded quota: r,");
+    assertThat(error(Requests.create(PODS, object("spec: {}")))).contains("exceeded quota: r,");
     assertThat(used().text("pods")).contains("0");
   }
 }

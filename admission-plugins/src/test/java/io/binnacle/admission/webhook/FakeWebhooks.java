@@ -66,7 +66,7 @@ final class FakeWebhooks implements PluginContext, ObjectReader, WebhookClient {
     return this;
   }
 
-  /// Returns an answer's `patch`, as [FakeAdmission] understands it.
+  /// Returns an answer's `patch`, as [io.binnacle.admission.FakeAdmission] understands it.
   static String patch(String patch) {
     String encoded = Base64.getEncoder().encodeToString(patch.getBytes(StandardCharsets.UTF_8));
     return "{allowed: true, patchType: JSONPatch, patch: '" + encoded + "'}";

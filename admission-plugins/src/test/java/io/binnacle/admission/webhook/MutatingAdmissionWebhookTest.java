@@ -3,6 +3,7 @@ package io.binnacle.admission.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.admission.FakeAdmission;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -86,13 +87,30 @@ class MutatingAdmissionWebhookTest {
                 "mutation.webhook.admission.k8s.io/round_0_index_1",
                 "{\"configuration\":\"a\",\"webhook\":\"second.example.com\",\"mutated\":false}",
                 "mutation.webhook.admission.k8s.io/round_0_index_2",
-                "{\"configuration\":\"b\",\"webhook\":\"third.example.com\",\"mutated\":true}"));
+                "{\"configuration\":\"b\",\"webhook\":\"third.example.com\",\"mutated\":true}",
+                "patch.webhook.admission.k8s.io/round_0_index_0",
+                "{\"configuration\":\"a\",\"webhook\":\"first.example.com\",\"patch\":{one: 1},"
+                    + "\"patchType\":\"JSONPatch\"}",
+                "patch.webhook.admission.k8s.io/round_0_index_2",
+                "{\"configuration\":\"b\",\"webhook\":\"third.example.com\",\"patch\":{three: 3},"
+                    + "\"patchType\":\"JSONPatch\"}"));
     assertThat(admission.calls)
         .extracting(call -> call.webhook() + " " + call.result() + " " + call.code())
         .containsExactly(
             "first.example.com ALLOWED 200",
             "second.example.com ALLOWED 200",
             "third.example.com ALLOWED 200");
+  }
+
+  @Test
+  void anEmptyPatchIsNotRecorded() {
+    webhooks.store("a", "{url: it}");
+    webhooks.answer("it", FakeWebhooks.patch("[]"));
+
+    assertThat(mutate()).isInstanceOf(Mutation.Unchanged.class);
+
+    assertThat(admission.annotations)
+        .containsOnlyKeys("mutation.webhook.admission.k8s.io/round_0_index_0");
   }
 
   @Test

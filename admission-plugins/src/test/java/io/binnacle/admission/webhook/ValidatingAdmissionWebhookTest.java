@@ -2,6 +2,7 @@ package io.binnacle.admission.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.admission.FakeAdmission;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
 import io.binnacle.spi.admission.Verdict;
@@ -51,7 +52,7 @@ class ValidatingAdmissionWebhookTest {
   private static FakeWebhooks.Answer together(CyclicBarrier all, FakeWebhooks.Answer answer) {
     return review -> {
       try {
-        all.await(30, TimeUnit.SECONDS);
+        all.await(60, TimeUnit.SECONDS);
       } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
         throw new AssertionError("the others were not called meanwhile", e);
       }

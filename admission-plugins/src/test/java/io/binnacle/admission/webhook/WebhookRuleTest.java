@@ -60,8 +60,8 @@ class WebhookRuleTest {
     String[] path = words[3].split("/", -1);
     GroupVersionResource resource =
         new GroupVersionResource(words[1].equals("core") ? "" : words[1], words[2], path[0]);
-    RequestAddress address =
-        new RequestAddress(
+    RequestAttributes attributes =
+        new RequestAttributes(
             Operation.valueOf(words[0]),
             resource,
             path.length == 1 ? "" : path[1],
@@ -75,6 +75,6 @@ class WebhookRuleTest {
                 .putAll(Notation.object(wide))
                 .putAll(Notation.object(rule))
                 .build());
-    assertThat(parsed.matches(address, resource)).isEqualTo(expected);
+    assertThat(parsed.matches(attributes, resource)).isEqualTo(expected);
   }
 }

@@ -2,11 +2,11 @@ package io.binnacle.auth.anonymous;
 
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.AuthenticatorFactory;
-import io.binnacle.spi.model.UserInfo;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// Offers the authenticator `anonymous`, which authenticates requests without credentials as the
 /// user `system:anonymous`.
@@ -16,8 +16,11 @@ public final class AnonymousPlugin implements Plugin {
     return List.of(new Factory());
   }
 
-  /// An empty configuration.
-  public record Configuration() {}
+  /// @param configFile a file with an AuthenticationConfiguration, whose section `anonymous` may
+  ///   limit anonymous requests to some paths
+  /// @param enabled whether anonymous requests are accepted (`--anonymous-auth`); must not be set
+  ///   if the file has the section
+  public record Configuration(Optional<Path> configFile, Optional<Boolean> enabled) {}
 
   private static final class Factory implements AuthenticatorFactory<Configuration> {
     @Override
@@ -32,12 +35,7 @@ public final class AnonymousPlugin implements Plugin {
 
     @Override
     public Authenticator create(Configuration configuration, PluginContext context) {
-      UserInfo anonymous = UserInfo.of(UserInfo.ANONYMOUS, UserInfo.ALL_UNAUTHENTICATED);
-      return credentials ->
-          // A wrong token leads to a 401, not to an anonymous request.
-          credentials.bearerToken().isPresent()
-              ? AuthenticationResult.noOpinion()
-              : new AuthenticationResult.Authenticated(anonymous);
+      return new AnonymousAuthenticator(configuration, context);
     }
   }
 }

@@ -1,25 +1,22 @@
 package io.binnacle.auth.serviceaccount;
 
+import io.binnacle.auth.TokenCache;
 import io.binnacle.auth.serviceaccount.TokenClaims.Reference;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
+import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.model.UserInfo;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// Authenticates service accounts by their tokens: signature, audience and time must be valid, and
 /// the objects that the token is bound to must still exist. As in kube-apiserver, a successful
@@ -31,53 +28,74 @@ final class ServiceAccountAuthenticator implements Authenticator {
   private static final Duration LEEWAY = Duration.ofMinutes(1);
 
   private static final Duration CACHE_DURATION = Duration.ofSeconds(10);
-  private static final int CACHE_SIZE = 4_096;
+
+  /// The context for credentials without a request; ignores warnings and annotations.
+  private static final AuthenticationContext NO_REQUEST =
+      new AuthenticationContext() {
+        @Override
+        public void warn(String text) {}
+
+        @Override
+        public void annotateAudit(String key, String value) {}
+      };
 
   private final TokenVerifier tokenVerifier;
   private final TokenBindingValidator bindingValidator;
+  private final Optional<LegacyTokenValidator> legacyValidator;
+  private final TokenMetrics metrics;
   private final Clock clock;
 
-  /// Successful results by the hash of token and audiences. Guarded by itself.
-  private final Map<String, CachedResult> cachedResults =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, CachedResult> eldest) {
-          return size() > CACHE_SIZE;
-        }
-      };
+  /// The successful results.
+  private final TokenCache<CachedResult> cachedResults = new TokenCache<>();
 
-  private record CachedResult(AuthenticationResult result, Instant validUntil) {}
+  /// @param trust the issuers, audiences and keys with which the token was verified
+  private record CachedResult(AuthenticationResult result, TokenNotes notes, TokenTrust trust) {}
 
+  /// @param legacyValidator checks the tokens in Secrets; empty if only their signature is checked
   ServiceAccountAuthenticator(
-      TokenVerifier tokenVerifier, TokenBindingValidator bindingValidator, Clock clock) {
+      TokenVerifier tokenVerifier,
+      TokenBindingValidator bindingValidator,
+      Optional<LegacyTokenValidator> legacyValidator,
+      TokenMetrics metrics,
+      Clock clock) {
     this.tokenVerifier = tokenVerifier;
     this.bindingValidator = bindingValidator;
+    this.legacyValidator = legacyValidator;
+    this.metrics = metrics;
     this.clock = clock;
   }
 
   @Override
   public AuthenticationResult authenticate(Credentials credentials) throws SpiException {
+    return authenticate(credentials, NO_REQUEST);
+  }
+
+  @Override
+  public AuthenticationResult authenticate(Credentials credentials, AuthenticationContext context)
+      throws SpiException {
     if (credentials.bearerToken().isEmpty()) {
       return AuthenticationResult.noOpinion();
     }
     String token = credentials.bearerToken().get();
-    String key = hash(token, credentials.audiences());
+    String key = TokenCache.key(token, credentials.audiences());
     Instant now = clock.instant();
-    synchronized (cachedResults) {
-      CachedResult cached = cachedResults.get(key);
-      if (cached != null && now.isBefore(cached.validUntil())) {
-        return cached.result();
-      }
+    TokenTrust trust = tokenVerifier.trust();
+    Optional<CachedResult> cached =
+        cachedResults.find(key, now).filter(known -> known.trust().equals(trust));
+    if (cached.isPresent()) {
+      cached.get().notes().addTo(context);
+      return cached.get().result();
     }
     try {
       Optional<TokenClaims> claims = tokenVerifier.verify(token);
       if (claims.isEmpty()) {
         return AuthenticationResult.noOpinion();
       }
-      AuthenticationResult result = authenticate(claims.get(), credentials.audiences(), now);
-      synchronized (cachedResults) {
-        cachedResults.put(key, new CachedResult(result, now.plus(CACHE_DURATION)));
-      }
+      TokenNotes notes = new TokenNotes();
+      AuthenticationResult result =
+          authenticate(claims.get(), token, credentials.audiences(), now, notes);
+      cachedResults.put(key, new CachedResult(result, notes, trust), now.plus(CACHE_DURATION));
+      notes.addTo(context);
       return result;
     } catch (InvalidTokenException invalid) {
       return new AuthenticationResult.Rejected(invalid.reason());
@@ -85,8 +103,16 @@ final class ServiceAccountAuthenticator implements Authenticator {
   }
 
   private AuthenticationResult authenticate(
-      TokenClaims claims, Set<String> requestedAudiences, Instant now)
+      TokenClaims claims,
+      String token,
+      Set<String> requestedAudiences,
+      Instant now,
+      TokenNotes notes)
       throws InvalidTokenException, SpiException {
+    if (claims.audiences().isEmpty()) {
+      notes.annotate("legacy-token", claims.userName());
+      metrics.legacy().increment();
+    }
     List<String> audiences = tokenVerifier.audiences(claims, requestedAudiences);
     if (claims.notBefore().filter(time -> now.plus(LEEWAY).isBefore(time)).isPresent()) {
       throw new InvalidTokenException("service account token is not valid yet");
@@ -97,8 +123,39 @@ final class ServiceAccountAuthenticator implements Authenticator {
     if (claims.issued().filter(time -> now.plus(LEEWAY).isBefore(time)).isPresent()) {
       throw new InvalidTokenException("service account token is issued in the future");
     }
-    bindingValidator.check(claims);
+    if (claims.legacySecret().isPresent()) {
+      if (legacyValidator.isPresent()) {
+        legacyValidator.get().check(claims, token, notes);
+      }
+    } else {
+      bindingValidator.check(claims);
+      if (claims.isPermanent() && legacyValidator.isPresent()) {
+        // The controller of tokens put it into a Secret.
+        legacyValidator.get().checkTokenInSecret(claims, notes);
+      }
+      reportAge(claims, now, notes);
+    }
     return new AuthenticationResult.Authenticated(user(claims), Set.copyOf(audiences));
+  }
+
+  /// Reports clients that use an outdated token. Projected tokens are valid for a year, because
+  /// some clients read them only once.
+  private void reportAge(TokenClaims claims, Instant now, TokenNotes notes) {
+    if (claims.warnAfter().isEmpty()) {
+      return;
+    }
+    Instant warnAfter = claims.warnAfter().get();
+    if (now.isAfter(warnAfter)) {
+      notes.annotate(
+          "stale-token",
+          "subject: "
+              + claims.userName()
+              + ", seconds after warning threshold: "
+              + (now.getEpochSecond() - warnAfter.getEpochSecond()));
+      metrics.stale().increment();
+    } else {
+      metrics.valid().increment();
+    }
   }
 
   private static UserInfo user(TokenClaims claims) {
@@ -110,7 +167,7 @@ final class ServiceAccountAuthenticator implements Authenticator {
     }
     String namespace = claims.namespace();
     return new UserInfo(
-        "system:serviceaccount:" + namespace + ":" + claims.account().name(),
+        claims.userName(),
         claims.account().uid(),
         List.of("system:serviceaccounts", "system:serviceaccounts:" + namespace),
         extra);
@@ -120,20 +177,6 @@ final class ServiceAccountAuthenticator implements Authenticator {
     extra.put(EXTRA_PREFIX + kind + "-name", List.of(reference.name()));
     if (!reference.uid().isEmpty()) {
       extra.put(EXTRA_PREFIX + kind + "-uid", List.of(reference.uid()));
-    }
-  }
-
-  private static String hash(String token, Set<String> audiences) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(token.getBytes(StandardCharsets.UTF_8));
-      for (String audience : new TreeSet<>(audiences)) {
-        digest.update((byte) 0);
-        digest.update(audience.getBytes(StandardCharsets.UTF_8));
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
   }
 }

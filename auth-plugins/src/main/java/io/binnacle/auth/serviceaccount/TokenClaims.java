@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// @param namespace the namespace of the service account
 /// @param audiences the audiences that the token is valid for
 /// @param account the service account
+/// @param warnAfter the time by which the client should have refreshed the token; empty if the
+///   token has no such claim
+/// @param legacySecret the Secret that contains the token, if kube-controller-manager created it
 record TokenClaims(
     String id,
     String namespace,
@@ -24,7 +27,13 @@ record TokenClaims(
     Reference account,
     Optional<Reference> pod,
     Optional<Reference> secret,
-    Optional<Reference> node) {
+    Optional<Reference> node,
+    Optional<Instant> warnAfter,
+    Optional<String> legacySecret) {
+  /// The issuer of the tokens that kube-controller-manager puts into Secrets.
+  static final String LEGACY_ISSUER = "kubernetes/serviceaccount";
+
+  private static final String LEGACY_PREFIX = "kubernetes.io/serviceaccount/";
 
   /// An object that the token is bound to, with its UID when the token was issued.
   record Reference(String name, String uid) {}
@@ -41,7 +50,57 @@ record TokenClaims(
         reference(kubernetes, "serviceaccount").orElse(new Reference("", "")),
         reference(kubernetes, "pod"),
         reference(kubernetes, "secret"),
-        reference(kubernetes, "node"));
+        reference(kubernetes, "node"),
+        kubernetes.get("warnafter") instanceof Number seconds && seconds.longValue() != 0
+            ? Optional.of(Instant.ofEpochSecond(seconds.longValue()))
+            : Optional.empty(),
+        Optional.empty());
+  }
+
+  /// @throws InvalidTokenException when a claim is missing or contradicts another
+  static TokenClaims ofLegacy(JWTClaimsSet claims) throws InvalidTokenException {
+    if (text(claims.getSubject()).isEmpty()) {
+      throw new InvalidTokenException("sub claim is missing");
+    }
+    String namespace = legacyClaim(claims, "namespace", "namespace");
+    String secret = legacyClaim(claims, "secret.name", "secretName");
+    String account = legacyClaim(claims, "service-account.name", "serviceAccountName");
+    String uid = legacyClaim(claims, "service-account.uid", "serviceAccountUID");
+    if (!claims.getSubject().equals("system:serviceaccount:" + namespace + ":" + account)) {
+      throw new InvalidTokenException("sub claim is invalid");
+    }
+    return new TokenClaims(
+        "",
+        namespace,
+        claims.getAudience(),
+        time(claims.getExpirationTime()),
+        time(claims.getNotBeforeTime()),
+        time(claims.getIssueTime()),
+        new Reference(account, uid),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(secret));
+  }
+
+  /// Returns whether the token is in a Secret and does not expire.
+  boolean isPermanent() {
+    return secret.isPresent() && expires.isEmpty();
+  }
+
+  /// Returns the user name of the service account.
+  String userName() {
+    return "system:serviceaccount:" + namespace + ":" + account.name();
+  }
+
+  private static String legacyClaim(JWTClaimsSet claims, String name, String nameInErrors)
+      throws InvalidTokenException {
+    String text = text(claims.getClaim(LEGACY_PREFIX + name));
+    if (text.isEmpty()) {
+      throw new InvalidTokenException(nameInErrors + " claim is missing");
+    }
+    return text;
   }
 
   private static Map<?, ?> members(@Nullable Object claim) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies issuer, signature and audiences of service account tokens. Thread-safe.
@@ -29,16 +30,32 @@ final class TokenVerifier {
   private static final String INVALID_SIGNATURE =
       "go-jose/go-jose: error in cryptographic primitive";
 
-  private final TokenTrust trust;
+  private final Supplier<TokenTrust> trust;
 
-  /// A verifier for each trusted key, by the key's ID.
-  private final Map<String, JWSVerifier> verifiers = new LinkedHashMap<>();
+  private volatile Keys keys;
 
-  TokenVerifier(TokenTrust trust) throws SpiException {
-    this.trust = trust;
-    for (PublicKey key : trust.keys()) {
-      verifiers.put(keyId(key), newVerifier(key));
+  /// The trusted keys.
+  ///
+  /// @param verifiers a verifier for each key, by the key's ID
+  private record Keys(List<PublicKey> trusted, Map<String, JWSVerifier> verifiers) {
+    static Keys of(List<PublicKey> trusted) throws SpiException {
+      Map<String, JWSVerifier> verifiers = new LinkedHashMap<>();
+      for (PublicKey key : trusted) {
+        verifiers.put(keyId(key), newVerifier(key));
+      }
+      return new Keys(trusted, verifiers);
     }
+  }
+
+  /// @param trust the current issuers, audiences and keys
+  TokenVerifier(Supplier<TokenTrust> trust) throws SpiException {
+    this.trust = trust;
+    this.keys = Keys.of(trust.get().keys());
+  }
+
+  /// Returns the current issuers, audiences and keys.
+  TokenTrust trust() {
+    return trust.get();
   }
 
   private static String keyId(PublicKey key) {
@@ -69,7 +86,7 @@ final class TokenVerifier {
   /// Verifies the signature of a token and returns its claims; empty for a token of another issuer.
   ///
   /// @throws InvalidTokenException when this server is the issuer, but the signature is wrong
-  Optional<TokenClaims> verify(String token) throws InvalidTokenException {
+  Optional<TokenClaims> verify(String token) throws InvalidTokenException, SpiException {
     SignedJWT parsed;
     JWTClaimsSet claims;
     try {
@@ -78,7 +95,9 @@ final class TokenVerifier {
     } catch (ParseException foreign) {
       return Optional.empty();
     }
-    if (claims.getIssuer() == null || !trust.issuers().contains(claims.getIssuer())) {
+    boolean isLegacy = TokenClaims.LEGACY_ISSUER.equals(claims.getIssuer());
+    if (!isLegacy
+        && (claims.getIssuer() == null || !trust().issuers().contains(claims.getIssuer()))) {
       return Optional.empty();
     }
     Collection<JWSVerifier> candidates = verifiersFor(parsed.getHeader().getKeyID());
@@ -87,13 +106,18 @@ final class TokenVerifier {
     }
     for (JWSVerifier verifier : candidates) {
       if (hasValidSignature(parsed, verifier)) {
-        return Optional.of(TokenClaims.of(claims));
+        return Optional.of(isLegacy ? TokenClaims.ofLegacy(claims) : TokenClaims.of(claims));
       }
     }
     throw new InvalidTokenException(INVALID_SIGNATURE);
   }
 
-  private Collection<JWSVerifier> verifiersFor(@Nullable String id) {
+  private Collection<JWSVerifier> verifiersFor(@Nullable String id) throws SpiException {
+    List<PublicKey> trusted = trust().keys();
+    if (!trusted.equals(keys.trusted())) {
+      keys = Keys.of(trusted);
+    }
+    Map<String, JWSVerifier> verifiers = keys.verifiers();
     if (id == null || id.isEmpty()) {
       return verifiers.values();
     }
@@ -115,15 +139,15 @@ final class TokenVerifier {
   /// @throws InvalidTokenException when the token is valid for none of them
   List<String> audiences(TokenClaims claims, Set<String> requested) throws InvalidTokenException {
     List<String> tokenAudiences =
-        claims.audiences().isEmpty() ? trust.audiences() : claims.audiences();
-    Collection<String> wanted = requested.isEmpty() ? trust.audiences() : requested;
-    List<String> common = tokenAudiences.stream().filter(wanted::contains).toList();
+        claims.audiences().isEmpty() ? trust().audiences() : claims.audiences();
+    Collection<String> targetAudiences = requested.isEmpty() ? trust().audiences() : requested;
+    List<String> common = tokenAudiences.stream().filter(targetAudiences::contains).toList();
     if (common.isEmpty()) {
       throw new InvalidTokenException(
           "token audiences "
               + quoted(tokenAudiences)
               + " is invalid for the target audiences "
-              + quoted(wanted));
+              + quoted(targetAudiences));
     }
     return common;
   }

@@ -7,18 +7,18 @@ import io.binnacle.spi.authentication.AuthenticatorFactory;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Offers the authenticator `token-file`.
+/// Offers the authenticators `token-file` and `password-file`.
 public final class TokenFilePlugin implements Plugin {
   @Override
   public List<AuthenticatorFactory<?>> authenticators() {
-    return List.of(new Factory());
+    return List.of(new TokenFactory(), new PasswordFactory());
   }
 
-  /// @param file the token file, with lines of `token,user,uid,"group1,group2"`, as
-  ///   kube-apiserver's `--token-auth-file` accepts them
+  /// @param file the file, with lines of `token,user,uid,"group1,group2"`, as kube-apiserver's
+  ///   `--token-auth-file` accepts them, or with passwords instead of tokens
   public record Configuration(Path file) {}
 
-  private static final class Factory implements AuthenticatorFactory<Configuration> {
+  private static final class TokenFactory implements AuthenticatorFactory<Configuration> {
     @Override
     public String name() {
       return "token-file";
@@ -31,7 +31,24 @@ public final class TokenFilePlugin implements Plugin {
 
     @Override
     public Authenticator create(Configuration configuration, PluginContext context) {
-      return new TokenFileAuthenticator(configuration.file());
+      return new TokenFileAuthenticator(configuration.file(), context);
+    }
+  }
+
+  private static final class PasswordFactory implements AuthenticatorFactory<Configuration> {
+    @Override
+    public String name() {
+      return "password-file";
+    }
+
+    @Override
+    public Class<Configuration> configType() {
+      return Configuration.class;
+    }
+
+    @Override
+    public Authenticator create(Configuration configuration, PluginContext context) {
+      return new PasswordFileAuthenticator(configuration.file(), context);
     }
   }
 }

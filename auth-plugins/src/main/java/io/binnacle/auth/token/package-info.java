@@ -1,4 +1,4 @@
-/// Authenticates users by tokens from a file.
+/// Authenticates users by tokens or passwords from a file.
 @NullMarked
 package io.binnacle.auth.token;
 

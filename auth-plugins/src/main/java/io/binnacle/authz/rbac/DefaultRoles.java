@@ -26,14 +26,23 @@ final class DefaultRoles {
 
   private DefaultRoles() {}
 
+  /// Read on first use, and shared by all servers in a process.
+  private static final class Parsed {
+    static final List<ObjectValue> OBJECTS = read();
+  }
+
   static List<ObjectValue> objects() {
+    return Parsed.OBJECTS;
+  }
+
+  private static List<ObjectValue> read() {
     DefaultRoles parser = new DefaultRoles();
     readFile()
         .lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .forEach(parser::parseLine);
     parser.finishObject();
-    return parser.objects;
+    return List.copyOf(parser.objects);
   }
 
   private static String readFile() {
@@ -153,14 +162,14 @@ final class DefaultRoles {
     if (autoUpdateOff || wanted.items(field).isEmpty()) {
       return existing;
     }
-    List<Value> all = new ArrayList<>(existing.items(field));
+    List<Value> merged = new ArrayList<>(existing.items(field));
     for (Value part : wanted.items(field)) {
-      if (!all.contains(part)) {
-        all.add(part);
+      if (!merged.contains(part)) {
+        merged.add(part);
       }
     }
-    return all.size() == existing.items(field).size()
+    return merged.size() == existing.items(field).size()
         ? existing
-        : existing.with(field, new ListValue(all));
+        : existing.with(field, new ListValue(merged));
   }
 }

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 
 /// Allows requests by the roles that are bound to the user. Roles and bindings are cached and kept
 /// up to date by watches. Thread-safe.
@@ -32,11 +31,8 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
   /// The rules of Roles and ClusterRoles. The key of a ClusterRole has no namespace.
   private final Map<ObjectKey, List<PolicyRule>> roles = new ConcurrentHashMap<>();
 
-  private final Map<ObjectKey, RoleBinding> clusterRoleBindings = new ConcurrentHashMap<>();
-
-  /// The RoleBindings by namespace.
-  private final Map<String, Map<ObjectKey, RoleBinding>> roleBindings = new ConcurrentHashMap<>();
-
+  private final BindingIndex clusterRoleBindings = new BindingIndex();
+  private final BindingIndex roleBindings = new BindingIndex();
   private final List<ObjectReader.Following> watches = new ArrayList<>();
 
   RbacAuthorizer(ObjectReader objects) {
@@ -45,111 +41,29 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
 
   @Override
   public void start() throws SpiException {
-    for (String resource : List.of("roles", "clusterroles")) {
-      follow(resource, roles, (key, object) -> PolicyRule.of(object));
-    }
-    follow(
-        "clusterrolebindings",
-        clusterRoleBindings,
-        (key, object) -> RoleBinding.of(object, key.namespace()));
-    watches.add(objects.follow(rbacResource("rolebindings"), new NamespacedBindings()));
+    follow("roles", new RoleRules());
+    follow("clusterroles", new RoleRules());
+    follow("clusterrolebindings", clusterRoleBindings);
+    follow("rolebindings", roleBindings);
   }
 
-  private <T> void follow(
-      String resource, Map<ObjectKey, T> target, BiFunction<ObjectKey, ObjectValue, T> converter)
-      throws SpiException {
-    watches.add(objects.follow(rbacResource(resource), new ObjectMirror<>(target, converter)));
+  /// Keeps a cache up to date. The server responds to a change of a role or binding only after the
+  /// cache has it, so that the next request is authorized by the new rules.
+  private void follow(String resource, ObjectMirror.Target target) throws SpiException {
+    watches.add(
+        objects.followBeforeResponse(
+            new GroupVersionResource(GROUP, "v1", resource), new ObjectMirror(target)));
   }
 
-  private static GroupVersionResource rbacResource(String resource) {
-    return new GroupVersionResource(GROUP, "v1", resource);
-  }
-
-  /// Mirrors the objects of a resource into a map. After the watch restarted, objects that are not
-  /// reported again have been deleted.
-  private static final class ObjectMirror<T> implements ObjectReader.Observer {
-    private final Map<ObjectKey, T> target;
-    private final BiFunction<ObjectKey, ObjectValue, T> converter;
-
-    /// The keys of this resource in `target`, which may also have objects of another resource.
-    private final Set<ObjectKey> mirroredKeys = new LinkedHashSet<>();
-
-    /// The keys that were reported since the watch began or restarted, until the list is complete.
-    private final Set<ObjectKey> reportedKeys = new LinkedHashSet<>();
-
-    private boolean initialList = true;
-
-    ObjectMirror(Map<ObjectKey, T> target, BiFunction<ObjectKey, ObjectValue, T> converter) {
-      this.target = target;
-      this.converter = converter;
+  private final class RoleRules implements ObjectMirror.Target {
+    @Override
+    public void put(ObjectKey key, ObjectValue object) {
+      roles.put(key, PolicyRule.of(object));
     }
 
     @Override
-    public void changed(ObjectKey key, ObjectValue object) {
-      target.put(key, converter.apply(key, object));
-      mirroredKeys.add(key);
-      if (initialList) {
-        reportedKeys.add(key);
-      }
-    }
-
-    @Override
-    public void removed(ObjectKey key) {
-      target.remove(key);
-      mirroredKeys.remove(key);
-    }
-
-    @Override
-    public void restarted() {
-      initialList = true;
-      reportedKeys.clear();
-    }
-
-    @Override
-    public void synced() {
-      for (ObjectKey key : List.copyOf(mirroredKeys)) {
-        if (!reportedKeys.contains(key)) {
-          removed(key);
-        }
-      }
-      initialList = false;
-      reportedKeys.clear();
-    }
-  }
-
-  /// Mirrors the role bindings, grouped by namespace.
-  private final class NamespacedBindings implements ObjectReader.Observer {
-    private final Map<ObjectKey, RoleBinding> all = new ConcurrentHashMap<>();
-    private final ObjectMirror<RoleBinding> mirror =
-        new ObjectMirror<>(all, (key, object) -> RoleBinding.of(object, key.namespace()));
-
-    @Override
-    public void changed(ObjectKey key, ObjectValue object) {
-      mirror.changed(key, object);
-      namespaceBindings(key).put(key, RoleBinding.of(object, key.namespace()));
-    }
-
-    @Override
-    public void removed(ObjectKey key) {
-      mirror.removed(key);
-      namespaceBindings(key).remove(key);
-    }
-
-    @Override
-    public void restarted() {
-      mirror.restarted();
-    }
-
-    @Override
-    public void synced() {
-      mirror.synced();
-      roleBindings
-          .values()
-          .forEach(namespaceBindings -> namespaceBindings.keySet().retainAll(all.keySet()));
-    }
-
-    private Map<ObjectKey, RoleBinding> namespaceBindings(ObjectKey key) {
-      return roleBindings.computeIfAbsent(key.namespace(), n -> new ConcurrentHashMap<>());
+    public void remove(ObjectKey key) {
+      roles.remove(key);
     }
   }
 
@@ -162,32 +76,38 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
   public Decision authorize(AccessRequest request) {
     String namespace = request instanceof ResourceAccess access ? access.namespace() : "";
     Set<String> errors = new LinkedHashSet<>();
-    for (RoleBinding binding : bindingsFor(namespace)) {
-      Optional<RoleBinding.Subject> subject = binding.matchingSubject(request.user());
-      if (subject.isPresent()) {
-        for (PolicyRule rule : rules(binding, errors)) {
-          if (rule.allows(request)) {
-            return new Decision.Allow(
-                "RBAC: allowed by " + binding.description() + " to " + subject.get().description());
-          }
-        }
+    Optional<Decision> allowed =
+        clusterRoleBindings.search(request.user(), "", binding -> allow(binding, request, errors));
+    if (allowed.isEmpty() && !namespace.isEmpty()) {
+      allowed =
+          roleBindings.search(
+              request.user(), namespace, binding -> allow(binding, request, errors));
+    }
+    return allowed.orElseGet(
+        () -> new Decision.NoOpinion(errors.isEmpty() ? "" : "RBAC: " + aggregate(errors)));
+  }
+
+  private Optional<Decision> allow(RoleBinding binding, AccessRequest request, Set<String> errors) {
+    for (PolicyRule rule : rules(binding, errors)) {
+      if (rule.allows(request)) {
+        return binding
+            .matchingSubject(request.user())
+            .map(
+                subject ->
+                    new Decision.Allow(
+                        "RBAC: allowed by "
+                            + binding.description()
+                            + " to "
+                            + subject.description()));
       }
     }
-    return new Decision.NoOpinion(errors.isEmpty() ? "" : "RBAC: " + aggregate(errors));
+    return Optional.empty();
   }
 
   /// Joins several errors as Go's `Aggregate` does.
   private static String aggregate(Set<String> errors) {
-    String all = String.join(", ", errors);
-    return errors.size() > 1 ? "[" + all + "]" : all;
-  }
-
-  private List<RoleBinding> bindingsFor(String namespace) {
-    List<RoleBinding> all = new ArrayList<>(clusterRoleBindings.values());
-    if (!namespace.isEmpty()) {
-      all.addAll(roleBindings.getOrDefault(namespace, Map.of()).values());
-    }
-    return all;
+    String joined = String.join(", ", errors);
+    return errors.size() > 1 ? "[" + joined + "]" : joined;
   }
 
   /// Returns the rules of the role that a binding refers to. If the role does not exist, adds an
@@ -209,17 +129,19 @@ final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObjects {
     List<RuleSet.ResourceRule> resources = new ArrayList<>();
     List<RuleSet.PathRule> paths = new ArrayList<>();
     Set<String> errors = new LinkedHashSet<>();
-    for (RoleBinding binding : bindingsFor(namespace)) {
-      if (binding.matchingSubject(user).isPresent()) {
-        for (PolicyRule rule : rules(binding, errors)) {
-          if (!rule.paths().isEmpty()) {
-            paths.add(new RuleSet.PathRule(rule.verbs(), rule.paths()));
-          }
-          if (!rule.resources().isEmpty()) {
-            resources.add(
-                new RuleSet.ResourceRule(
-                    rule.verbs(), rule.groups(), rule.resources(), rule.names()));
-          }
+    List<RoleBinding> bindings = new ArrayList<>(clusterRoleBindings.of(user, ""));
+    if (!namespace.isEmpty()) {
+      bindings.addAll(roleBindings.of(user, namespace));
+    }
+    for (RoleBinding binding : bindings) {
+      for (PolicyRule rule : rules(binding, errors)) {
+        if (!rule.paths().isEmpty()) {
+          paths.add(new RuleSet.PathRule(rule.verbs(), rule.paths()));
+        }
+        if (!rule.resources().isEmpty()) {
+          resources.add(
+              new RuleSet.ResourceRule(
+                  rule.verbs(), rule.groups(), rule.resources(), rule.names()));
         }
       }
     }

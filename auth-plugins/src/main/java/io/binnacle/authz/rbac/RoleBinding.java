@@ -39,14 +39,16 @@ record RoleBinding(
       if (value instanceof ObjectValue subject) {
         String name = subject.text("name").orElse("");
         switch (subject.text("kind").orElse("")) {
-          case "User" -> subjects.add(new Subject(false, name, describe("User", name)));
-          case "Group" -> subjects.add(new Subject(true, name, describe("Group", name)));
+          case "User" ->
+              subjects.add(new Subject(/* isGroup= */ false, name, describe("User", name)));
+          case "Group" ->
+              subjects.add(new Subject(/* isGroup= */ true, name, describe("Group", name)));
           case "ServiceAccount" -> {
             String accountNamespace =
                 subject.text("namespace").filter(n -> !n.isEmpty()).orElse(namespace);
             subjects.add(
                 new Subject(
-                    false,
+                    /* isGroup= */ false,
                     "system:serviceaccount:" + accountNamespace + ":" + name,
                     describe("ServiceAccount", name + "/" + accountNamespace)));
           }

@@ -8,18 +8,25 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.binnacle.authz.TestContext;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PublicKey;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
@@ -28,12 +35,14 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,24 +106,70 @@ class ServiceAccountAuthenticatorTest {
             "metadata", ObjectValue.builder().put("name", name).put("uid", uid).build()));
   }
 
+  private final List<String> used = new ArrayList<>();
+
+  private final TestContext context = new TestContext();
+  private final List<PublicKey> trustedKeys = new ArrayList<>(List.of(KEY.getPublic()));
+
   private ServiceAccountAuthenticator authenticator() throws SpiException {
+    TokenMetrics metrics = TokenMetrics.of(context.meters());
     return new ServiceAccountAuthenticator(
         new TokenVerifier(
-            new TokenTrust(List.of(ISSUER), List.of("api"), List.of(KEY.getPublic()))),
+            () -> new TokenTrust(List.of(ISSUER), List.of("api"), List.copyOf(trustedKeys))),
         new TokenBindingValidator(new Objects(), new Time()),
+        Optional.of(
+            new LegacyTokenValidator(
+                new Objects(),
+                new Time(),
+                (secret, day) -> used.add(secret.name() + " " + day),
+                metrics)),
+        metrics,
         new Time());
+  }
+
+  /// Authenticates twice, and returns what the second request gets from the cache: warnings as they
+  /// are, annotations with their keys.
+  private List<String> notes(String token) throws SpiException {
+    List<String> notes = new ArrayList<>();
+    AuthenticationContext request =
+        new AuthenticationContext() {
+          @Override
+          public void warn(String text) {
+            notes.add(text);
+          }
+
+          @Override
+          public void annotateAudit(String key, String value) {
+            notes.add(key + "=" + value);
+          }
+        };
+    ServiceAccountAuthenticator authenticator = authenticator();
+    Credentials credentials = credentials(token);
+    var _ = authenticator.authenticate(credentials, request);
+    notes.clear();
+    var _ = authenticator.authenticate(credentials, request);
+    return notes;
+  }
+
+  private Map<String, Integer> counted() {
+    Map<String, Integer> counted = new TreeMap<>();
+    context.counters().forEach((name, count) -> counted.put(name.strip(), (int) count.sum()));
+    return counted;
   }
 
   private static AuthenticationResult ask(
       ServiceAccountAuthenticator authenticator, String token, String... audiences)
       throws SpiException {
-    return authenticator.authenticate(
-        new Credentials(
-            Optional.of(token),
-            List.of(),
-            Map.of(),
-            InetAddress.getLoopbackAddress(),
-            Set.of(audiences)));
+    return authenticator.authenticate(credentials(token, audiences));
+  }
+
+  private static Credentials credentials(String token, String... audiences) {
+    return new Credentials(
+        Optional.of(token),
+        List.of(),
+        Map.of(),
+        InetAddress.getLoopbackAddress(),
+        Set.of(audiences));
   }
 
   private static Map<String, Object> reference(String name, String uid) {
@@ -193,6 +248,24 @@ class ServiceAccountAuthenticatorTest {
             new AuthenticationResult.Rejected("go-jose/go-jose: error in cryptographic primitive"));
   }
 
+  @Test
+  void aTokenIsGoodUntilItsKeyIsRemoved() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    ServiceAccountAuthenticator authenticator = authenticator();
+    KeyPair added = pair();
+    String old = token(Map.of());
+    String renewed = signed(claims(Map.of()).build(), added);
+    assertThat(ask(authenticator, old)).isInstanceOf(AuthenticationResult.Authenticated.class);
+
+    trustedKeys.add(added.getPublic());
+    assertThat(ask(authenticator, old)).isInstanceOf(AuthenticationResult.Authenticated.class);
+    assertThat(ask(authenticator, renewed)).isInstanceOf(AuthenticationResult.Authenticated.class);
+
+    trustedKeys.removeFirst();
+    assertThat(ask(authenticator, old)).isInstanceOf(AuthenticationResult.Rejected.class);
+    assertThat(ask(authenticator, renewed)).isInstanceOf(AuthenticationResult.Authenticated.class);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -264,5 +337,146 @@ class ServiceAccountAuthenticatorTest {
     assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Authenticated.class);
     now = NOW.plus(Duration.ofSeconds(10));
     assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Rejected.class);
+  }
+
+  private static JWTClaimsSet.Builder legacyClaims() {
+    return new JWTClaimsSet.Builder()
+        .issuer("kubernetes/serviceaccount")
+        .subject("system:serviceaccount:ns:sa")
+        .claim("kubernetes.io/serviceaccount/namespace", "ns")
+        .claim("kubernetes.io/serviceaccount/secret.name", "sa-token")
+        .claim("kubernetes.io/serviceaccount/service-account.name", "sa")
+        .claim("kubernetes.io/serviceaccount/service-account.uid", "u1");
+  }
+
+  private void legacySecret(String token, String label) {
+    objects.put(
+        "secrets/sa-token",
+        ObjectValue.empty()
+            .withAt(Value.of("today"), "metadata", "labels", label)
+            .withAt(
+                Value.of(
+                    Base64.getEncoder().encodeToString(token.getBytes(StandardCharsets.UTF_8))),
+                "data",
+                "token"));
+  }
+
+  @Test
+  void aTokenThatItsSecretHasIsGood() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    String token = signed(legacyClaims().build(), KEY);
+    legacySecret(token, "any");
+
+    assertThat(ask(authenticator(), token))
+        .isEqualTo(
+            new AuthenticationResult.Authenticated(
+                new UserInfo(
+                    "system:serviceaccount:ns:sa",
+                    "u1",
+                    List.of("system:serviceaccounts", "system:serviceaccounts:ns"),
+                    Map.of()),
+                Set.of("api")));
+    assertThat(used).containsExactly("sa-token 2026-01-01");
+  }
+
+  @Test
+  void aTokenThatItsSecretDoesNotHaveIsRejected() throws SpiException {
+    String token = signed(legacyClaims().build(), KEY);
+    String other = signed(legacyClaims().subject("system:serviceaccount:ns:admin").build(), KEY);
+
+    assertThat(ask(authenticator(), token))
+        .isEqualTo(new AuthenticationResult.Rejected("Token has been invalidated"));
+    legacySecret("another", "any");
+    assertThat(ask(authenticator(), token))
+        .isEqualTo(new AuthenticationResult.Rejected("Token does not match server's copy"));
+    legacySecret(token, "any");
+    assertThat(ask(authenticator(), token))
+        .isEqualTo(new AuthenticationResult.Rejected("serviceaccounts \"sa\" not found"));
+    object("serviceaccounts", "sa", "u2");
+    assertThat(ask(authenticator(), token))
+        .isEqualTo(
+            new AuthenticationResult.Rejected("ServiceAccount UID (u2) does not match claim (u1)"));
+    object("serviceaccounts", "sa", "u1");
+    legacySecret(token, "kubernetes.io/legacy-token-invalid-since");
+    assertThat(ask(authenticator(), token)).isInstanceOf(AuthenticationResult.Rejected.class);
+    assertThat(ask(authenticator(), other))
+        .isEqualTo(new AuthenticationResult.Rejected("sub claim is invalid"));
+  }
+
+  @Test
+  void aTokenInASecretIsNotedAndCounted() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    String token = signed(legacyClaims().build(), KEY);
+    legacySecret(token, "any");
+
+    assertThat(notes(token))
+        .containsExactly(
+            "authentication.k8s.io/legacy-token=system:serviceaccount:ns:sa",
+            "authentication.k8s.io/legacy-token-manual-secret=sa-token");
+    objects.computeIfPresent(
+        "serviceaccounts/sa",
+        (_, account) ->
+            account.with("secrets", ListValue.of(ObjectValue.of("name", Value.of("sa-token")))));
+    assertThat(notes(token))
+        .containsExactly(
+            "authentication.k8s.io/legacy-token=system:serviceaccount:ns:sa",
+            "authentication.k8s.io/legacy-token-autogenerated-secret=sa-token",
+            "Use tokens from the TokenRequest API or manually created secret-based tokens instead"
+                + " of auto-generated secret-based tokens.");
+    legacySecret(token, "kubernetes.io/legacy-token-invalid-since");
+    assertThat(notes(token)).isEmpty();
+    assertThat(counted())
+        .isEqualTo(
+            Map.of(
+                "serviceaccount_legacy_tokens", 4,
+                "serviceaccount_legacy_manual_token_uses", 1,
+                "serviceaccount_legacy_auto_token_uses", 1,
+                "serviceaccount_invalid_legacy_auto_token_uses", 2));
+  }
+
+  /// As this server's own controller makes it.
+  @Test
+  void aPermanentTokenIsTrackedToo() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    object("secrets", "own", "u3");
+    String token =
+        signed(
+            claims(Map.of("secret", reference("own", "u3")))
+                .audience(List.of())
+                .expirationTime(null)
+                .build(),
+            KEY);
+
+    assertThat(notes(token))
+        .containsExactly(
+            "authentication.k8s.io/legacy-token=system:serviceaccount:ns:sa",
+            "authentication.k8s.io/legacy-token-manual-secret=own");
+    assertThat(used).containsExactly("own 2026-01-01");
+    objects.computeIfPresent(
+        "secrets/own",
+        (_, secret) ->
+            secret.withAt(
+                Value.of("2026-01-01"),
+                "metadata",
+                "labels",
+                "kubernetes.io/legacy-token-invalid-since"));
+    assertThat(ask(authenticator(), token))
+        .isInstanceOfSatisfying(
+            AuthenticationResult.Rejected.class,
+            rejected -> assertThat(rejected.reason()).contains("has been marked invalid"));
+  }
+
+  @Test
+  void aTokenThatShouldHaveBeenRefreshedIsNotedAndCounted() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+
+    assertThat(notes(token(Map.of("warnafter", NOW.getEpochSecond() - 30))))
+        .containsExactly(
+            "authentication.k8s.io/stale-token=subject: system:serviceaccount:ns:sa,"
+                + " seconds after warning threshold: 30");
+    assertThat(notes(token(Map.of("warnafter", NOW.getEpochSecond() + 30)))).isEmpty();
+    assertThat(notes(token(Map.of()))).isEmpty();
+    assertThat(counted())
+        .isEqualTo(Map.of("serviceaccount_stale_tokens", 1, "serviceaccount_valid_tokens", 1));
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.auth.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.auth.FakeContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Credentials;
@@ -32,7 +33,7 @@ class TokenFileAuthenticatorTest {
 
   private TokenFileAuthenticator reading(String... lines) throws Exception {
     Files.writeString(file(), String.join("\n", lines));
-    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file());
+    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakeContext());
     authenticator.start();
     return authenticator;
   }
@@ -55,6 +56,7 @@ class TokenFileAuthenticatorTest {
             "t1,alice,1",
             "",
             " , ,,",
+            "# a comment",
             "t2,bob,2,devs",
             "t3,carol,3,\"devs,ops\"",
             "t4 , dave , 4 , \"a, b\" , , ",
@@ -90,7 +92,7 @@ class TokenFileAuthenticatorTest {
       delimiter = '|',
       value = {
         "t1,alice|a line needs at least token, user and uid",
-        "# no comments|a line needs at least token, user and uid",
+        "no comment|a line needs at least token, user and uid",
         ",alice,1|the token is empty",
         "t0,alice,1|duplicate token",
         "t1,alice,\"1|a quotation mark is not closed",
@@ -114,12 +116,16 @@ class TokenFileAuthenticatorTest {
         "t1,alice,1,\u201Cdevs\u201D|has typographic quotation marks",
         "Total,,3006|has a token without a user name",
         "Token,User,UID|is treated as a header line",
+        "#t1,alice,1|is a comment",
       })
   void aLineThatSaysSomethingElseThanItSeemsToIsTakenWithAWarning(String line, String warning)
       throws Exception {
     Files.writeString(file(), line + "\nt2,bob,2\n");
     List<String> warnings = new ArrayList<>();
-    assertThat(new TokenFile(file(), warnings::add).read()).containsKey("t2");
+    assertThat(new UserFile(file(), UserFile.Secret.TOKEN, warnings::add).read())
+        .extracting(UserFile.Entry::secret)
+        .contains("t2")
+        .doesNotContain("#t1");
     assertThat(warnings).singleElement().asString().startsWith(file() + ":1: " + warning);
   }
 
@@ -136,7 +142,7 @@ class TokenFileAuthenticatorTest {
   void aByteOrderMarkIsNoPartOfTheFirstToken(String encoding) throws Exception {
     Files.write(
         file(), "\uFEFFt1,j\u00FCrgen,1\r\nt2,bob,2\r\n".getBytes(Charset.forName(encoding)));
-    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file());
+    TokenFileAuthenticator authenticator = new TokenFileAuthenticator(file(), new FakeContext());
     authenticator.start();
     assertThat(user(authenticator, "t1").name()).isEqualTo("j\u00FCrgen");
     assertThat(user(authenticator, "t2").name()).isEqualTo("bob");
@@ -148,7 +154,8 @@ class TokenFileAuthenticatorTest {
       Files.write(file(), "t1,alice,1\nt2,j\u00FCrgen,2\n".getBytes(other));
       assertThat(
               catchThrowableOfType(
-                  SpiException.class, () -> new TokenFileAuthenticator(file()).check()))
+                  SpiException.class,
+                  () -> new TokenFileAuthenticator(file(), new FakeContext()).check()))
           .hasMessageStartingWith(file() + ":")
           .hasMessageEndingWith("save the file as UTF-8");
     }
@@ -157,7 +164,9 @@ class TokenFileAuthenticatorTest {
   @Test
   void aFileThatCannotBeReadIsNamed() {
     SpiException failure =
-        catchThrowableOfType(SpiException.class, () -> new TokenFileAuthenticator(file()).start());
+        catchThrowableOfType(
+            SpiException.class,
+            () -> new TokenFileAuthenticator(file(), new FakeContext()).start());
     assertThat(failure.getMessage())
         .startsWith(file() + ": the token file cannot be read (")
         .doesNotContain("\n");

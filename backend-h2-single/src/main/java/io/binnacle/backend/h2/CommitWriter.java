@@ -7,6 +7,7 @@ import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,7 @@ final class CommitWriter {
   private final Journal journal;
   private final RevisionTimeline timeline;
   private final JournalApplier applier;
+  private final UnaryOperator<Bytes> offload;
   private final BiConsumer<String, Throwable> whenFailed;
   private final RecentLatencies syncLatencies = new RecentLatencies();
   private final LinkedBlockingQueue<PendingWrite<?>> waiting = new LinkedBlockingQueue<>();
@@ -42,14 +45,17 @@ final class CommitWriter {
   private volatile Optional<StorageException> stopCause = Optional.empty();
   private volatile Consumer<List<StoreRevision>> whenDurable = revisions -> {};
 
+  /// @param offload moves a new value out of the heap if it is large
   CommitWriter(
       Journal journal,
       RevisionTimeline timeline,
       JournalApplier applier,
+      UnaryOperator<Bytes> offload,
       BiConsumer<String, Throwable> whenFailed) {
     this.journal = journal;
     this.timeline = timeline;
     this.applier = applier;
+    this.offload = offload;
     this.whenFailed = whenFailed;
     // A dedicated platform thread that is never interrupted, because an interrupt would close the
     // journal.
@@ -137,7 +143,7 @@ final class CommitWriter {
   }
 
   private void writeBatch(List<PendingWrite<?>> writes) throws IOException {
-    WriteBatch batch = new WriteBatch(timeline.newest());
+    WriteBatch batch = new WriteBatch(timeline.newest(), offload);
     List<Runnable> responses = new ArrayList<>(writes.size());
     for (PendingWrite<?> write : writes) {
       responses.add(write.addTo(batch));

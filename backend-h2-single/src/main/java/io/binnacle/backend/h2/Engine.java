@@ -7,6 +7,7 @@ import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.mvcc.EntryTree;
+import io.binnacle.mvcc.LargeValues;
 import io.binnacle.mvcc.LiveDataQuota;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
@@ -17,10 +18,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The storage engine of an open store: its tables, journal, writer and leases, which are opened,
 /// started and closed together. Thread-safe.
 final class Engine {
+  private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
+
   /// The revision of an empty store.
   static final long FIRST_REVISION = 1;
 
@@ -33,14 +38,18 @@ final class Engine {
   private final LiveDataQuota storageQuota;
 
   private Engine(
-      Tables tables, Journal journal, Recovery recovery, BiConsumer<String, Throwable> whenFailed) {
+      Tables tables,
+      Journal journal,
+      Recovery recovery,
+      LargeValues largeValues,
+      BiConsumer<String, Throwable> whenFailed) {
     this.tables = tables;
     this.journal = journal;
     this.timeline =
         new RevisionTimeline(
             new StoreRevision(recovery.revision(), recovery.state(), List.of()),
             recovery.compactedRevision(),
-            new TableHistory(tables));
+            new TableHistory(tables, largeValues));
     this.applier =
         new JournalApplier(
             tables,
@@ -49,9 +58,16 @@ final class Engine {
             journal.lastFrame(), // `open` has applied all frames.
             recovery.compactedRevision(),
             recovery.cleanedRevision());
-    this.writer = new CommitWriter(journal, timeline, applier, whenFailed);
+    LiveDataQuota quota = new LiveDataQuota(recovery.state(), recovery.quota());
+    this.storageQuota = quota;
+    this.writer =
+        new CommitWriter(
+            journal,
+            timeline,
+            applier,
+            value -> largeValues.offloadNew(value, quota.used()),
+            whenFailed);
     this.leases = new H2Leases(writer, recovery.leases(), recovery.lastLeaseId(), recovery.state());
-    this.storageQuota = new LiveDataQuota(recovery.state(), recovery.quota());
     writer.whenDurable(
         revisions -> {
           leases.updateAttachedKeys(revisions);
@@ -75,20 +91,29 @@ final class Engine {
     Tables tables = Tables.open(directory);
     try {
       Tables.Metadata metadata = tables.metadata();
-      Journal.OpenResult opened =
+      Journal.OpenResult openResult =
           Journal.open(journalDirectory, tablesFile, metadata.appliedFrame());
       Journal.forceDirectory(directory);
-      Recovery recovery = new Recovery(metadata, tables.leases());
+      LargeValues largeValues =
+          LargeValues.in(
+              directory,
+              reason ->
+                  LOG.atWarn()
+                      .addKeyValue("reason", reason)
+                      .log(
+                          "large values stay in the heap until the disk has space; free some, or"
+                              + " enlarge it"));
+      Recovery recovery = new Recovery(metadata, tables.leases(), largeValues);
       tables.visitRows(recovery::addStored);
       recovery.checkComplete(tablesFile);
       if (recovery.foundRowsOfInterruptedApply()) {
         tables.deleteAbove(metadata.revision());
       }
-      if (!opened.unappliedFrames().isEmpty()) {
-        tables.apply(opened.unappliedFrames());
-        opened.unappliedFrames().forEach(recovery::add);
+      if (!openResult.unappliedFrames().isEmpty()) {
+        tables.apply(openResult.unappliedFrames());
+        openResult.unappliedFrames().forEach(recovery::add);
       }
-      return new Engine(tables, opened.journal(), recovery, whenFailed);
+      return new Engine(tables, openResult.journal(), recovery, largeValues, whenFailed);
     } catch (IOException e) {
       tables.abandon();
       throw e;
@@ -156,6 +181,7 @@ final class Engine {
   /// The state of the store, rebuilt while the files are read.
   private static final class Recovery {
     private final SortedMap<Long, Long> leases;
+    private final LargeValues largeValues;
     private EntryTree state = EntryTree.empty();
     private long revision;
     private long compactedRevision;
@@ -168,7 +194,8 @@ final class Engine {
 
     private boolean foundRowsOfInterruptedApply;
 
-    Recovery(Tables.Metadata metadata, SortedMap<Long, Long> leases) {
+    Recovery(Tables.Metadata metadata, SortedMap<Long, Long> leases, LargeValues largeValues) {
+      this.largeValues = largeValues;
       this.revision = metadata.revision();
       this.compactedRevision = metadata.compactedRevision();
       this.cleanedRevision = metadata.cleanedRevision();
@@ -210,7 +237,8 @@ final class Engine {
     }
 
     void add(Row row) {
-      state = row.deleted() ? state.without(row.key()) : state.with(row.entry());
+      state =
+          row.deleted() ? state.without(row.key()) : state.with(row.entry(largeValues::offload));
     }
 
     void add(Frame frame) {

@@ -44,7 +44,8 @@ final class H2Backend implements StorageBackend {
     this.directory = directory;
     this.whenFailed = whenFailed;
     this.maintenance = new H2Maintenance(this, directory, commitLatencies);
-    this.compaction = new HistoryCompaction(this, history);
+    // Older history is in the tables, not in memory.
+    this.compaction = new HistoryCompaction(this, history, () -> 0);
   }
 
   @Override

@@ -88,7 +88,8 @@ final class H2Leases implements Leases {
       return true;
     }
 
-    /// The same, but only if the lease has expired.
+    /// Marks the lease as ending if it has expired. Returns false if it has not, or is ending
+    /// already.
     synchronized boolean markEndingIfExpired() {
       return remainingNanos() == 0 && markEnding();
     }
@@ -150,7 +151,7 @@ final class H2Leases implements Leases {
               ActiveLease lease = find(id);
               boolean marked = lease.markEnding();
               if (marked) {
-                end(lease, batch);
+                addEnd(lease, batch);
               }
               return marked;
             },
@@ -212,7 +213,7 @@ final class H2Leases implements Leases {
   }
 
   /// Adds the end of a lease and the deletion of its keys to a batch.
-  private void end(ActiveLease lease, WriteBatch batch) {
+  private void addEnd(ActiveLease lease, WriteBatch batch) {
     // Keys that this batch attached to the lease are not in `lease.keys` yet.
     Set<Bytes> candidates = new TreeSet<>(lease.keys);
     for (StoreRevision revision : batch.revisions()) {
@@ -249,7 +250,7 @@ final class H2Leases implements Leases {
           batch -> {
             boolean marked = lease.markEndingIfExpired();
             if (marked) {
-              end(lease, batch);
+              addEnd(lease, batch);
             }
             return marked;
           },

@@ -23,9 +23,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 
 /// Compaction, backups, verification, status and quota of the store. Thread-safe.
 final class H2Maintenance implements Maintenance {
+  private static final long PURGE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long PURGE_PAUSE_MILLIS = 100;
+
   private final H2Backend backend;
   private final Path directory;
   private final RecentLatencies commitLatencies;
@@ -151,6 +155,33 @@ final class H2Maintenance implements Maintenance {
       throw new StorageException(
           StorageException.Code.NO_SPACE, "the file cannot be rewritten: " + e.getMessage(), e);
     }
+  }
+
+  /// Copies the tables without the removed rows, after the journal has nothing from before.
+  @Override
+  public void purgeHistory() throws StorageException {
+    Engine engine = backend.engine();
+    long last = engine.journal().lastFrame();
+    engine.journal().requestNewFile();
+    long end = System.nanoTime() + PURGE_TIMEOUT_NANOS;
+    try {
+      do {
+        if (System.nanoTime() - end >= 0) {
+          throw new StorageException(
+              StorageException.Code.TIMEOUT, "the tables do not have all changes yet");
+        }
+        quota(engine.storageQuota().limit()); // Writes a frame, and changes nothing.
+        TimeUnit.MILLISECONDS.sleep(PURGE_PAUSE_MILLIS);
+      } while (engine.journal().firstFrame() <= last
+          || engine.tables().metadata().cleanedRevision() < compactedRevision());
+    } catch (IOException e) {
+      throw new StorageException(
+          StorageException.Code.CORRUPT, "the tables cannot be read: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StorageException(StorageException.Code.TIMEOUT, "interrupted", e);
+    }
+    defragment();
   }
 
   @Override

@@ -118,12 +118,12 @@ final class JournalApplier {
 
   /// Applies all queued frames, makes a checkpoint, and ends the thread.
   void close() {
-    end(false);
+    end(/* abandon= */ false);
   }
 
   /// Ends the thread at once. The journal still contains the frames that were not applied.
   void abandon() {
-    end(true);
+    end(/* abandon= */ true);
   }
 
   private void end(boolean abandon) {
@@ -217,6 +217,7 @@ final class JournalApplier {
   }
 
   private void applyAndClean() throws IOException {
+    compareWithTables();
     List<Frame> frames = nextFrames();
     long previousRevision = appliedRevision;
     if (!frames.isEmpty()) {
@@ -230,10 +231,27 @@ final class JournalApplier {
     while (cleanedRevision < cleanTarget) {
       long upTo = Math.min(cleanTarget, cleanedRevision + REVISIONS_PER_CLEANING);
       tables.clean(cleanedRevision, upTo);
-      cleanedRevision = upTo;
+      cleanedRevision = tables.metadata().cleanedRevision();
     }
     if (checkpointDue - System.nanoTime() <= 0) {
       checkpoint();
+    }
+  }
+
+  /// Makes sure that this thread knows what is in the tables. After a failed write they may lack
+  /// frames that were applied since the last checkpoint, or contain one whose apply failed at the
+  /// very end.
+  private void compareWithTables() throws IOException {
+    Tables.Metadata metadata = tables.metadata();
+    cleanedRevision = metadata.cleanedRevision();
+    if (metadata.appliedFrame() < appliedFrame) {
+      tables.deleteAbove(metadata.revision());
+      tables.apply(journal.frames(metadata.appliedFrame() + 1, appliedFrame));
+    } else if (metadata.appliedFrame() > appliedFrame) {
+      removeApplied(
+          nextFrames().stream()
+              .filter(frame -> frame.number() <= metadata.appliedFrame())
+              .toList());
     }
   }
 

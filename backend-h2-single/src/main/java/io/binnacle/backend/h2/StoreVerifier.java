@@ -8,6 +8,7 @@ import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +125,8 @@ final class StoreVerifier {
     if (row.revision() > cleanedRevision && !incomplete) {
       checkReplacedRevision(row);
     }
-    state = row.deleted() ? state.without(row.key()) : state.with(row.entry());
+    state =
+        row.deleted() ? state.without(row.key()) : state.with(row.entry(value -> Bytes.empty()));
   }
 
   /// Checks that the changes of all revisions up to `revision` were read.

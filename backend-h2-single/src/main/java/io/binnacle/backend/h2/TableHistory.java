@@ -4,6 +4,7 @@ import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.History;
+import io.binnacle.mvcc.LargeValues;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.Entry;
@@ -30,13 +31,15 @@ final class TableHistory implements History {
   private static final int CACHE_SIZE = 4;
 
   private final Tables tables;
+  private final LargeValues largeValues;
   private final ReentrantLock lock = new ReentrantLock();
 
   /// Guarded by the lock.
   private final LinkedHashMap<Long, EntryTree> cache = new LinkedHashMap<>();
 
-  TableHistory(Tables tables) {
+  TableHistory(Tables tables, LargeValues largeValues) {
     this.tables = tables;
+    this.largeValues = largeValues;
   }
 
   @Override
@@ -83,7 +86,7 @@ final class TableHistory implements History {
     while (upTo > revision) {
       long after = Math.max(revision, upTo - CHUNK_REVISIONS);
       for (Tables.RowWithPrevious change : rowsBetween(after, upTo).reversed()) {
-        Optional<Entry> previous = change.previous().map(Row::entry);
+        Optional<Entry> previous = change.previous().map(this::entry);
         state =
             previous.isPresent() ? state.with(previous.get()) : state.without(change.row().key());
       }
@@ -101,10 +104,14 @@ final class TableHistory implements History {
     }
   }
 
-  private static Event event(Tables.RowWithPrevious change) {
-    Optional<Entry> previous = change.previous().map(Row::entry);
+  private Entry entry(Row row) {
+    return row.entry(largeValues::offload);
+  }
+
+  private Event event(Tables.RowWithPrevious change) {
+    Optional<Entry> previous = change.previous().map(this::entry);
     return change.row().deleted()
         ? new Event.Deleted(change.row().key(), previous)
-        : new Event.Put(change.row().entry(), previous);
+        : new Event.Put(entry(change.row()), previous);
   }
 }

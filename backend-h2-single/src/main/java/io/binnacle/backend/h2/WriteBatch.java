@@ -8,15 +8,18 @@ import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
+import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Collects the changes of several writes that are written to the journal together. Until then, the
 /// changes are visible only to the later writes in the batch.
 ///
 /// Used by the writer's thread alone.
 final class WriteBatch {
+  private final UnaryOperator<Bytes> offload;
   private EntryTree state;
   private long revision;
   private final List<StoreMutation> mutations = new ArrayList<>();
@@ -24,7 +27,9 @@ final class WriteBatch {
   private final List<Runnable> effects = new ArrayList<>();
   private final List<Runnable> reversals = new ArrayList<>();
 
-  WriteBatch(StoreRevision newest) {
+  /// @param offload moves a new value out of the heap if it is large
+  WriteBatch(StoreRevision newest, UnaryOperator<Bytes> offload) {
+    this.offload = offload;
     this.state = newest.state();
     this.revision = newest.number();
   }
@@ -77,7 +82,7 @@ final class WriteBatch {
         state = state.without(row.key());
         events.add(new Event.Deleted(row.key(), oldEntry));
       } else {
-        Entry entry = row.entry();
+        Entry entry = row.entry(offload);
         state = state.with(entry);
         events.add(new Event.Put(entry, oldEntry));
       }
@@ -96,7 +101,7 @@ final class WriteBatch {
       case Change.Put put ->
           Row.put(
               new Entry(
-                  put.key(),
+                  oldEntry.map(Entry::key).orElse(put.key()), // One copy for all versions.
                   put.value(),
                   oldEntry.map(Entry::createRevision).orElse(number),
                   number,

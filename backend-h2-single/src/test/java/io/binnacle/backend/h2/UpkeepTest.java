@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Compaction by age, and space given back.
 class UpkeepTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path directory = Path.of("unset");
 

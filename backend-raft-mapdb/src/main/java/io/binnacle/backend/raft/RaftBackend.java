@@ -2,6 +2,7 @@ package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.StoreVerifier;
 import io.binnacle.mvcc.ClosedLeases;
@@ -10,6 +11,7 @@ import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
@@ -34,13 +36,18 @@ import org.slf4j.LoggerFactory;
 final class RaftBackend implements StorageBackend {
   private static final Logger LOG = LoggerFactory.getLogger(RaftBackend.class);
 
+  /// History may take an eighth of the heap.
+  private static final int HISTORY_PART_OF_HEAP = 8;
+
   private final Path directory;
   private final Duration hashInterval;
   private final LogLimits limits;
+  private final Duration electionTimeout;
   private final Optional<PeerNetwork> network;
   private final BiConsumer<String, Throwable> whenFailed;
+  private final MemberMeters meters;
   private final RecentLatencies commitLatencies = new RecentLatencies();
-  private final RaftStore store = new RaftStore(this, commitLatencies);
+  private final RaftStore store;
   private final RaftMaintenance maintenance;
   private final HistoryCompaction compaction;
   private final AtomicReference<Optional<RaftMember>> running =
@@ -58,8 +65,17 @@ final class RaftBackend implements StorageBackend {
       HistoryLimits history,
       Duration hashInterval,
       Optional<PeerNetwork> network,
-      BiConsumer<String, Throwable> whenFailed) {
-    this(directory, history, hashInterval, LogLimits.DEFAULT, network, whenFailed);
+      BiConsumer<String, Throwable> whenFailed,
+      MemberMeters meters) {
+    this(
+        directory,
+        history,
+        hashInterval,
+        LogLimits.DEFAULT,
+        RaftMember.ELECTION_TIMEOUT,
+        network,
+        whenFailed,
+        meters);
   }
 
   RaftBackend(
@@ -69,20 +85,45 @@ final class RaftBackend implements StorageBackend {
       LogLimits limits,
       Optional<PeerNetwork> network,
       BiConsumer<String, Throwable> whenFailed) {
+    this(
+        directory,
+        history,
+        hashInterval,
+        limits,
+        RaftMember.ELECTION_TIMEOUT,
+        network,
+        whenFailed,
+        new MemberMeters(Meters.none()));
+  }
+
+  RaftBackend(
+      Path directory,
+      HistoryLimits history,
+      Duration hashInterval,
+      LogLimits limits,
+      Duration electionTimeout,
+      Optional<PeerNetwork> network,
+      BiConsumer<String, Throwable> whenFailed,
+      MemberMeters meters) {
+    this.electionTimeout = electionTimeout;
     this.hashInterval = hashInterval;
     this.limits = limits;
     this.network = network;
     this.directory = directory;
     this.whenFailed = whenFailed;
+    this.meters = meters;
+    this.store = new RaftStore(this, commitLatencies, meters);
     this.maintenance = new RaftMaintenance(this, directory, commitLatencies);
-    this.compaction = new HistoryCompaction(this, history);
+    this.compaction = new HistoryCompaction(this, history, this::oldestRevisionInMemory);
   }
 
   @Override
   public void start() throws SpiException {
     try {
       StoreVerifier.checkIdentity(directory);
-      RaftMember member = new RaftMember(directory, limits, network, hashInterval, whenFailed);
+      RaftMember member =
+          new RaftMember(
+              directory, limits, electionTimeout, network, hashInterval, whenFailed, meters);
       running.set(Optional.of(member));
       member.start();
       compaction.start();
@@ -160,6 +201,16 @@ final class RaftBackend implements StorageBackend {
     return network.isEmpty()
         ? Set.of(Capability.DURABLE, Capability.SNAPSHOTS)
         : Set.of(Capability.DURABLE, Capability.SNAPSHOTS, Capability.REPLICATED);
+  }
+
+  /// Returns the oldest revision that can be kept if history may take a part of the heap; 0 for
+  /// all.
+  private long oldestRevisionInMemory() {
+    long bytes = Runtime.getRuntime().maxMemory() / HISTORY_PART_OF_HEAP;
+    return running
+        .get()
+        .map(member -> member.stateMachine().timeline().oldestWithin(bytes))
+        .orElse(0L);
   }
 
   Optional<RaftMember> runningMember() {

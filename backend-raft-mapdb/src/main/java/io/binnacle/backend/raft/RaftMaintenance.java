@@ -16,10 +16,8 @@ import io.binnacle.spi.storage.StoreHash;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Compaction, backups, verification, status and quota of the store. Thread-safe.
 final class RaftMaintenance implements Maintenance {
@@ -108,6 +106,11 @@ final class RaftMaintenance implements Maintenance {
   }
 
   @Override
+  public void purgeHistory() throws StorageException {
+    backend.member().purgeHistory();
+  }
+
+  @Override
   public StoreHash hash(long revision) throws StorageException {
     RevisionTimeline timeline = backend.stateMachine().timeline();
     return new StoreHash(revision, timeline.compactedRevision(), timeline.at(revision).hash());
@@ -119,12 +122,8 @@ final class RaftMaintenance implements Maintenance {
   }
 
   private long bytesOnDisk() throws StorageException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      long bytes = 0;
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        bytes += Files.exists(file) ? Files.size(file) : 0;
-      }
-      return bytes;
+    try {
+      return DirectorySize.of(directory);
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.CORRUPT,

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft;
 
+import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
@@ -59,7 +60,8 @@ public final class RaftPlugin implements Plugin {
           config.historyLimits(),
           config.hashInterval(),
           context.peers(),
-          context::fail);
+          context::fail,
+          new MemberMeters(context.kubernetesMeters()));
     }
   }
 }

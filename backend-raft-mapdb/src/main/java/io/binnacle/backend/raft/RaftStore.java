@@ -2,6 +2,7 @@ package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
@@ -22,16 +23,19 @@ import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /// Reads the state that this member has applied, and commits through the Raft log. Thread-safe.
 final class RaftStore implements Store {
   private final RaftBackend backend;
   private final RecentLatencies commitLatencies;
+  private final MemberMeters meters;
 
-  RaftStore(RaftBackend backend, RecentLatencies commitLatencies) {
+  RaftStore(RaftBackend backend, RecentLatencies commitLatencies, MemberMeters meters) {
     this.backend = backend;
     this.commitLatencies = commitLatencies;
+    this.meters = meters;
   }
 
   @Override
@@ -58,17 +62,27 @@ final class RaftStore implements Store {
           StorageException.Code.TIMEOUT, "the deadline passed before the commit began");
     }
     long began = System.nanoTime();
-    Outcome outcome =
-        backend
-            .member()
-            .propose(
-                id -> new Operation.Write(id, commit.conditions(), commit.changes()),
-                commit.deadline());
-    commitLatencies.add(System.nanoTime() - began);
+    Outcome outcome = propose(commit);
+    long duration = System.nanoTime() - began;
+    commitLatencies.add(duration);
+    meters.recordCommit(Duration.ofNanos(duration));
     if (outcome.orThrow() instanceof Outcome.WriteResult write) {
       return write.result();
     }
     throw new IllegalStateException("a write ended as " + outcome);
+  }
+
+  private Outcome propose(Commit commit) throws StorageException {
+    try {
+      return backend
+          .member()
+          .propose(
+              id -> new Operation.Write(id, commit.conditions(), commit.changes()),
+              commit.deadline());
+    } catch (StorageException e) {
+      meters.countFailedProposal();
+      throw e;
+    }
   }
 
   @Override

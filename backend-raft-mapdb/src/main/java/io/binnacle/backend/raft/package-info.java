@@ -1,7 +1,7 @@
 /// The storage backend `raft-mapdb`: a log that Ratis replicates, a deterministic state machine,
 /// and snapshots in files of MapDB.
 ///
-/// # How a write travels
+/// # The path of a write
 ///
 /// On the leader: `RaftStore.commit` proposes an operation → `ProposalBatcher` gathers all waiting
 /// operations into one log entry → `RatisProposer` appends it to the log → Ratis replicates it

@@ -1,6 +1,8 @@
 package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.peer.MemberMeters;
+import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.tls.TestNetwork;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Entrance;
@@ -21,16 +23,18 @@ import javax.net.ssl.SSLContext;
 
 /// Members of one cluster in this process, over TLS on this machine's own address.
 final class Cluster implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Path directory;
   private final LogLimits limits;
   private final Duration hashInterval;
+  private final Duration electionTimeout;
   private final SSLContext tls;
   private final Map<String, TestNetwork> networks = new LinkedHashMap<>();
   private final Map<String, RaftBackend> running =
       Collections.synchronizedMap(new LinkedHashMap<>());
   private final Map<String, String> failures = new ConcurrentHashMap<>();
+  private final CountingMeters meters = new CountingMeters();
 
   Cluster(Path directory, LogLimits limits) throws GeneralSecurityException, IOException {
     this(directory, limits, Duration.ZERO);
@@ -38,10 +42,21 @@ final class Cluster implements AutoCloseable {
 
   Cluster(Path directory, LogLimits limits, Duration hashInterval)
       throws GeneralSecurityException, IOException {
+    this(directory, limits, hashInterval, RaftMember.ELECTION_TIMEOUT);
+  }
+
+  Cluster(Path directory, LogLimits limits, Duration hashInterval, Duration electionTimeout)
+      throws GeneralSecurityException, IOException {
+    this.electionTimeout = electionTimeout;
     this.hashInterval = hashInterval;
     this.directory = directory;
     this.limits = limits;
     this.tls = TestNetwork.selfSigned();
+  }
+
+  /// The metrics of all members together.
+  CountingMeters meters() {
+    return meters;
   }
 
   /// Begins a cluster.
@@ -94,8 +109,10 @@ final class Cluster implements AutoCloseable {
             HistoryLimits.NONE,
             hashInterval,
             limits,
+            electionTimeout,
             Optional.ofNullable(networks.get(name)),
-            (reason, cause) -> failures.put(name, reason));
+            (reason, cause) -> failures.put(name, reason),
+            new MemberMeters(meters));
     running.put(name, backend);
     return backend;
   }

@@ -22,9 +22,13 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +55,17 @@ class ClusterTest {
     cluster.begin("a");
     cluster.join("b", false);
     cluster.join("c", false);
+  }
+
+  @Test
+  void membersMeasureTheirDisksAndTheWayToEachOther() throws Exception {
+    cluster.begin("a");
+    cluster.join("b", false);
+    CountingMeters meters = cluster.meters();
+    assertThat(meters.count("etcd_disk_wal_fsync_duration")).isPositive();
+    Cluster.await(() -> meters.count("etcd_network_peer_round_trip_time") > 0);
+    cluster.stop("b");
+    Cluster.await(() -> meters.count("etcd_network_peer_sent_failures") > 0);
   }
 
   @Test
@@ -97,21 +112,70 @@ class ClusterTest {
     cluster.stop("b");
     cluster.stop("c");
     StorageBackend alone = cluster.member("a");
-    long began = System.nanoTime();
-    assertThatThrownBy(() -> put(alone, "/key", "2"))
+    Deadline late = Deadline.after(Duration.ofMinutes(2));
+    assertThatThrownBy(() -> put(alone, "/key", "2", late))
         .isInstanceOfSatisfying(
             StorageException.class,
             e ->
                 assertThat(e.reason())
                     .isIn(StorageException.Code.NO_LEADER, StorageException.Code.INDETERMINATE));
-    assertThatThrownBy(() -> read(alone, "/key")).isInstanceOf(StorageException.class);
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));
+    assertThatThrownBy(() -> read(alone, "/key", late)).isInstanceOf(StorageException.class);
+    assertThat(late.remaining()).as("left until the deadline").isPositive();
     assertThat(alone.store().read(Bytes.utf8("/key"), stale()).entry()).isPresent();
     assertThat(alone.health().writable()).isFalse();
+    assertThat(alone.membership().orElseThrow().members())
+        .extracting(Member::id, Member::reachable)
+        .containsExactlyInAnyOrder(tuple("a", true), tuple("b", false), tuple("c", false));
     cluster.start("b");
     Cluster.await(() -> alone.health().writable());
     put(alone, "/key", "3");
     assertThat(read(cluster.member("b"), "/key")).isEqualTo("3");
+  }
+
+  /// The others learn of each change by a message of its own: here the regular ones of a leader
+  /// come only every ten minutes.
+  @Test
+  void aChangeReachesTheOthersWithoutPolling() throws Exception {
+    try (Cluster quiet =
+        new Cluster(
+            directory.resolve("quiet"), LogLimits.DEFAULT, Duration.ZERO, Duration.ofMinutes(20))) {
+      quiet.begin("a");
+      quiet.join("b", false);
+      quiet.join("c", false);
+      for (int i = 0; i < 50; i++) {
+        putAtOnce(quiet.member("a"), 8);
+        long revision = quiet.member("a").store().revision(Consistency.LOCAL);
+        for (String other : List.of("b", "c")) {
+          Cluster.await(() -> localRevision(quiet.member(other)) >= revision);
+        }
+      }
+    }
+  }
+
+  private static void putAtOnce(StorageBackend member, int writers) throws Exception {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<?>> puts = new ArrayList<>();
+      for (int i = 0; i < writers; i++) {
+        String key = "/key" + i;
+        puts.add(
+            threads.submit(
+                () -> {
+                  put(member, key, "1");
+                  return key;
+                }));
+      }
+      for (Future<?> put : puts) {
+        put.get();
+      }
+    }
+  }
+
+  private static long localRevision(StorageBackend member) {
+    try {
+      return member.store().revision(Consistency.LOCAL);
+    } catch (StorageException e) {
+      return 0;
+    }
   }
 
   @Test
@@ -120,6 +184,8 @@ class ClusterTest {
     Membership membership = cluster.member("b").membership().orElseThrow();
     membership.moveLeadership("c");
     assertThat(cluster.leader()).isEqualTo("c");
+    // The member that began the cluster had no leader to catch up with at its start.
+    Cluster.await(() -> cluster.member("a").health().writable());
     membership.remove("c");
     Cluster.await(() -> cluster.failure("c").isPresent());
     assertThat(cluster.failure("c").orElseThrow()).contains("removed");
@@ -217,6 +283,11 @@ class ClusterTest {
   }
 
   private static void put(StorageBackend store, String key, String value) throws StorageException {
+    put(store, key, value, Deadline.after(Duration.ofMinutes(1)));
+  }
+
+  private static void put(StorageBackend store, String key, String value, Deadline deadline)
+      throws StorageException {
     CommitResult result =
         store
             .store()
@@ -224,16 +295,21 @@ class ClusterTest {
                 new Commit(
                     List.of(),
                     List.of(new Change.Put(Bytes.utf8(key), Bytes.utf8(value), 0)),
-                    Deadline.usual()));
+                    deadline));
     assertThat(result).isInstanceOf(CommitResult.Committed.class);
   }
 
   private static String read(StorageBackend store, String key) throws StorageException {
+    return read(store, key, Deadline.after(Duration.ofMinutes(1)));
+  }
+
+  private static String read(StorageBackend store, String key, Deadline deadline)
+      throws StorageException {
     return store
         .store()
         .read(
             Bytes.utf8(key),
-            new ReadOptions(Consistency.LINEARIZABLE, OptionalLong.empty(), Deadline.usual()))
+            new ReadOptions(Consistency.LINEARIZABLE, OptionalLong.empty(), deadline))
         .entry()
         .map(Entry::value)
         .map(Bytes::utf8)
@@ -241,6 +317,7 @@ class ClusterTest {
   }
 
   private static ReadOptions stale() {
-    return new ReadOptions(Consistency.LOCAL, OptionalLong.empty(), Deadline.usual());
+    return new ReadOptions(
+        Consistency.LOCAL, OptionalLong.empty(), Deadline.after(Duration.ofMinutes(1)));
   }
 }

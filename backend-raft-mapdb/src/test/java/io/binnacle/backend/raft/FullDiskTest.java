@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.backend.raft.peer.LogLimits;
 import io.binnacle.mvcc.HistoryLimits;
@@ -79,6 +80,20 @@ class FullDiskTest {
     } finally {
       again.close();
     }
+  }
+
+  @Test
+  void aStartOnAFullDiskSaysSoAtOnce() throws Exception {
+    open().close();
+    Path other = disk().resolve("other");
+    Files.write(other, new byte[(int) Files.getFileStore(disk()).getUsableSpace() - (4 << 20)]);
+    assertThatThrownBy(this::open)
+        .isInstanceOfSatisfying(
+            StorageException.class,
+            e -> assertThat(e.reason()).isEqualTo(StorageException.Code.NO_SPACE))
+        .hasMessageContaining("is full: a start needs 8 MB of free space");
+    Files.delete(other);
+    open().close();
   }
 
   private StorageException fill(RaftBackend store) {

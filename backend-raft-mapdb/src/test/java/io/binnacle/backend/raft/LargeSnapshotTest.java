@@ -20,16 +20,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member joins a store of any size on a machine that has no time for it. The heap holds the
-/// store twice, and a gigabyte.
+/// A member joins a store of any size, on a machine that has no time for it if wanted, while the
+/// leader serves. Prints how fast the snapshot was sent, and what limits that.
 @EnabledIfSystemProperty(named = LargeSnapshotTest.MEGABYTES, matches = "\\d+")
 class LargeSnapshotTest {
   static final String MEGABYTES = "binnacle.snapshot.megabytes";
@@ -46,7 +46,7 @@ class LargeSnapshotTest {
   @TempDir private Path directory = Path.of("unset");
 
   @Test
-  void aMemberJoinsWhileTheCoresAreBusy(TestReporter reporter) throws Exception {
+  void aMemberJoinsWhileTheCoresAreBusy() throws Exception {
     long values = (Long.getLong(MEGABYTES) << 20) / VALUE_BYTES;
     AtomicBoolean over = new AtomicBoolean();
     try (Cluster cluster = new Cluster(directory, LIMITS)) {
@@ -57,17 +57,62 @@ class LargeSnapshotTest {
       for (int i = 0; i < busy; i++) {
         Thread.ofPlatform().daemon().name("busy-" + i).start(() -> work(over));
       }
-      long began = System.nanoTime();
-      StorageBackend second = cluster.join("b", false);
-      Duration took = Duration.ofNanos(System.nanoTime() - began);
-      reporter.publishEntry("snapshot", size + " bytes, joined after " + took.toSeconds() + " s");
+      TransferLimits limits = TransferLimits.measure(directory);
+      StorageBackend second;
+      try (ServingClient client = new ServingClient(first.store())) {
+        long began = System.nanoTime();
+        FutureTask<Duration> transfer = new FutureTask<>(() -> watchTransfer(cluster.path("b")));
+        Thread.ofPlatform().daemon().start(transfer);
+        second = cluster.join("b", false);
+        Duration joined = Duration.ofNanos(System.nanoTime() - began);
+        long speed = Math.round((size >> 20) / (transfer.get().toMillis() / 1e3));
+        System.out.printf(
+            "%d MB sent in %d s: %d MB/s, %d %% of the lower of %s; joined after %d s; leader:"
+                + " %s%n",
+            size >> 20,
+            transfer.get().toSeconds(),
+            speed,
+            100 * speed / limits.lowest(),
+            limits,
+            joined.toSeconds(),
+            client);
+        assertThat(client.served()).as("requests at the leader meanwhile").isPositive();
+      }
       ReadOptions latest =
           new ReadOptions(Consistency.LINEARIZABLE, OptionalLong.empty(), Deadline.usual());
-      assertThat(second.store().count(KeyRange.all(), latest)).isEqualTo(values);
+      assertThat(second.store().count(KeyRange.prefix(Bytes.utf8("/key/")), latest))
+          .isEqualTo(values);
       assertThat(second.store().read(key(values - 1), latest).entry().orElseThrow().value())
           .isEqualTo(value(values - 1));
     } finally {
       over.set(true);
+    }
+  }
+
+  /// Returns how long a member was receiving a snapshot.
+  private static Duration watchTransfer(Path member) throws IOException, InterruptedException {
+    while (!isReceiving(member)) {
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    long began = System.nanoTime();
+    while (isReceiving(member)) {
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    return Duration.ofNanos(System.nanoTime() - began);
+  }
+
+  private static boolean isReceiving(Path member) throws IOException {
+    if (!Files.isDirectory(member.resolve("log"))) {
+      return false;
+    }
+    try (Stream<Path> groups = Files.list(member.resolve("log"))) {
+      for (Path group : (Iterable<Path>) groups::iterator) {
+        String[] received = group.resolve("tmp").toFile().list();
+        if (received != null && received.length > 0) {
+          return true;
+        }
+      }
+      return false;
     }
   }
 

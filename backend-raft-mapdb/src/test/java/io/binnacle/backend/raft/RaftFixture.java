@@ -1,6 +1,8 @@
 package io.binnacle.backend.raft;
 
+import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.mvcc.HistoryLimits;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tck.storage.StorageFixture;
@@ -55,7 +57,8 @@ final class RaftFixture implements StorageFixture {
             Optional.empty(),
             (reason, cause) -> {
               throw new IllegalStateException(reason, cause);
-            });
+            },
+            new MemberMeters(Meters.none()));
     stores.add(store);
     return store;
   }

@@ -122,16 +122,16 @@ final class BenchmarkMember {
     long began = System.nanoTime();
     long end = began + millis * 1_000_000;
     Callable<long[]> client = () -> runClient(put, end);
-    List<Future<long[]>> running = new ArrayList<>();
+    List<Future<long[]>> results = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < clients; i++) {
-        running.add(threads.submit(client));
+        results.add(threads.submit(client));
       }
     }
     long elapsed = System.nanoTime() - began;
     List<long[]> latencies = new ArrayList<>();
-    for (Future<long[]> each : running) {
-      latencies.add(each.get());
+    for (Future<long[]> result : results) {
+      latencies.add(result.get());
     }
     return Measurement.of(latencies, elapsed);
   }

@@ -11,7 +11,7 @@ import java.util.List;
 /// @param members how many members each compared store has
 /// @param leaderOnly whether all clients use the leader; otherwise they are spread evenly over the
 ///   members
-/// @param directory the directory for the data of all stores, on the disk that is to be measured
+/// @param directory the directory for the data of all stores, on the disk to measure
 /// @param rounds the number of measured rounds, of which the median is reported
 /// @param warmUpMillis how long each store works before anything is measured
 /// @param roundMillis how long a round of one store lasts

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /// Connects members on one machine over the loopback interface; all use the same certificate. The
-/// `entrance` says whether a member creates the cluster or joins it.
+/// `entrance` determines whether a member creates the cluster or joins it.
 record LoopbackNetwork(String name, int port, Entrance entrance, SSLContext tls)
     implements PeerNetwork {
   private static final String HOST = "127.0.0.1";

@@ -94,7 +94,8 @@ record Measurement(long nanos, SortedMap<Long, Long> countsByLatency) {
     return sorted.get(sorted.size() / 2);
   }
 
-  /// Operations per second, with the median and the 99th percentile in milliseconds.
+  /// Formats the operations per second, followed by the median and the 99th percentile of the
+  /// latencies in milliseconds.
   String text() {
     return String.format(
         Locale.ROOT, "%,.0f (%.2f, %.1f)", perSecond(), percentile(50) / 1e6, percentile(99) / 1e6);

@@ -69,16 +69,16 @@ final class StoreLauncher {
 
   private void startCluster(List<MemberProcess> members) throws IOException, InterruptedException {
     String certificate = LoopbackCertificate.create(folder).file().toString();
-    List<String> known = new ArrayList<>();
+    List<String> startedMembers = new ArrayList<>();
     for (int i = 0; i < options.members(); i++) {
       int port = LoopbackNetwork.freePort();
       List<String> arguments = new ArrayList<>(List.of(certificate, name(i), String.valueOf(port)));
       if (i > 0) {
         arguments.add(members.getFirst().ask("cluster"));
-        arguments.add(String.join(",", known));
+        arguments.add(String.join(",", startedMembers));
       }
       members.add(startMember(name(i), arguments));
-      known.add(name(i) + "=" + LoopbackNetwork.address(port));
+      startedMembers.add(name(i) + "=" + LoopbackNetwork.address(port));
     }
     String voters = members.getFirst().ask("voters");
     if (!voters.equals(String.valueOf(options.members()))) {

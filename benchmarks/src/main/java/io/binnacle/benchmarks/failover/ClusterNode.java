@@ -77,11 +77,11 @@ final class ClusterNode implements AutoCloseable {
     return current;
   }
 
-  private List<String> command(List<String> words) {
+  private List<String> command(List<String> subcommand) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx384m", "-jar", jar.toString()));
-    command.addAll(words);
+    command.addAll(subcommand);
     return command;
   }
 
@@ -92,10 +92,10 @@ final class ClusterNode implements AutoCloseable {
       throws IOException, InterruptedException, GeneralSecurityException {
     Files.createDirectories(directory);
     Path out = directory.resolve("out-" + ++starts + ".txt");
-    List<String> words = new ArrayList<>(arguments);
-    words.addAll(List.of(extraArguments));
+    List<String> allArguments = new ArrayList<>(arguments);
+    allArguments.addAll(List.of(extraArguments));
     Process started =
-        ServerEnvironment.withoutControllers(command(words))
+        ServerEnvironment.withoutControllers(command(allArguments))
             .redirectOutput(out.toFile())
             .redirectError(directory.resolve("log-" + starts + ".txt").toFile())
             .start();

@@ -31,15 +31,15 @@ public final class AdminTlsContext {
     String text = Files.readString(kubeconfig);
     Certificate authority = certificate(data(text, "certificate-authority-data"));
     Certificate certificate = certificate(data(text, "client-certificate-data"));
-    KeyStore own = KeyStore.getInstance("PKCS12");
-    own.load(null, null);
-    own.setKeyEntry(
+    KeyStore clientKeys = KeyStore.getInstance("PKCS12");
+    clientKeys.load(null, null);
+    clientKeys.setKeyEntry(
         "admin",
         key(data(text, "client-key-data"), certificate.getPublicKey().getAlgorithm()),
         NO_PASSWORD,
         new Certificate[] {certificate});
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(own, NO_PASSWORD);
+    keys.init(clientKeys, NO_PASSWORD);
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);
     trusted.setCertificateEntry("authority", authority);

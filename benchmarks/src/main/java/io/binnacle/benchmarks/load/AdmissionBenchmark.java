@@ -45,11 +45,11 @@ public final class AdmissionBenchmark {
   static String run(AdmissionOptions options) throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool();
         ValidatingWebhook webhook = ValidatingWebhook.start(threads)) {
-      AdmissionBenchmark admission = new AdmissionBenchmark(options, threads, webhook);
-      AdmissionCosts costs = admission.measureJar();
+      AdmissionBenchmark benchmark = new AdmissionBenchmark(options, threads, webhook);
+      AdmissionCosts costs = benchmark.measureJar();
       Optional<AdmissionCosts> upstream =
           options.kubeApiServer().isPresent()
-              ? Optional.of(admission.measureKubeApiServer(options.kubeApiServer().get()))
+              ? Optional.of(benchmark.measureKubeApiServer(options.kubeApiServer().get()))
               : Optional.empty();
       return table(options.stored(), costs, upstream);
     }
@@ -99,7 +99,7 @@ public final class AdmissionBenchmark {
     return table.report().table();
   }
 
-  /// Reports the same of both servers in one row.
+  /// Adds rows to the report, each with the results of both servers.
   private record Table(Report report, AdmissionCosts costs, Optional<AdmissionCosts> upstream) {
     void add(String work, String target, Function<AdmissionCosts, List<Double>> values) {
       report.addValue(

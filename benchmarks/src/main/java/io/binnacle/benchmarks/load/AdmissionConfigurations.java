@@ -10,7 +10,7 @@ final class AdmissionConfigurations {
   private static final String POLICIES = GROUP + "validatingadmissionpolicies";
   private static final String BINDINGS = GROUP + "validatingadmissionpolicybindings";
 
-  /// Objects named `refused` break the first.
+  /// The first expression is false for objects named `refused`.
   private static final List<String> EXPRESSIONS =
       List.of(
           "object.metadata.name != 'refused'",
@@ -41,7 +41,7 @@ final class AdmissionConfigurations {
     }
   }
 
-  /// Creates the configuration of a webhook that is asked about new objects of a core resource.
+  /// Creates the configuration of a webhook that is called for new objects of a core resource.
   void createWebhook(WebhookKind kind, String name, String resource, ValidatingWebhook webhook) {
     client.send(
         "POST",

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.IntStream;
 
-/// What the creation of a ConfigMap costs, by the webhooks and policies that the server has.
+/// The cost of creating a ConfigMap, for each [Configuration] of webhooks and policies.
 ///
 /// @param millis the server's processor time per creation, a value for each round
 record AdmissionCosts(Map<Configuration, List<Double>> millis) {
@@ -15,12 +15,12 @@ record AdmissionCosts(Map<Configuration, List<Double>> millis) {
     return millis(Configuration.NONE);
   }
 
-  /// Returns in each round the cost as a multiple of that without configuration.
+  /// Returns for each round the cost divided by the cost without webhooks and policies.
   List<Double> ratios(Configuration configuration) {
     return compare(configuration, (with, without) -> with / without);
   }
 
-  /// Returns in each round how much more it costs than without configuration.
+  /// Returns for each round the cost minus the cost without webhooks and policies.
   List<Double> additions(Configuration configuration) {
     return compare(configuration, (with, without) -> with - without);
   }

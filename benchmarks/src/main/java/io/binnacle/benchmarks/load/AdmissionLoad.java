@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.DoubleSupplier;
 
-/// Measures the creation of ConfigMaps on one server whose webhooks and policies change in turns.
+/// Measures the creation of ConfigMaps on one server with each [Configuration] of webhooks and
+/// policies in turn.
 final class AdmissionLoad {
   private static final String NAMESPACE = "/api/v1/namespaces/default/";
   private static final int UNPROCESSABLE = 422;
@@ -22,7 +23,7 @@ final class AdmissionLoad {
   private final DoubleSupplier cpuMillis;
   private final AdmissionOptions options;
   private final ValidatingWebhook webhook;
-  private final AdmissionConfigurations objects;
+  private final AdmissionConfigurations configurations;
   private final AtomicInteger nextConfigMap = new AtomicInteger();
 
   /// @param cpuMillis the processor time that the clients' server has used so far
@@ -35,7 +36,7 @@ final class AdmissionLoad {
     this.cpuMillis = cpuMillis;
     this.options = options;
     this.webhook = webhook;
-    this.objects = new AdmissionConfigurations(clients.getFirst());
+    this.configurations = new AdmissionConfigurations(clients.getFirst());
   }
 
   /// The webhooks and policies that a server has.
@@ -53,7 +54,7 @@ final class AdmissionLoad {
     Map<Configuration, List<Double>> costs = new EnumMap<>(Configuration.class);
     List<Configuration> order = List.of(Configuration.values());
     for (int round = 0; round < options.timing().slices(); round++) {
-      // To and fro, so that none gains from being measured later than the others.
+      // In reverse order every second time, so that no configuration is always measured last.
       for (Configuration configuration : round % 2 == 0 ? order : order.reversed()) {
         configure(configuration);
         costs
@@ -65,7 +66,7 @@ final class AdmissionLoad {
   }
 
   private void configure(Configuration configuration) {
-    objects.deleteAll();
+    configurations.deleteAll();
     awaitRefusal("Secret", false);
     awaitRefusal("ConfigMap", false);
     switch (configuration) {
@@ -73,17 +74,18 @@ final class AdmissionLoad {
       case OTHER_RESOURCES -> {
         WebhookKind[] kinds = WebhookKind.values();
         for (int i = 0; i < options.stored(); i++) {
-          objects.createWebhook(kinds[i % kinds.length], "webhook-" + i, "services", webhook);
-          objects.createPolicy("policy-" + i, "secrets");
+          configurations.createWebhook(
+              kinds[i % kinds.length], "webhook-" + i, "services", webhook);
+          configurations.createPolicy("policy-" + i, "secrets");
         }
         awaitRefusal("Secret", true);
       }
       case POLICY -> {
-        objects.createPolicy("policy", "configmaps");
+        configurations.createPolicy("policy", "configmaps");
         awaitRefusal("ConfigMap", true);
       }
       case WEBHOOK -> {
-        objects.createWebhook(WebhookKind.VALIDATING, "webhook", "configmaps", webhook);
+        configurations.createWebhook(WebhookKind.VALIDATING, "webhook", "configmaps", webhook);
         awaitRefusal("ConfigMap", true);
       }
     }
@@ -109,12 +111,13 @@ final class AdmissionLoad {
   }
 
   /// Returns the processor time per creation, in milliseconds.
-  private double createConfigMaps(boolean cold) throws InterruptedException {
+  private double createConfigMaps(boolean isFirstRound) throws InterruptedException {
     ClosedLoop.Timing timing = options.timing();
     int slice = timing.sliceSeconds();
     int slices = 1;
     return new ClosedLoop(
-            cpuMillis, new ClosedLoop.Timing(cold ? timing.warmUpSeconds() : slice, slice, slices))
+            cpuMillis,
+            new ClosedLoop.Timing(isFirstRound ? timing.warmUpSeconds() : slice, slice, slices))
         .runClients(
             clients.size(),
             client -> clients.get(client).send("POST", NAMESPACE + "configmaps", nextConfigMap()))

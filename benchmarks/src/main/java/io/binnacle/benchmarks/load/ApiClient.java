@@ -46,10 +46,20 @@ final class ApiClient implements AutoCloseable {
 
   /// Sends a request and returns the response's body. An error response throws an exception.
   String send(String method, String path, String body) {
-    HttpResponse<String> response = await(request(method, path, body), BodyHandlers.ofString());
+    return send(request(method, path, body));
+  }
+
+  private String send(HttpRequest request) {
+    HttpResponse<String> response = await(request, BodyHandlers.ofString());
     if (response.statusCode() >= 300) {
       throw new IllegalStateException(
-          method + " " + path + ": " + response.statusCode() + " " + response.body());
+          request.method()
+              + " "
+              + request.uri()
+              + ": "
+              + response.statusCode()
+              + " "
+              + response.body());
     }
     return response.body();
   }
@@ -120,6 +130,11 @@ final class ApiClient implements AutoCloseable {
     return drain(path, request(path, accept));
   }
 
+  /// Reads a response to a request of another user and discards it.
+  long drainAs(String user, String path) {
+    return drain(path, request(path, JSON).header("Impersonate-User", user));
+  }
+
   /// Reads a compressed response in JSON and discards it.
   ///
   /// @return the number of bytes received, before decompression
@@ -148,6 +163,21 @@ final class ApiClient implements AutoCloseable {
   /// Sends a request, discards the response's body, and returns its status code.
   int status(String method, String path, String body) {
     return await(request(method, path, body), BodyHandlers.discarding()).statusCode();
+  }
+
+  /// Sends a request of another user, discards the response's body, and returns its status code.
+  int statusAs(String user, String method, String path, String body) {
+    return await(as(user, request(method, path, body)), BodyHandlers.discarding()).statusCode();
+  }
+
+  /// Sends a request of another user and returns the response's body. An error response throws an
+  /// exception.
+  String sendAs(String user, String method, String path, String body) {
+    return send(as(user, request(method, path, body)));
+  }
+
+  private static HttpRequest as(String user, HttpRequest request) {
+    return HttpRequest.newBuilder(request, (_, _) -> true).header("Impersonate-User", user).build();
   }
 
   /// Begins a watch.

@@ -34,7 +34,7 @@ final class ClosedLoop {
   }
 
   Samples runClients(int clients, Work work) throws InterruptedException {
-    LongAdder done = new LongAdder();
+    LongAdder completed = new LongAdder();
     AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
     List<Thread> threads = new ArrayList<>();
     AtomicBoolean stop = new AtomicBoolean();
@@ -48,7 +48,7 @@ final class ClosedLoop {
                     try {
                       while (!stop.get()) {
                         work.run(client);
-                        done.increment();
+                        completed.increment();
                       }
                     } catch (RuntimeException e) {
                       failure.compareAndSet(null, e);
@@ -57,7 +57,7 @@ final class ClosedLoop {
     }
     try {
       TimeUnit.SECONDS.sleep(timing.warmUpSeconds());
-      return measure(done, failure);
+      return measure(completed, failure);
     } finally {
       stop.set(true);
       for (Thread thread : threads) {
@@ -66,14 +66,14 @@ final class ClosedLoop {
     }
   }
 
-  private Samples measure(LongAdder done, AtomicReference<@Nullable RuntimeException> failure)
+  private Samples measure(LongAdder completed, AtomicReference<@Nullable RuntimeException> failure)
       throws InterruptedException {
     List<Double> samples = new ArrayList<>();
-    long first = done.sum();
+    long first = completed.sum();
     long began = System.nanoTime();
     for (int i = 0; i < timing.slices(); i++) {
       double cpu = cpuMillis.getAsDouble();
-      long count = done.sum();
+      long count = completed.sum();
       do {
         // A slice without an operation is extended: it would cause a division by zero.
         TimeUnit.SECONDS.sleep(timing.sliceSeconds());
@@ -81,10 +81,10 @@ final class ClosedLoop {
         if (failed != null) {
           throw failed;
         }
-      } while (done.sum() == count);
-      samples.add((cpuMillis.getAsDouble() - cpu) / (done.sum() - count));
+      } while (completed.sum() == count);
+      samples.add((cpuMillis.getAsDouble() - cpu) / (completed.sum() - count));
     }
     double seconds = (System.nanoTime() - began) / 1e9;
-    return new Samples(samples, (done.sum() - first) / seconds);
+    return new Samples(samples, (completed.sum() - first) / seconds);
   }
 }

@@ -23,6 +23,10 @@ public final class ControllersBenchmark {
   private static final int REPLICAS = 100;
   private static final int CHANGES_PER_SECOND = 200;
   private static final int CHANGES = 2000;
+
+  /// The first changes, which a server that has just started handles slowly, do not count.
+  private static final int WARM_UP_CHANGES = 1000;
+
   private static final int IDLE_SECONDS = 30;
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -178,9 +182,15 @@ public final class ControllersBenchmark {
   }
 
   private String podsPerSecond(ApiClient client, ServerProcess server) {
-    long began = System.nanoTime();
-    scheduleAll(client, options.pods());
-    return Report.number(options.pods() / ((System.nanoTime() - began) / 1e9));
+    List<Double> rates = new ArrayList<>();
+    for (int i = 0; i < options.rounds(); i++) {
+      long began = System.nanoTime();
+      scheduleAll(client, options.pods());
+      rates.add(options.pods() / ((System.nanoTime() - began) / 1e9));
+      client.send("DELETE", REPLICA_SETS, "");
+      awaitUntil("the pods are gone", () -> isEmpty(client, PODS + "?limit=1"));
+    }
+    return Report.medianAndRange(rates);
   }
 
   /// Creates pods by ReplicaSets, and waits until all are assigned to nodes.
@@ -204,18 +214,24 @@ public final class ControllersBenchmark {
   }
 
   private String reactionMillis(ApiClient client, ServerProcess server) {
+    createReplicaSets(client, "warm-up-", WARM_UP_CHANGES);
     ReactionTimes times = new ReactionTimes(client, REPLICA_SETS, PODS);
-    long began = System.nanoTime();
-    for (int i = 0; i < CHANGES; i++) {
-      client.send("POST", REPLICA_SETS, workload("reaction-" + i, 1));
-      long next = began + TimeUnit.SECONDS.toNanos(i + 1L) / CHANGES_PER_SECOND;
-      LockSupport.parkNanos(next - System.nanoTime());
-    }
+    createReplicaSets(client, "reaction-", CHANGES);
     awaitUntil("each has a pod", () -> times.count() == CHANGES);
     List<Double> millis = times.millis();
     return Report.number(millis.get(millis.size() / 2))
         + ", "
         + Report.number(millis.get(millis.size() * 99 / 100));
+  }
+
+  /// Creates ReplicaSets of one pod each, at an even rate.
+  private static void createReplicaSets(ApiClient client, String prefix, int count) {
+    long began = System.nanoTime();
+    for (int i = 0; i < count; i++) {
+      client.send("POST", REPLICA_SETS, workload(prefix + i, 1));
+      long next = began + TimeUnit.SECONDS.toNanos(i + 1L) / CHANGES_PER_SECOND;
+      LockSupport.parkNanos(next - System.nanoTime());
+    }
   }
 
   private void measureIdle(Report report) throws Exception {

@@ -90,7 +90,7 @@ public final class DefinitionsBenchmark {
     try (ServerProcess server = start()) {
       List<ApiClient> clients = connect(server, options.clients());
       try {
-        double empty = settledHeap(server);
+        double empty = settledHeap(server, clients.getFirst());
         double cpu = server.cpuMillis();
         long began = System.nanoTime();
         List<Double> seconds = createDefinitions(clients, count);
@@ -109,9 +109,9 @@ public final class DefinitionsBenchmark {
             "all %,d definitions served, wall s (CPU s)".formatted(count),
             Report.target("60"),
             "%s (%s)".formatted(Report.number(wall), Report.number(used)));
-        double withDefinitions = settledHeap(server);
+        double withDefinitions = settledHeap(server, clients.getFirst());
         createConfigMaps(clients, count);
-        double withConfigMaps = settledHeap(server);
+        double withConfigMaps = settledHeap(server, clients.getFirst());
         double definition = (withDefinitions - empty) / count;
         double configMap = (withConfigMaps - withDefinitions) / count;
         report.addValue(
@@ -128,11 +128,14 @@ public final class DefinitionsBenchmark {
     }
   }
 
-  /// Returns the heap in use, in MiB, once collections no longer free more of it: work that the
-  /// requests have started may still go on.
-  private static double settledHeap(ServerProcess server) throws IOException, InterruptedException {
+  /// Returns the heap in use, in MiB, when further collections no longer reduce it: the server may
+  /// still be working after the requests. Each collection follows a snapshot of the store, since
+  /// large values stay in the heap until a snapshot contains them.
+  private static double settledHeap(ServerProcess server, ApiClient client)
+      throws IOException, InterruptedException {
     double heap = server.heapAfterCollection();
     for (int i = 1; i < MAX_COLLECTIONS; i++) {
+      client.status("POST", "/binnacle/defragment", "");
       TimeUnit.SECONDS.sleep(1);
       double next = server.heapAfterCollection();
       if (Math.abs(next - heap) <= SETTLED_CHANGE * heap) {
@@ -199,27 +202,28 @@ public final class DefinitionsBenchmark {
             });
   }
 
-  /// Does the work for all numbers below `count`. Each client does one piece after the other.
+  /// Runs the work for all numbers below `count`. The clients work in parallel, each on one number
+  /// at a time.
   private <T> List<T> inParallel(
       List<ApiClient> clients, int count, Function<ApiClient, IntFunction<T>> work)
       throws InterruptedException, ExecutionException {
     AtomicInteger next = new AtomicInteger();
-    List<Future<List<T>>> all = new ArrayList<>();
+    List<Future<List<T>>> futures = new ArrayList<>();
     for (ApiClient client : clients) {
-      IntFunction<T> own = work.apply(client);
-      all.add(
+      IntFunction<T> clientWork = work.apply(client);
+      futures.add(
           threads.submit(
               () -> {
                 List<T> results = new ArrayList<>();
                 for (int number; (number = next.getAndIncrement()) < count; ) {
-                  results.add(own.apply(number));
+                  results.add(clientWork.apply(number));
                 }
                 return results;
               }));
     }
     List<T> results = new ArrayList<>();
-    for (Future<List<T>> one : all) {
-      results.addAll(one.get());
+    for (Future<List<T>> future : futures) {
+      results.addAll(future.get());
     }
     return results;
   }
@@ -275,7 +279,7 @@ public final class DefinitionsBenchmark {
           clients.forEach(ApiClient::close);
         }
         full.stop();
-        // In turns, so that other programs slow down both alike.
+        // In turns, so that other programs slow down both equally.
         for (int i = 0; i < options.starts(); i++) {
           emptyStarts.add(restart(empty, CONFIG_MAPS));
           fullStarts.add(restart(full, GeneratedDefinition.path(options.stored() - 1)));

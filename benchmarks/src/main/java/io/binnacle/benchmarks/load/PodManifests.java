@@ -11,8 +11,8 @@ public final class PodManifests {
 
   private static final String TICK = "\"benchmark/tick\":\"";
 
-  /// One pod in so many has the label that [#rareSelector] selects.
-  private static final int RARE = 100;
+  /// Every pod whose number is a multiple of this has the label that [#rareSelector] selects.
+  private static final int RARE_INTERVAL = 100;
 
   private final int variables;
 
@@ -54,7 +54,7 @@ public final class PodManifests {
     }
     return TEMPLATE
         .replace("NAME", name)
-        .replace("TIER", number % RARE == 0 ? "rare" : "web")
+        .replace("TIER", number % RARE_INTERVAL == 0 ? "rare" : "web")
         .replace("ENVIRONMENT", environment)
         .replace("\n", "");
   }

@@ -16,38 +16,38 @@ import java.util.regex.Pattern;
 final class ReactionTimes {
   private static final Pattern NAME = Pattern.compile("\"name\":\"(reaction-\\d+)\"");
 
-  private final Map<String, Long> created = new ConcurrentHashMap<>();
-  private final Map<String, Long> followed = new ConcurrentHashMap<>();
+  private final Map<String, Long> replicaSetTimes = new ConcurrentHashMap<>();
+  private final Map<String, Long> podTimes = new ConcurrentHashMap<>();
 
   /// Begins both watches.
   ReactionTimes(ApiClient client, String replicaSets, String pods) {
-    var _ = client.watch(replicaSets + "?watch=true", () -> {}, new Lines(created));
-    var _ = client.watch(pods + "?watch=true", () -> {}, new Lines(followed));
+    var _ = client.watch(replicaSets + "?watch=true", () -> {}, new EventTimes(replicaSetTimes));
+    var _ = client.watch(pods + "?watch=true", () -> {}, new EventTimes(podTimes));
   }
 
-  /// How many ReplicaSets have a pod.
+  /// Returns how many ReplicaSets have a pod.
   int count() {
-    return followed.size();
+    return podTimes.size();
   }
 
-  /// The times in milliseconds, ascending.
+  /// Returns the times in milliseconds, ascending.
   List<Double> millis() {
-    return followed.entrySet().stream()
+    return podTimes.entrySet().stream()
         .flatMap(
             entry ->
-                Optional.ofNullable(created.get(entry.getKey())).stream()
+                Optional.ofNullable(replicaSetTimes.get(entry.getKey())).stream()
                     .map(before -> (entry.getValue() - before) / 1e6))
         .sorted()
         .toList();
   }
 
-  /// Notes when the first event with each name arrives: the name of the ReplicaSet itself, or of
-  /// the owner of a pod.
-  private static final class Lines implements Consumer<ByteBuffer> {
+  /// Records when the first event with each name arrives. The name is that of the ReplicaSet
+  /// itself, or of the owner of a pod.
+  private static final class EventTimes implements Consumer<ByteBuffer> {
     private final Map<String, Long> times;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    Lines(Map<String, Long> times) {
+    EventTimes(Map<String, Long> times) {
       this.times = times;
     }
 

@@ -40,8 +40,9 @@ final class ServerProcess implements AutoCloseable {
     return start(jar, store, jvmFlags, List.of());
   }
 
-  /// @param more further arguments of the server
-  static ServerProcess start(Path jar, String store, List<String> jvmFlags, List<String> more)
+  /// @param serverArguments additional arguments of the server
+  static ServerProcess start(
+      Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
       throws IOException {
     Path directory = Files.createTempDirectory("binnacle-load-");
     List<String> command = new ArrayList<>();
@@ -50,7 +51,7 @@ final class ServerProcess implements AutoCloseable {
     command.addAll(List.of("-jar", jar.toString(), "dev", "--store", store));
     command.addAll(
         List.of("--secure-port", "0", "--data-dir", directory.resolve("data").toString()));
-    command.addAll(more);
+    command.addAll(serverArguments);
     try {
       return new ServerProcess(command, directory, launch(command));
     } catch (IOException e) {
@@ -99,6 +100,15 @@ final class ServerProcess implements AutoCloseable {
   /// The processor time used since the start, in user and in kernel mode, in milliseconds.
   double cpuMillis() {
     return ProcessorTime.millis(running.process());
+  }
+
+  /// The memory that the process has in use, in MiB, as Linux reports it.
+  double residentMebibytes() throws IOException {
+    Path status = Path.of("/proc", Long.toString(running.process().pid()), "status");
+    try (Stream<String> lines = Files.lines(status)) {
+      String line = lines.filter(found -> found.startsWith("VmRSS:")).findFirst().orElseThrow();
+      return Long.parseLong(line.replaceAll("[^0-9]", "")) / 1024.0;
+    }
   }
 
   /// The heap in use right after a full collection, in MiB.

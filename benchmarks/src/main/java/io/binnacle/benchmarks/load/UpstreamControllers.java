@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// kube-controller-manager and kube-scheduler beside the measured server, while this is open.
+/// Runs kube-controller-manager and kube-scheduler against the measured server until it is closed.
 record UpstreamControllers(List<Process> processes) implements AutoCloseable {
 
   /// @param programs the directory of the two programs; empty to run none

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /// An admission webhook on 127.0.0.1 that allows every object except those named `refused`.
 final class ValidatingWebhook implements AutoCloseable {
-  /// The request's: it comes before the object's.
+  /// Matches the `uid` of the request, which comes before that of the object.
   private static final Pattern FIRST_UID = Pattern.compile("\"uid\":\"([^\"]+)\"");
 
   private final HttpsServer server;
@@ -30,7 +30,7 @@ final class ValidatingWebhook implements AutoCloseable {
     this.caBundle = caBundle;
   }
 
-  /// @param threads run the responses
+  /// @param threads handle the requests
   static ValidatingWebhook start(ExecutorService threads)
       throws IOException, GeneralSecurityException, InterruptedException {
     Path folder = Files.createTempDirectory("binnacle-webhook-");
@@ -75,7 +75,7 @@ final class ValidatingWebhook implements AutoCloseable {
     }
   }
 
-  /// Returns the `clientConfig` that leads here, in JSON.
+  /// Returns the `clientConfig` of this webhook, in JSON.
   String clientConfig() {
     return "{\"url\":\"https://127.0.0.1:%d/\",\"caBundle\":\"%s\"}"
         .formatted(server.getAddress().getPort(), caBundle);

@@ -82,7 +82,9 @@ final class RestartMeasurements {
         mebibytes(directory, "log_"), mebibytes(directory, "snapshot-"));
     long begun = System.nanoTime();
     StorageBackend backend = Stores.open(store, directory).backend();
-    System.out.printf("started in %d ms%n", millisSince(begun));
+    System.out.printf(
+        "started in %d ms; the process has used %d ms of processor time%n",
+        millisSince(begun), processorMillis());
     // Leaves only live objects in the heap; twice, because references may keep others alive in the
     // first collection.
     System.gc();
@@ -96,7 +98,7 @@ final class RestartMeasurements {
   }
 
   private static void measureWrites(
-      String when, StorageBackend backend, AtomicLong next, long objects, BooleanSupplier end)
+      String phase, StorageBackend backend, AtomicLong next, long objects, BooleanSupplier end)
       throws Exception {
     AtomicBoolean ended = new AtomicBoolean();
     // A separate thread checks for the end, because the check may list files, which would slow down
@@ -113,18 +115,18 @@ final class RestartMeasurements {
     List<Long> nanos =
         runWriters(
             () -> {
-              List<Long> own = new ArrayList<>();
+              List<Long> latencies = new ArrayList<>();
               while (!ended.get()) {
                 long begun = System.nanoTime();
                 put(backend, next.getAndIncrement() % objects, 1);
-                own.add(System.nanoTime() - begun);
+                latencies.add(System.nanoTime() - begun);
               }
-              return own;
+              return latencies;
             });
     nanos.sort(null);
     System.out.printf(
         "%s: %d writes, median %.1f ms, p99 %.1f ms%n",
-        when,
+        phase,
         nanos.size(),
         nanos.get(nanos.size() / 2) / 1e6,
         nanos.get((int) (nanos.size() * 0.99)) / 1e6);
@@ -132,13 +134,13 @@ final class RestartMeasurements {
 
   private static List<Long> runWriters(Callable<List<Long>> work) throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<List<Long>>> all = new ArrayList<>();
+      List<Future<List<Long>>> futures = new ArrayList<>();
       for (int i = 0; i < WRITERS; i++) {
-        all.add(threads.submit(work));
+        futures.add(threads.submit(work));
       }
       List<Long> results = new ArrayList<>();
-      for (Future<List<Long>> one : all) {
-        results.addAll(one.get());
+      for (Future<List<Long>> future : futures) {
+        results.addAll(future.get());
       }
       return results;
     }
@@ -187,6 +189,10 @@ final class RestartMeasurements {
       // A file was deleted during the listing.
       return Set.of();
     }
+  }
+
+  private static long processorMillis() {
+    return ProcessHandle.current().info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
   }
 
   private static long millisSince(long begun) {

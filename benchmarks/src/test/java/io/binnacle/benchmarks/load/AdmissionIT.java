@@ -3,9 +3,11 @@ package io.binnacle.benchmarks.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A few webhooks and policies on the built jar: all must be in force and every row tell a number,
 /// whatever it is.
+@EnabledIfSystemProperty(named = "binnacle.benchmarks", matches = "all")
 class AdmissionIT {
 
   @Test

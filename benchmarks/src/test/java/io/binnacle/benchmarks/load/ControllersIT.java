@@ -3,9 +3,11 @@ package io.binnacle.benchmarks.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// The controllers of the built jar on a few hollow nodes: every row must tell a number, whatever
 /// it is.
+@EnabledIfSystemProperty(named = "binnacle.benchmarks", matches = "all")
 class ControllersIT {
 
   @Test

@@ -3,8 +3,10 @@ package io.binnacle.benchmarks.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A little load on the built jar: every part must work and tell a number, whatever it is.
+@EnabledIfSystemProperty(named = "binnacle.benchmarks", matches = "all")
 class LoadIT {
 
   @Test
@@ -15,7 +17,7 @@ class LoadIT {
                     + System.getProperty("binnacle.jar"))
                 .split(" ", -1));
 
-    String table = Load.run(little);
+    String table = LoadBenchmark.run(little);
 
     assertThat(table.lines().skip(2))
         .hasSize(18)

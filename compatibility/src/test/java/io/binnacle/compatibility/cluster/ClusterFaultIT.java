@@ -3,6 +3,7 @@ package io.binnacle.compatibility.cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class ClusterFaultIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "binnacle.faults.seconds", matches = ".+")
   void fiveNodesKeepTheirWord() throws Exception {
     Duration time = Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 1));
     try (Cluster cluster = Cluster.of(5, directory)) {

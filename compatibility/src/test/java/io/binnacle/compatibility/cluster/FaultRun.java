@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /// Clients and watches work with a cluster while it is harmed; then all that they saw is judged.
 final class FaultRun {
-  private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(60);
+  private static final Duration CATCHES_UP_WITHIN = Duration.ofMinutes(3);
 
   /// So many writes at least, however slow the machine is, if they come within this time.
   private static final int WRITES = 50;
@@ -42,7 +44,7 @@ final class FaultRun {
     long start = nodes.getFirst().client().list("?limit=1").revision();
     List<Watcher> watchers = new ArrayList<>();
     Workload workload = new Workload("r", nodes, violations);
-    try {
+    try (VoteWatch _ = new VoteWatch(nodes, violations)) {
       for (int i = 0; i < nodes.size(); i++) {
         watchers.add(new Watcher(nodes, i, start, violations, seed + i));
       }
@@ -127,9 +129,27 @@ final class FaultRun {
     }
   }
 
+  /// Asks until it succeeds: a slow machine may need more than one attempt.
+  private static Answer answered(Supplier<Answer> request) {
+    long deadline = System.nanoTime() + CATCHES_UP_WITHIN.toNanos();
+    Answer answer = request.get();
+    while (!answer.ok() && System.nanoTime() - deadline < 0) {
+      answer = request.get();
+    }
+    return answer;
+  }
+
   /// Waits until every watch has come to a write that is after all others.
   private void awaitWatches(List<Watcher> watchers) throws InterruptedException {
-    Answer last = cluster.nodes().getFirst().client().create("last-" + seed, "last");
+    AtomicInteger attempts = new AtomicInteger();
+    Answer last =
+        answered(
+            () ->
+                cluster
+                    .nodes()
+                    .getFirst()
+                    .client()
+                    .create("last-" + seed + "-" + attempts.incrementAndGet(), "last"));
     if (!last.ok()) {
       violations.add("the last write failed: " + last);
       return;
@@ -150,7 +170,7 @@ final class FaultRun {
 
   /// Every node must show the same objects, also those of its own memory.
   private void judgeStates() throws InterruptedException {
-    Answer latest = cluster.nodes().getFirst().client().list("");
+    Answer latest = answered(() -> cluster.nodes().getFirst().client().list(""));
     if (!latest.ok()) {
       violations.add("the state cannot be listed: " + latest);
       return;
@@ -158,8 +178,8 @@ final class FaultRun {
     String exact = "?resourceVersionMatch=Exact&resourceVersion=" + latest.revision();
     for (Node node : cluster.nodes()) {
       // The node may not have come so far; a consistent list makes it.
-      node.client().list("?limit=1");
-      Answer same = node.client().list(exact);
+      answered(() -> node.client().list("?limit=1"));
+      Answer same = answered(() -> node.client().list(exact));
       if (!same.body().equals(latest.body())) {
         violations.add(
             node.name()

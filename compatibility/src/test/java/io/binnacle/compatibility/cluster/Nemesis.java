@@ -11,7 +11,7 @@ import java.util.Random;
 /// Does nodes harm, one way after the other, and makes it good again each time. Each way comes once
 /// before one comes again.
 final class Nemesis {
-  private static final Duration HEALS_WITHIN = Duration.ofSeconds(60);
+  private static final Duration HEALS_WITHIN = Duration.ofMinutes(3);
   private static final Duration FULL_WITHIN = Duration.ofMinutes(3);
   private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
 

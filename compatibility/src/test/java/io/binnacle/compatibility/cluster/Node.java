@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A server of the built jar that is started, killed and paused. Thread-safe.
 final class Node implements AutoCloseable {
-  private static final Duration READY_WITHIN = Duration.ofMinutes(2);
+  private static final Duration READY_WITHIN = Duration.ofMinutes(5);
   private static final Pattern READY =
       Pattern.compile("binnacle is ready at (https://\\S+) \\(kubeconfig: (.+)\\)");
 
@@ -98,7 +98,7 @@ final class Node implements AutoCloseable {
             .redirectError(complained.toFile())
             .start();
     try {
-      assertThat(running.waitFor(1, TimeUnit.MINUTES)).as("%s ended", command).isTrue();
+      assertThat(running.waitFor(5, TimeUnit.MINUTES)).as("%s ended", command).isTrue();
     } finally {
       running.destroyForcibly();
     }
@@ -111,7 +111,7 @@ final class Node implements AutoCloseable {
     assertThat(Path.of(jar)).as("the built jar").isRegularFile();
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JarServer.SHORT_LIVED);
+    command.addAll(JarServer.jvmOptions());
     command.addAll(options);
     command.addAll(List.of("-jar", Path.of(jar).toAbsolutePath().toString()));
     return command;

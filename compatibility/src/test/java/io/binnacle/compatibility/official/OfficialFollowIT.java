@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /// Watches, informers, a controller and elections.
 class OfficialFollowIT extends OfficialTest {
-  private static final Duration WITHIN = Duration.ofSeconds(30);
+  private static final Duration WITHIN = Duration.ofSeconds(60);
 
   private final Told told = new Told();
 

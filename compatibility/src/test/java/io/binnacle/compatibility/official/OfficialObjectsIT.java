@@ -235,7 +235,7 @@ class OfficialObjectsIT extends OfficialTest {
   void callsBack() throws Exception {
     CompletableFuture<V1ConfigMap> made = new CompletableFuture<>();
     core.createNamespacedConfigMap(namespace, configMap("a", "1")).executeAsync(new Into<>(made));
-    assertThat(made.get(30, TimeUnit.SECONDS).getData()).containsEntry("value", "1");
+    assertThat(made.get(60, TimeUnit.SECONDS).getData()).containsEntry("value", "1");
     CompletableFuture<V1ConfigMap> again = new CompletableFuture<>();
     core.createNamespacedConfigMap(namespace, configMap("a", "1")).executeAsync(new Into<>(again));
     assertThat(again)

@@ -160,7 +160,8 @@ class OfficialSubresourcesIT extends OfficialTest {
           () -> bind("a", "another"),
           409,
           "Conflict",
-          "Operation cannot be fulfilled on pods/binding \"a\": pod a is already assigned to node \""
+          "Operation cannot be fulfilled on pods/binding \"a\": pod a is already assigned to node"
+              + " \""
               + nodeName
               + "\"");
       core.deleteNamespacedPod("a", namespace).gracePeriodSeconds(0).execute();
@@ -278,10 +279,10 @@ class OfficialSubresourcesIT extends OfficialTest {
             .newExecutionBuilder(namespace, "a", new String[] {"true"})
             .setOnUnhandledError(failed::complete)
             .execute();
-    assertThat(failed.get(30, TimeUnit.SECONDS))
+    assertThat(failed.get(60, TimeUnit.SECONDS))
         .isInstanceOf(ProtocolException.class)
         .hasMessage("Expected HTTP 101 response but was '400 Bad Request'");
-    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThatThrownBy(() -> new PortForward(client).forward(namespace, "a", List.of(80)))
         .isInstanceOf(ApiException.class)
         .hasRootCauseMessage("Expected HTTP 101 response but was '400 Bad Request'");

@@ -33,51 +33,51 @@ final class AutoscaledPods {
   /// Returns the pods that an autoscaler scales.
   ///
   /// @param selector the selector of its workload
-  /// @param status gets the condition that says what is wrong with the selector
+  /// @param status receives the condition that explains what is wrong with the selector
   /// @throws SpiException when the selector cannot be used
   List<ObjectValue> find(
       ObjectValue autoscaler, String selector, StatusDraft status, ControllerClient client)
       throws SpiException {
     if (selector.isEmpty()) {
-      status.set(
+      status.setCondition(
           "ScalingActive",
-          false,
+          /* isTrue= */ false,
           "InvalidSelector",
           "the HPA target's scale is missing a selector");
-      throw failure(autoscaler, "SelectorRequired", "selector is required", client);
+      throw recordFailure(autoscaler, "SelectorRequired", "selector is required", client);
     }
-    Optional<ObjectValue> parsed = SelectorText.parse(selector);
-    if (parsed.isEmpty()) {
+    Optional<ObjectValue> labelSelector = SelectorText.parse(selector);
+    if (labelSelector.isEmpty()) {
       String message =
           "couldn't convert selector into a corresponding internal selector object: " + selector;
-      status.set("ScalingActive", false, "InvalidSelector", message);
-      throw failure(autoscaler, "InvalidSelector", message, client);
+      status.setCondition("ScalingActive", /* isTrue= */ false, "InvalidSelector", message);
+      throw recordFailure(autoscaler, "InvalidSelector", message, client);
     }
     ObjectKey key = ObjectMeta.key(autoscaler);
-    LabelSelector own = LabelSelector.of(parsed);
-    selectors.put(key, own);
-    ObjectValue labels = parsed.get().object("matchLabels").orElse(ObjectValue.empty());
-    List<ObjectValue> found = pods.select(key.namespace(), labels, own);
-    List<ObjectKey> scaling =
+    LabelSelector podSelector = LabelSelector.of(labelSelector);
+    selectors.put(key, podSelector);
+    ObjectValue labels = labelSelector.get().object("matchLabels").orElse(ObjectValue.empty());
+    List<ObjectValue> found = pods.select(key.namespace(), labels, podSelector);
+    List<ObjectKey> autoscalers =
         selectors.entrySet().stream()
             .filter(other -> other.getKey().namespace().equals(key.namespace()))
             .filter(other -> found.stream().anyMatch(other.getValue()::selects))
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
-    if (scaling.size() > 1) {
+    if (autoscalers.size() > 1) {
       String message =
           "pods by selector %s are controlled by multiple HPAs: [%s]"
               .formatted(
                   selector,
-                  scaling.stream().map(ObjectKey::toString).collect(Collectors.joining(" ")));
-      status.set("ScalingActive", false, "AmbiguousSelector", message);
-      throw failure(autoscaler, "AmbiguousSelector", message, client);
+                  autoscalers.stream().map(ObjectKey::toString).collect(Collectors.joining(" ")));
+      status.setCondition("ScalingActive", /* isTrue= */ false, "AmbiguousSelector", message);
+      throw recordFailure(autoscaler, "AmbiguousSelector", message, client);
     }
     return found;
   }
 
-  private static SpiException failure(
+  private static SpiException recordFailure(
       ObjectValue autoscaler, String reason, String message, ControllerClient client) {
     client.recordEvent(autoscaler, EventType.WARNING, reason, message);
     return MetricFailure.of(message);

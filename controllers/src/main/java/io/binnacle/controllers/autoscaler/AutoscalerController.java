@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Sets the number of replicas of workloads by metrics, which it reads for each autoscaler at fixed
-/// intervals: nothing tells when they change.
+/// Scales workloads by their metrics. Reads the metrics of each autoscaler at fixed intervals,
+/// since no events report their changes.
 final class AutoscalerController implements Controller {
   private static final GroupVersionResource AUTOSCALERS =
       new GroupVersionResource("autoscaling", "v2", "horizontalpodautoscalers");
@@ -78,7 +78,7 @@ final class AutoscalerController implements Controller {
     if (!status.result().equals(autoscaler)) {
       write(status.result(), client);
     }
-    // Failures, too, wait for the next round: an API for metrics may be missing for months.
+    // Also after a failure, without a backoff: a metrics API may be missing for months.
     return new Result.Again(settings.horizontalPodAutoscalerSyncPeriod());
   }
 
@@ -98,18 +98,18 @@ final class AutoscalerController implements Controller {
     try {
       target = ScaleTarget.fetch(autoscaler, served, client);
     } catch (SpiException e) {
-      String why = String.valueOf(e.getMessage());
-      client.recordEvent(autoscaler, EventType.WARNING, "FailedGetScale", why);
-      status.set(
+      String message = String.valueOf(e.getMessage());
+      client.recordEvent(autoscaler, EventType.WARNING, "FailedGetScale", message);
+      status.setCondition(
           "AbleToScale",
-          false,
+          /* isTrue= */ false,
           "FailedGetScale",
-          "the HPA controller was unable to get the target's current scale: " + why);
+          "the HPA controller was unable to get the target's current scale: " + message);
       return;
     }
-    status.set(
+    status.setCondition(
         "AbleToScale",
-        true,
+        /* isTrue= */ true,
         "SucceededGetScale",
         "the HPA controller was able to get the target's current scale");
     int current = target.desiredReplicas();
@@ -117,14 +117,14 @@ final class AutoscalerController implements Controller {
         histories.computeIfAbsent(
             keyOf(autoscaler),
             _ -> new ScalingHistory(settings.horizontalPodAutoscalerDownscaleStabilization()));
-    history.start(current, now);
+    history.initialize(current, now);
     int minimum = autoscaler.integer("spec", "minReplicas").orElse(1L).intValue();
     int maximum = FieldValues.number(autoscaler, "spec", "maxReplicas");
     Rescaling rescaling = new Rescaling(autoscaler, target, history, status, now);
     if (current == 0) {
-      status.set(
+      status.setCondition(
           "ScalingActive",
-          false,
+          /* isTrue= */ false,
           "ScalingDisabled",
           "scaling is disabled since the replica count of the target is zero");
       status.finish(0, Optional.of(0), List.of());

@@ -7,14 +7,14 @@ import java.time.Duration;
 /// The settings of the controller, named like the flags of kube-controller-manager.
 ///
 /// @param horizontalPodAutoscalerSyncPeriod how often the metrics of each autoscaler are read
-/// @param horizontalPodAutoscalerDownscaleStabilization for how long a higher recommendation keeps
-///   pods, unless the autoscaler says otherwise
-/// @param horizontalPodAutoscalerTolerance by which part of the target a metric may differ without
-///   a change
+/// @param horizontalPodAutoscalerDownscaleStabilization how long the controller looks back: it does
+///   not scale down below the highest recommendation of this period. An autoscaler can override it
+/// @param horizontalPodAutoscalerTolerance the minimum relative difference between a metric and its
+///   target that leads to scaling
 /// @param horizontalPodAutoscalerCpuInitializationPeriod for how long after its start the CPU usage
-///   of a pod counts only while it is ready
-/// @param horizontalPodAutoscalerInitialReadinessDelay how long after its start a pod that is not
-///   ready is assumed to have never been
+///   of a pod is ignored while the pod is not ready
+/// @param horizontalPodAutoscalerInitialReadinessDelay the period after the start of a pod in which
+///   changes of its readiness count as its initial readiness
 public record AutoscalerSettings(
     @Default("15s") Duration horizontalPodAutoscalerSyncPeriod,
     @Default("5m") Duration horizontalPodAutoscalerDownscaleStabilization,

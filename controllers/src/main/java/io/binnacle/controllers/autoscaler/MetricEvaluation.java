@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Evaluates the metrics of an autoscaler.
+/// Calculates the number of replicas that each metric of an autoscaler requires.
 ///
 /// @param pods the pods of its workload
 /// @param selector the text of the selector of these pods
@@ -30,18 +30,18 @@ record MetricEvaluation(
     AutoscalerSettings settings,
     Instant now) {
 
-  /// Returns what a metric proposes.
+  /// Returns the number of replicas that a metric requires.
   ///
   /// @param metric an entry of `spec.metrics`
   /// @throws SpiException when the metric is not available
   MetricProposal evaluate(ObjectValue metric) throws SpiException {
     String type = metric.text("type").orElse("");
     return switch (type) {
-      case "Resource" -> resource(type, source(metric, "resource"));
-      case "ContainerResource" -> resource(type, source(metric, "containerResource"));
-      case "Pods" -> pods(source(metric, "pods"));
-      case "Object" -> object(source(metric, "object"));
-      case "External" -> external(source(metric, "external"));
+      case "Resource" -> evaluateResource(type, source(metric, "resource"));
+      case "ContainerResource" -> evaluateResource(type, source(metric, "containerResource"));
+      case "Pods" -> evaluatePods(source(metric, "pods"));
+      case "Object" -> evaluateObject(source(metric, "object"));
+      case "External" -> evaluateExternal(source(metric, "external"));
       default -> throw MetricFailure.of("unknown metric source type \"%s\"".formatted(type));
     };
   }
@@ -61,12 +61,12 @@ record MetricEvaluation(
     return new MetricProposal(replicas, description, status);
   }
 
-  private MetricProposal resource(String type, ObjectValue source) throws SpiException {
+  private MetricProposal evaluateResource(String type, ObjectValue source) throws SpiException {
     String resource = source.text("name").orElse("");
     Optional<Long> average = PodMetric.milli(source.at("target", "averageValue"));
     String what = "failed to get " + resource + (average.isPresent() ? " usage" : " utilization");
     try {
-      Proposal proposal = resource(source, resource, average);
+      Proposal proposal = proposeByResource(source, resource, average);
       Quantity.Format format =
           resource.equals("memory") ? Quantity.Format.BINARY_SI : Quantity.Format.DECIMAL_SI;
       ObjectValue.Builder current = ObjectValue.builder();
@@ -86,16 +86,16 @@ record MetricEvaluation(
     }
   }
 
-  private Proposal resource(ObjectValue source, String resource, Optional<Long> average)
+  private Proposal proposeByResource(ObjectValue source, String resource, Optional<Long> average)
       throws SpiException {
     Optional<String> container = source.text("container");
     Map<String, PodMetric> metrics;
     try {
-      metrics = apis.resource(resource, selector, container);
+      metrics = apis.resourceUsage(resource, selector, container);
     } catch (SpiException e) {
       throw MetricFailure.of("unable to get metrics for resource " + resource, e);
     }
-    PodGroups groups = groups(metrics, resource.equals("cpu"));
+    PodGroups groups = groupPods(metrics, resource.equals("cpu"));
     UsageTarget target =
         average.isPresent()
             ? new UsageTarget.Average(average.get())
@@ -105,8 +105,8 @@ record MetricEvaluation(
     return calculation.byPods(target, groups);
   }
 
-  private PodGroups groups(Map<String, PodMetric> metrics, boolean isCpu) throws SpiException {
-    checkPods();
+  private PodGroups groupPods(Map<String, PodMetric> metrics, boolean isCpu) throws SpiException {
+    requirePods();
     PodGroups groups = PodGroups.of(pods, metrics, isCpu, settings, now);
     if (groups.values().isEmpty()) {
       throw MetricFailure.of("did not receive metrics for targeted pods (pods might be unready)");
@@ -114,23 +114,24 @@ record MetricEvaluation(
     return groups;
   }
 
-  private void checkPods() throws SpiException {
+  private void requirePods() throws SpiException {
     if (pods.isEmpty()) {
       throw MetricFailure.of("no pods returned by selector while calculating replica count");
     }
   }
 
-  private MetricProposal pods(ObjectValue source) throws SpiException {
-    String name = name(source);
+  private MetricProposal evaluatePods(ObjectValue source) throws SpiException {
+    String name = metricName(source);
     Map<String, PodMetric> metrics;
     try {
-      checkNoSelector(source);
-      metrics = apis.ofPods(name, selector);
+      rejectSelector(source);
+      metrics = apis.podMetrics(name, selector);
     } catch (SpiException e) {
       throw MetricFailure.of("unable to get metric " + name, e);
     }
     long target = PodMetric.milli(source.at("target", "averageValue")).orElse(0L);
-    Proposal proposal = calculation.byPods(new UsageTarget.Average(target), groups(metrics, false));
+    Proposal proposal =
+        calculation.byPods(new UsageTarget.Average(target), groupPods(metrics, /* isCpu= */ false));
     return proposal(
         proposal.replicas(),
         "pods metric " + name,
@@ -139,12 +140,13 @@ record MetricEvaluation(
         amount("averageValue", proposal.usage().average()));
   }
 
-  private static String name(ObjectValue source) {
+  private static String metricName(ObjectValue source) {
     return source.text("metric", "name").orElse("");
   }
 
-  /// Requests for custom metrics cannot have a second selector, and to ignore it would be wrong.
-  private static void checkNoSelector(ObjectValue source) throws SpiException {
+  /// The client cannot send a second selector, for the metric itself, and the API returns other
+  /// values without it.
+  private static void rejectSelector(ObjectValue source) throws SpiException {
     if (source.object("metric", "selector").isPresent()) {
       throw MetricFailure.of("selectors of custom metrics are not supported");
     }
@@ -154,31 +156,31 @@ record MetricEvaluation(
     return ObjectValue.of(field, Value.of(PodMetric.text(milli, Quantity.Format.DECIMAL_SI)));
   }
 
-  private MetricProposal object(ObjectValue source) throws SpiException {
+  private MetricProposal evaluateObject(ObjectValue source) throws SpiException {
     ObjectValue described = source.object("describedObject").orElse(ObjectValue.empty());
     String kind = described.text("kind").orElse("");
     String name = described.text("name").orElse("");
     long value;
     try {
-      checkNoSelector(source);
+      rejectSelector(source);
       GroupVersionResource resource = ScaleTarget.resourceOf(described, served);
-      value = apis.ofObject(name(source), resource, name);
+      value = apis.objectMetric(metricName(source), resource, name);
     } catch (SpiException e) {
       throw MetricFailure.of(
           "unable to get metric %s on %s %s/%s"
-              .formatted(name(source), kind, apis.namespace(), name),
+              .formatted(metricName(source), kind, apis.namespace(), name),
           e);
     }
-    return shared("Object", source, value, kind + " metric " + name(source));
+    return proposeForWorkload("Object", source, value, kind + " metric " + metricName(source));
   }
 
-  private MetricProposal external(ObjectValue source) throws SpiException {
+  private MetricProposal evaluateExternal(ObjectValue source) throws SpiException {
     Optional<ObjectValue> metricSelector = source.object("metric", "selector");
     String query = metricSelector.isEmpty() ? "" : LabelSelector.of(metricSelector).toString();
-    String name = name(source);
+    String name = metricName(source);
     long value;
     try {
-      value = apis.external(name, query);
+      value = apis.externalMetric(name, query);
     } catch (SpiException e) {
       throw MetricFailure.of(
           "unable to get external metric %s/%s/%s"
@@ -186,12 +188,12 @@ record MetricEvaluation(
           e);
     }
     String description = "external metric " + name + "(" + (query.isEmpty() ? "nil" : query) + ")";
-    return shared("External", source, value, description);
+    return proposeForWorkload("External", source, value, description);
   }
 
-  /// Returns the proposal of a metric that all pods have in common.
-  private MetricProposal shared(String type, ObjectValue source, long value, String description)
-      throws SpiException {
+  /// Returns the proposal of a metric that is not measured for each pod.
+  private MetricProposal proposeForWorkload(
+      String type, ObjectValue source, long value, String description) throws SpiException {
     Optional<Long> share = PodMetric.milli(source.at("target", "averageValue"));
     if (share.isPresent()) {
       return proposal(
@@ -201,7 +203,7 @@ record MetricEvaluation(
           source.without("target"),
           amount("averageValue", Math.ceilDiv(value, Math.max(1, existing))));
     }
-    checkPods();
+    requirePods();
     int ready =
         (int)
             pods.stream()

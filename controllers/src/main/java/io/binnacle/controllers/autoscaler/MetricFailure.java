@@ -5,9 +5,9 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 
-/// Makes the failures that explain why a metric tells nothing about the number of pods.
+/// Creates the exceptions for metrics from which no number of replicas can be calculated.
 final class MetricFailure {
-  /// What the API server answers when nobody serves an API.
+  /// The message of the API server for an API that is not served.
   private static final String NOT_SERVED = "404 page not found";
 
   private MetricFailure() {}
@@ -16,16 +16,16 @@ final class MetricFailure {
     return new SpiException(ErrorKind.CALLER, "NO_METRIC", message);
   }
 
-  /// Returns a failure that says in addition what could not be done.
-  static SpiException of(String what, SpiException cause) {
-    return new SpiException(cause.kind(), cause.code(), what + ": " + cause.getMessage(), cause);
+  /// Returns an exception with the message of its cause after a prefix.
+  static SpiException of(String prefix, SpiException cause) {
+    return new SpiException(cause.kind(), cause.code(), prefix + ": " + cause.getMessage(), cause);
   }
 
   /// Returns the failure of a request to an API for metrics.
   ///
   /// @param api the kind of the API, e.g. `resource`
   static SpiException ofApi(String api, GroupVersionResource resource, ApiFailure cause) {
-    String why =
+    String message =
         NOT_SERVED.equals(cause.getMessage())
             ? "the server could not find the requested resource (get "
                 + resource.qualifiedResource()
@@ -34,7 +34,7 @@ final class MetricFailure {
     return new SpiException(
         cause.kind(),
         cause.code(),
-        "unable to fetch metrics from " + api + " metrics API: " + why,
+        "unable to fetch metrics from " + api + " metrics API: " + message,
         cause);
   }
 }

@@ -2,9 +2,9 @@ package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.spi.value.ObjectValue;
 
-/// What one metric of an autoscaler proposes.
+/// The number of replicas that one metric of an autoscaler requires.
 ///
 /// @param replicas the number of replicas
-/// @param description the metric as Events name it
+/// @param description the name of the metric in Events
 /// @param status the entry in `status.currentMetrics`
 record MetricProposal(int replicas, String description, ObjectValue status) {}

@@ -10,25 +10,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What all metrics of an autoscaler together propose: the highest number of replicas.
+/// The result of evaluating all metrics of an autoscaler: the highest number of replicas that one
+/// of them requires.
 ///
-/// @param best the proposal that counts; empty if none can be trusted
+/// @param best the highest proposal; empty if a missing metric could require more replicas
 /// @param statuses the entries in `status.currentMetrics`
-/// @param failure what is wrong if none can be trusted
+/// @param failure why there is no proposal
 record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, String failure) {
   private static final String ACTIVE = "ScalingActive";
 
-  /// The entry for a metric that is not available, so that the others keep their places.
+  /// The entry for an unavailable metric, so that the other entries keep their positions.
   private static final ObjectValue UNKNOWN = ObjectValue.of("type", Value.of(""));
 
   /// A metric that is not available.
   ///
   /// @param reason the reason for Events and conditions
-  /// @param what the metric
-  private record Failure(String reason, String what, String message) {
+  /// @param metricName the name of the metric in messages
+  private record Failure(String reason, String metricName, String message) {
     static Failure of(ObjectValue metric, SpiException cause) {
       String type = metric.text("type").orElse("");
-      String what =
+      String metricName =
           switch (type) {
             case "Resource" -> metric.text("resource", "name").orElse("") + " resource";
             case "ContainerResource" ->
@@ -37,14 +38,15 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
             case "Pods" -> "pods";
             default -> "object";
           };
-      return new Failure("FailedGet" + type + "Metric", what, String.valueOf(cause.getMessage()));
+      return new Failure(
+          "FailedGet" + type + "Metric", metricName, String.valueOf(cause.getMessage()));
     }
   }
 
   /// Evaluates all metrics.
   ///
   /// @param current the number of replicas that the workload should have now
-  /// @param status gets the condition that tells whether the metrics are available
+  /// @param status receives the condition `ScalingActive`
   static MetricSummary of(
       ObjectValue autoscaler,
       MetricEvaluation evaluation,
@@ -59,7 +61,7 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
       try {
         MetricProposal proposal = evaluation.evaluate(metric);
         statuses.add(proposal.status());
-        if (best.filter(known -> known.replicas() >= proposal.replicas()).isEmpty()) {
+        if (best.filter(highest -> highest.replicas() >= proposal.replicas()).isEmpty()) {
           best = Optional.of(proposal);
         }
       } catch (SpiException e) {
@@ -69,28 +71,28 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
         statuses.add(UNKNOWN);
       }
     }
-    // A metric that is missing might need the pods that the others do not need.
+    // Never scales down while a metric is missing: it could require more replicas than the others.
     boolean isTrusted =
         best.filter(proposal -> failures.isEmpty() || proposal.replicas() >= current).isPresent();
     if (isTrusted || failures.isEmpty()) {
-      status.set(
+      status.setCondition(
           ACTIVE,
-          true,
+          /* isTrue= */ true,
           "ValidMetricFound",
           "the HPA was able to successfully calculate a replica count from "
               + best.map(MetricProposal::description).orElse(""));
       return new MetricSummary(best, statuses, "");
     }
     Failure first = failures.getFirst();
-    status.set(
+    status.setCondition(
         ACTIVE,
-        false,
+        /* isTrue= */ false,
         first.reason(),
         "the HPA was unable to compute the replica count: " + first.message());
     return new MetricSummary(
         Optional.empty(),
         statuses,
         "invalid metrics (%d invalid out of %d), first error is: failed to get %s metric value: %s"
-            .formatted(failures.size(), metrics.size(), first.what(), first.message()));
+            .formatted(failures.size(), metrics.size(), first.metricName(), first.message()));
   }
 }

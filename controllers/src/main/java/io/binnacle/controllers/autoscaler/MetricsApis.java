@@ -1,6 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.SpiException;
@@ -25,11 +26,11 @@ record MetricsApis(ControllerClient client, String namespace) {
   private static final String CUSTOM_VERSION = "v1beta2";
   private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(1);
 
-  /// Returns the usage of a resource by pods, by their names.
+  /// Returns how much of a resource each pod uses, by the names of the pods.
   ///
   /// @param resource e.g. `cpu`
-  /// @param container the container that counts; empty for all
-  Map<String, PodMetric> resource(String resource, String selector, Optional<String> container)
+  /// @param container restricts the usage to this container; empty for all containers
+  Map<String, PodMetric> resourceUsage(String resource, String selector, Optional<String> container)
       throws SpiException {
     Map<String, PodMetric> metrics = new HashMap<>();
     for (ObjectValue pod : list("resource", POD_METRICS, selector)) {
@@ -46,7 +47,7 @@ record MetricsApis(ControllerClient client, String namespace) {
     return metrics;
   }
 
-  /// Returns the usage of the containers that count; empty if it is unknown for one of them.
+  /// Returns the usage of the container, or of all; empty if that of one is unknown.
   private static Optional<Long> usage(
       ObjectValue pod, String resource, Optional<String> container) {
     List<Optional<Long>> usages =
@@ -63,8 +64,8 @@ record MetricsApis(ControllerClient client, String namespace) {
     return Timestamps.parse(metric.text("timestamp")).orElse(Instant.EPOCH);
   }
 
-  /// Returns a metric of pods, by their names.
-  Map<String, PodMetric> ofPods(String metric, String selector) throws SpiException {
+  /// Returns a custom metric of each pod, by the names of the pods.
+  Map<String, PodMetric> podMetrics(String metric, String selector) throws SpiException {
     GroupVersionResource resource =
         new GroupVersionResource(CUSTOM, CUSTOM_VERSION, "pods/*/" + metric);
     Map<String, PodMetric> metrics = new HashMap<>();
@@ -81,10 +82,10 @@ record MetricsApis(ControllerClient client, String namespace) {
     return metrics;
   }
 
-  /// Returns a metric of one object in thousandths.
+  /// Returns a custom metric of one object, in thousandths.
   ///
   /// @param resource the resource of the object
-  long ofObject(String metric, GroupVersionResource resource, String name) throws SpiException {
+  long objectMetric(String metric, GroupVersionResource resource, String name) throws SpiException {
     boolean isNamespace = resource.equals(GroupVersionResource.core("namespaces"));
     GroupVersionResource described =
         new GroupVersionResource(CUSTOM, CUSTOM_VERSION, resource.qualifiedResource());
@@ -104,10 +105,10 @@ record MetricsApis(ControllerClient client, String namespace) {
         .orElseThrow(() -> MetricFailure.of("no metrics returned from custom metrics API"));
   }
 
-  /// Returns the sum of the values of a metric of something outside the cluster, in thousandths.
+  /// Returns the sum of all values of an external metric, in thousandths.
   ///
   /// @param selector selects among the values; may be empty
-  long external(String metric, String selector) throws SpiException {
+  long externalMetric(String metric, String selector) throws SpiException {
     GroupVersionResource resource =
         new GroupVersionResource("external.metrics.k8s.io", "v1beta1", metric);
     long sum = 0;

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The pods of a workload by what their metrics are worth.
+/// Groups the pods of a workload by whether their metrics can be used.
 ///
-/// @param values the metrics that count, in thousandths, by the names of the pods
-/// @param unready pods that do not yet do their part of the work
+/// @param values the usable metrics, in thousandths, by the names of the pods
+/// @param unready pods that do not serve yet, so that their metrics are ignored
 /// @param missing pods without metrics
-/// @param ready how many pods are left
+/// @param ready the number of other pods
 record PodGroups(Map<String, Long> values, Set<String> unready, Set<String> missing, int ready) {
 
   /// @param isCpu whether the metric is CPU usage, which is high while a pod starts

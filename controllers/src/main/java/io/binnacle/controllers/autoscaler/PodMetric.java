@@ -12,7 +12,7 @@ import java.util.Optional;
 /// The value of a metric for one pod.
 ///
 /// @param time when it was measured
-/// @param window the time before, over which it is the average
+/// @param window the period before `time` over which the value is averaged
 /// @param milli the value in thousandths
 record PodMetric(Instant time, Duration window, long milli) {
 
@@ -21,7 +21,7 @@ record PodMetric(Instant time, Duration window, long milli) {
     return quantity(quantity).map(PodMetric::milli);
   }
 
-  /// Returns the quantity that a value stands for; it may be written as a number.
+  /// Parses a quantity, which can be a text or a number.
   static Optional<Quantity> quantity(Optional<Value> value) {
     return value
         .map(written -> written instanceof TextValue(String text) ? text : written.toString())
@@ -33,7 +33,7 @@ record PodMetric(Instant time, Duration window, long milli) {
     return milli.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();
   }
 
-  /// Returns the text of a quantity.
+  /// Formats a number of thousandths as a quantity.
   static String text(long milli, Quantity.Format format) {
     return new Quantity(BigDecimal.valueOf(milli, 3), format).canonical();
   }

@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The resource requests of pods, of which their utilization is a percentage.
+/// Reads the resource requests of pods. Utilization is a percentage of them.
 final class PodRequests {
   private PodRequests() {}
 
   /// Returns the requests in thousandths by the names of the pods.
   ///
-  /// @param container the container that counts; empty for all
+  /// @param container restricts the requests to this container; empty for all containers
   /// @throws SpiException when a container has no request
   static Map<String, Long> of(List<ObjectValue> pods, String resource, Optional<String> container)
       throws SpiException {
     Map<String, Long> requests = new HashMap<>();
     for (ObjectValue pod : pods) {
-      Optional<Long> ofPod =
+      Optional<Long> podRequest =
           container.isEmpty() ? request(pod.object("spec"), resource) : Optional.empty();
       requests.put(
           ObjectMeta.name(pod),
-          ofPod.isPresent() ? ofPod.get() : ofContainers(pod, resource, container));
+          podRequest.isPresent() ? podRequest.get() : ofContainers(pod, resource, container));
     }
     return requests;
   }
@@ -38,7 +38,7 @@ final class PodRequests {
       throws SpiException {
     long sum = 0;
     boolean isFound = false;
-    for (ObjectValue candidate : Pods.lastingContainers(pod)) {
+    for (ObjectValue candidate : Pods.containersAndSidecars(pod)) {
       String name = candidate.text("name").orElse("");
       if (container.isEmpty() || container.get().equals(name)) {
         isFound = true;

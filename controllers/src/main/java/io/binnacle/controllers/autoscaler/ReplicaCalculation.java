@@ -7,11 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Calculates how many replicas a metric needs.
+/// Calculates how many replicas a workload needs by one metric.
 ///
 /// @param current the number of replicas that the workload should have now
-/// @param downTolerance by which part the usage may be below the target without a change
-/// @param upTolerance by which part it may be above
+/// @param downTolerance how far the usage may be below the target without scaling, as a fraction of
+///   the target
+/// @param upTolerance the same for a usage above the target
 record ReplicaCalculation(int current, double downTolerance, double upTolerance) {
 
   /// A number of replicas, and the usage that it follows from.
@@ -33,8 +34,8 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
     return 1 - downTolerance <= ratio && ratio <= 1 + upTolerance;
   }
 
-  /// Returns the number of replicas for a metric of each pod. Where metrics are missing, it assumes
-  /// what leads to the smaller change.
+  /// Returns the number of replicas for a metric that is measured for each pod. For pods without
+  /// the metric it assumes the value that leads to the smaller change.
   Proposal byPods(UsageTarget target, PodGroups pods) throws SpiException {
     Usage usage = target.usage(pods.values());
     boolean countsUnready = !pods.unready().isEmpty() && usage.ratio() > 1;
@@ -43,17 +44,18 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
           isTolerated(usage.ratio()) ? current : (int) Math.ceil(usage.ratio() * pods.ready()),
           usage);
     }
-    Map<String, Long> assumed = new HashMap<>(pods.values());
+    Map<String, Long> assumedValues = new HashMap<>(pods.values());
     if (usage.ratio() < 1) {
-      pods.missing().forEach(pod -> assumed.put(pod, target.assumed(pod)));
+      pods.missing().forEach(pod -> assumedValues.put(pod, target.assumedUsage(pod)));
     } else if (usage.ratio() > 1) {
-      pods.missing().forEach(pod -> assumed.put(pod, 0L));
+      pods.missing().forEach(pod -> assumedValues.put(pod, 0L));
     }
     if (countsUnready) {
-      pods.unready().forEach(pod -> assumed.put(pod, 0L));
+      pods.unready().forEach(pod -> assumedValues.put(pod, 0L));
     }
-    double ratio = target.usage(assumed).ratio();
-    int replicas = (int) Math.ceil(ratio * assumed.size());
+    double ratio = target.usage(assumedValues).ratio();
+    int replicas = (int) Math.ceil(ratio * assumedValues.size());
+    // Assumed values must not reverse the direction of the scaling.
     boolean isReversed =
         (usage.ratio() < 1 && ratio > 1)
             || (usage.ratio() > 1 && ratio < 1)
@@ -62,20 +64,20 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
     return new Proposal(isTolerated(ratio) || isReversed ? current : replicas, usage);
   }
 
-  /// Returns the number of replicas for a metric of something that all pods work on together.
+  /// Returns the number of replicas for a metric whose target is a total for all pods.
   ///
   /// @param value the metric in thousandths
-  /// @param target what it should be
+  /// @param target the target for the total
   /// @param ready how many pods are ready
   int byValue(long value, long target, int ready) {
     double ratio = (double) value / target;
     return isTolerated(ratio) ? current : (int) Math.ceil(ratio * ready);
   }
 
-  /// Returns the number of replicas for a metric that is divided among the pods.
+  /// Returns the number of replicas for a metric whose target is an average for each pod.
   ///
   /// @param value the metric in thousandths
-  /// @param target what each pod should have of it
+  /// @param target the target for each pod
   /// @param existing how many replicas there are
   int byShare(long value, long target, int existing) {
     return isTolerated(value / ((double) target * existing))

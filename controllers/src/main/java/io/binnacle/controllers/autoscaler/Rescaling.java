@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives a workload the number of replicas that its autoscaler has decided on.
+/// Scales a workload to the number of replicas that its autoscaler has calculated.
 record Rescaling(
     ObjectValue autoscaler,
     ScaleTarget target,
@@ -16,7 +16,7 @@ record Rescaling(
     StatusDraft status,
     Instant now) {
 
-  /// Changes the number of replicas, if it is another one, and completes the status.
+  /// Sets the number of replicas if it differs from the current one, and completes the status.
   ///
   /// @param reason why the number changes
   /// @param metrics the entries in `status.currentMetrics`
@@ -26,24 +26,24 @@ record Rescaling(
       status.finish(current, Optional.of(desired), metrics);
       return;
     }
-    String what = "New size: " + desired + "; reason: " + reason;
+    String message = "New size: " + desired + "; reason: " + reason;
     try {
       target.resize(desired, client);
     } catch (SpiException e) {
       client.recordEvent(
-          autoscaler, EventType.WARNING, "FailedRescale", what + "; error: " + e.getMessage());
-      status.set(
+          autoscaler, EventType.WARNING, "FailedRescale", message + "; error: " + e.getMessage());
+      status.setCondition(
           "AbleToScale",
-          false,
+          /* isTrue= */ false,
           "FailedUpdateScale",
           "the HPA controller was unable to update the target scale: " + e.getMessage());
       status.finish(current, Optional.empty(), metrics);
       return;
     }
-    client.recordEvent(autoscaler, EventType.NORMAL, "SuccessfulRescale", what);
-    status.set(
+    client.recordEvent(autoscaler, EventType.NORMAL, "SuccessfulRescale", message);
+    status.setCondition(
         "AbleToScale",
-        true,
+        /* isTrue= */ true,
         "SucceededRescale",
         "the HPA controller was able to update the target scale to " + desired);
     history.change(current, desired, now);

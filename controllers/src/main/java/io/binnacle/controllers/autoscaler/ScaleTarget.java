@@ -76,7 +76,7 @@ record ScaleTarget(GroupVersionResource resource, ObjectValue scale) {
     return scale.text("status", "selector").orElse("");
   }
 
-  /// Sets the number of replicas, also if the workload is changed at the same time.
+  /// Sets the number of replicas. Tries again after a conflict with another change of the workload.
   void resize(int replicas, ControllerClient client) throws SpiException {
     ObjectValue current = scale;
     for (int attempt = 1; ; attempt++) {

@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Decides how far the number of replicas follows a recommendation: within the bounds of the
-/// autoscaler, not too fast, and not back and forth.
+/// Limits the number of replicas that the metrics recommend: by the stabilization windows, the
+/// scaling policies, and the minimum and maximum of the autoscaler.
 ///
 /// @param minimum the minimum number of replicas
-/// @param defaultWindow for how long a higher recommendation keeps pods by default
+/// @param defaultWindow the default stabilization window for scaling down
 record ScalingBehavior(
     ObjectValue autoscaler,
     int minimum,
@@ -19,7 +19,7 @@ record ScalingBehavior(
     ScalingHistory history,
     Instant now) {
 
-  /// A number of replicas, and why it is not the desired one.
+  /// A number of replicas, and why it differs from the desired number.
   private record Limit(int replicas, String reason, String message) {
     static Limit none(int desired) {
       return new Limit(
@@ -30,31 +30,36 @@ record ScalingBehavior(
   /// Returns the number of replicas to set.
   ///
   /// @param recommended what the metrics recommend
-  /// @param status gets the conditions that explain the decision
+  /// @param status receives the conditions that explain the decision
   int decide(int current, int recommended, StatusDraft status) {
     boolean isConfigured = autoscaler.object("spec", "behavior").isPresent();
     int stabilized = isConfigured ? stabilize(current, recommended) : highestRecent(recommended);
     history.recommend(recommended, now);
     if (stabilized == recommended) {
-      status.set("AbleToScale", true, "ReadyForNewScale", "recommended size matches current size");
-    } else if (isConfigured && recommended >= current) {
-      status.set(
+      status.setCondition(
           "AbleToScale",
-          true,
+          /* isTrue= */ true,
+          "ReadyForNewScale",
+          "recommended size matches current size");
+    } else if (isConfigured && recommended >= current) {
+      status.setCondition(
+          "AbleToScale",
+          /* isTrue= */ true,
           "ScaleUpStabilized",
           "recent recommendations were lower than current one, applying the lowest recent"
               + " recommendation");
     } else {
-      status.set(
+      status.setCondition(
           "AbleToScale",
-          true,
+          /* isTrue= */ true,
           "ScaleDownStabilized",
           "recent recommendations were higher than current one, applying the highest recent"
               + " recommendation");
     }
     Limit limit =
         isConfigured ? limitByPolicies(current, stabilized) : limitByDefault(current, stabilized);
-    status.set("ScalingLimited", limit.replicas() != stabilized, limit.reason(), limit.message());
+    status.setCondition(
+        "ScalingLimited", limit.replicas() != stabilized, limit.reason(), limit.message());
     return limit.replicas();
   }
 
@@ -65,7 +70,8 @@ record ScalingBehavior(
         .orElse(recommended);
   }
 
-  /// Returns the number that is closest to the current one among those recommended lately.
+  /// Returns the number closest to `current` within the range of the recommendations in the
+  /// stabilization windows.
   private int stabilize(int current, int recommended) {
     int lowest =
         IntStream.concat(
@@ -82,11 +88,11 @@ record ScalingBehavior(
     return Math.min(Math.max(current, lowest), highest);
   }
 
-  private Duration window(String direction, Duration otherwise) {
+  private Duration window(String direction, Duration defaultDuration) {
     return autoscaler
         .integer("spec", "behavior", direction, "stabilizationWindowSeconds")
         .map(Duration::ofSeconds)
-        .orElse(otherwise);
+        .orElse(defaultDuration);
   }
 
   private int maximum() {
@@ -94,30 +100,30 @@ record ScalingBehavior(
   }
 
   private Limit limitByDefault(int current, int desired) {
-    int fastest = Math.max(2 * current, 4);
+    int rateLimit = Math.max(2 * current, 4);
     if (desired < minimum) {
       return tooFew(minimum);
     }
-    return desired > Math.min(fastest, maximum()) ? tooMany(fastest) : Limit.none(desired);
+    return desired > Math.min(rateLimit, maximum()) ? tooMany(rateLimit) : Limit.none(desired);
   }
 
   private Limit limitByPolicies(int current, int desired) {
     if (desired > current) {
-      int fastest = Math.max(current, limit("scaleUp", current, true));
-      return desired > Math.min(fastest, maximum()) ? tooMany(fastest) : Limit.none(desired);
+      int rateLimit = Math.max(current, limit("scaleUp", current, /* isUp= */ true));
+      return desired > Math.min(rateLimit, maximum()) ? tooMany(rateLimit) : Limit.none(desired);
     }
     if (desired < current) {
-      int fastest = Math.min(current, limit("scaleDown", current, false));
-      return desired < Math.max(fastest, minimum) ? tooFew(fastest) : Limit.none(desired);
+      int rateLimit = Math.min(current, limit("scaleDown", current, /* isUp= */ false));
+      return desired < Math.max(rateLimit, minimum) ? tooFew(rateLimit) : Limit.none(desired);
     }
     return Limit.none(desired);
   }
 
-  /// @param fastest the highest number that the speed of scaling allows
-  private Limit tooMany(int fastest) {
-    return maximum() > fastest
+  /// @param rateLimit the highest number that the scaling policies allow now
+  private Limit tooMany(int rateLimit) {
+    return maximum() > rateLimit
         ? new Limit(
-            fastest,
+            rateLimit,
             "ScaleUpLimit",
             "the desired replica count is increasing faster than the maximum scale rate")
         : new Limit(
@@ -126,11 +132,11 @@ record ScalingBehavior(
             "the desired replica count is more than the maximum replica count");
   }
 
-  /// @param fastest the lowest number that the speed of scaling allows
-  private Limit tooFew(int fastest) {
-    return minimum < fastest
+  /// @param rateLimit the lowest number that the scaling policies allow now
+  private Limit tooFew(int rateLimit) {
+    return minimum < rateLimit
         ? new Limit(
-            fastest,
+            rateLimit,
             "ScaleDownLimit",
             "the desired replica count is decreasing faster than the maximum scale rate")
         : new Limit(
@@ -149,7 +155,7 @@ record ScalingBehavior(
     IntStream limits =
         FieldValues.objects(rules.get(), "policies").stream()
             .mapToInt(policy -> limit(policy, current, isUp));
-    // The greatest change is the highest number on the way up, and the lowest on the way down.
+    // The greatest change is the highest number when scaling up, and the lowest when scaling down.
     boolean takesHighest = isUp != selection.equals("Min");
     return (takesHighest ? limits.max() : limits.min()).orElse(current);
   }

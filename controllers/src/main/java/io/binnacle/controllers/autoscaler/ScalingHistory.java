@@ -6,26 +6,27 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.IntStream;
 
-/// What an autoscaler has recommended and done lately. Confined to one thread at a time.
+/// The recent recommendations of an autoscaler, and its recent changes of the number of replicas.
+/// Confined to one thread at a time.
 final class ScalingHistory {
-  /// The longest time that an autoscaler may look back, unless the default is longer.
-  private static final Duration MEMORY = Duration.ofHours(1);
+  /// The longest stabilization window that an autoscaler can have.
+  private static final Duration MAX_WINDOW = Duration.ofHours(1);
 
-  private final Duration memory;
+  private final Duration retention;
   private final Deque<Entry> recommendations = new ArrayDeque<>();
   private final Deque<Entry> changes = new ArrayDeque<>();
 
   /// A recommended number of replicas, or by how many their number has changed.
   private record Entry(Instant time, int number) {}
 
-  /// @param defaultWindow for how long recommendations count by default
+  /// @param defaultWindow the default stabilization window
   ScalingHistory(Duration defaultWindow) {
-    this.memory = defaultWindow.compareTo(MEMORY) > 0 ? defaultWindow : MEMORY;
+    this.retention = defaultWindow.compareTo(MAX_WINDOW) > 0 ? defaultWindow : MAX_WINDOW;
   }
 
-  /// Takes the current number of replicas for a recommendation if there has been none: an
-  /// autoscaler that has just started must not remove pods immediately.
-  void start(int current, Instant now) {
+  /// Adds the current number of replicas as the first recommendation, so that a new autoscaler does
+  /// not remove pods immediately.
+  void initialize(int current, Instant now) {
     if (recommendations.isEmpty()) {
       recommend(current, now);
     }
@@ -40,7 +41,7 @@ final class ScalingHistory {
   }
 
   private void add(Deque<Entry> entries, Entry entry) {
-    Instant oldest = entry.time().minus(memory);
+    Instant oldest = entry.time().minus(retention);
     while (!entries.isEmpty() && entries.getFirst().time().isBefore(oldest)) {
       entries.removeFirst();
     }

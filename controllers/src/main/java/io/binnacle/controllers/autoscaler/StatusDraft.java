@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The status of an autoscaler while it is written. Confined to one thread.
+/// Builds the new status of an autoscaler. Confined to one thread.
 final class StatusDraft {
   private final Instant now;
   private ObjectValue autoscaler;
@@ -22,7 +22,7 @@ final class StatusDraft {
   }
 
   /// Sets a condition.
-  void set(String type, boolean isTrue, String reason, String message) {
+  void setCondition(String type, boolean isTrue, String reason, String message) {
     autoscaler =
         Conditions.with(
             autoscaler,
@@ -50,7 +50,9 @@ final class StatusDraft {
     // The API server stores an empty list as null, and the same status must not be written again.
     status.put(
         "currentMetrics", metrics.isEmpty() ? NullValue.NULL : new ListValue(List.copyOf(metrics)));
-    autoscaler.at("status", "conditions").ifPresent(known -> status.put("conditions", known));
+    autoscaler
+        .at("status", "conditions")
+        .ifPresent(conditions -> status.put("conditions", conditions));
     autoscaler = autoscaler.with("status", status.build());
   }
 

@@ -4,7 +4,7 @@ import io.binnacle.spi.SpiException;
 import java.util.Map;
 import java.util.Optional;
 
-/// How much of something each pod should use on average.
+/// The target of a metric: how much each pod should use on average.
 sealed interface UsageTarget {
 
   /// Returns what pods use compared with the target.
@@ -12,10 +12,11 @@ sealed interface UsageTarget {
   /// @param values the usage of each pod in thousandths; not empty
   Usage usage(Map<String, Long> values) throws SpiException;
 
-  /// Returns what a pod without metrics is assumed to use when too many pods seem to run.
-  long assumed(String pod);
+  /// Returns the usage to assume for a pod without metrics when the other pods use less than the
+  /// target.
+  long assumedUsage(String pod);
 
-  /// What pods use.
+  /// The usage of pods compared with the target.
   ///
   /// @param ratio 1 if the target is met exactly, more if there are too few pods
   /// @param average the average in thousandths
@@ -47,7 +48,7 @@ sealed interface UsageTarget {
     }
 
     @Override
-    public long assumed(String pod) {
+    public long assumedUsage(String pod) {
       return requests.getOrDefault(pod, 0L) * Math.max(100, percent) / 100;
     }
   }
@@ -62,7 +63,7 @@ sealed interface UsageTarget {
     }
 
     @Override
-    public long assumed(String pod) {
+    public long assumedUsage(String pod) {
       return milli;
     }
   }

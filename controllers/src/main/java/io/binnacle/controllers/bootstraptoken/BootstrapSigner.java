@@ -18,8 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Signs the public `cluster-info` with each bootstrap token, so that new nodes can tell the real
-/// cluster from others before they trust it.
+/// Signs the public ConfigMap `cluster-info` with each bootstrap token, so that new nodes can
+/// verify the configuration of the cluster.
 final class BootstrapSigner implements Controller {
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final ObjectKey CLUSTER_INFO = new ObjectKey("kube-public", "cluster-info");
@@ -79,12 +79,12 @@ final class BootstrapSigner implements Controller {
   }
 
   private static ObjectValue withoutSignatures(ObjectValue data) {
-    ObjectValue rest = data;
+    ObjectValue unsigned = data;
     for (String name : data.names()) {
       if (name.startsWith(SIGNATURE_PREFIX)) {
-        rest = rest.without(name);
+        unsigned = unsigned.without(name);
       }
     }
-    return rest;
+    return unsigned;
   }
 }

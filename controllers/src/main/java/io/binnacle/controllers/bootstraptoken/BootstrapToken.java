@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A Secret with a token of which new nodes know the id and the secret.
+/// A bootstrap token, as its Secret in `kube-system` contains it.
 record BootstrapToken(ObjectValue secret) {
   static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
 
@@ -20,7 +20,7 @@ record BootstrapToken(ObjectValue secret) {
   private static final String NAME_PREFIX = "bootstrap-token-";
   private static final Pattern ID = Pattern.compile("[a-z0-9]{6}");
 
-  /// Returns the token in a Secret; empty if it is a Secret of another kind.
+  /// Returns the token in a Secret; empty if the Secret has another type.
   static Optional<BootstrapToken> of(ObjectValue secret) {
     return ObjectMeta.namespace(secret).equals(NAMESPACE)
             && secret.text("type").equals(Optional.of(TYPE))
@@ -47,7 +47,7 @@ record BootstrapToken(ObjectValue secret) {
     return data("token-secret");
   }
 
-  /// Returns when the token expires; empty if never. A time that cannot be read has passed.
+  /// Returns when the token expires; empty if never. A malformed time counts as expired.
   Optional<Instant> expiration() {
     String text = data("expiration");
     try {
@@ -63,7 +63,7 @@ record BootstrapToken(ObjectValue secret) {
     return expiration().filter(end -> !end.isAfter(now)).isPresent();
   }
 
-  /// Whether new nodes can check the cluster's configuration with it.
+  /// Whether `cluster-info` must be signed with this token.
   boolean isForSigning(Instant now) {
     return ID.matcher(id()).matches()
         && ObjectMeta.name(secret).equals(NAME_PREFIX + id())

@@ -8,7 +8,8 @@ import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// A signature of a text that stands apart from it: a compact JWS (RFC 7515) without its middle.
+/// Signs a text with a secret. The signature is a JWS in compact form without its payload (RFC
+/// 7515, appendix F).
 final class DetachedSignature {
   private static final String ALGORITHM = "HmacSHA256";
 

@@ -59,7 +59,7 @@ final class TokenCleaner implements Controller {
               "preconditions",
               ObjectValue.of("uid", Value.of(ObjectMeta.uid(token.get().secret())))));
     } catch (ApiFailure e) {
-      // A conflict means that there is a new token of that name; its creation is reconciled.
+      // A conflict means that there is a new token with that name, which is reconciled by itself.
       if (e.status().code() != NOT_FOUND && e.kind() != ErrorKind.CONFLICT) {
         throw e;
       }

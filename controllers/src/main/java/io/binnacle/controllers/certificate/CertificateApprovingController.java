@@ -18,12 +18,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Approves requests of kubelets for client certificates, if the user who sent them may have them.
+/// Approves the requests of kubelets for client certificates, if the user who sent a request has
+/// the permission.
 final class CertificateApprovingController implements Controller {
   private static final GroupVersionResource ACCESS_REVIEWS =
       new GroupVersionResource("authorization.k8s.io", "v1", "subjectaccessreviews");
-  private static final Duration SHORTEST_RETRY = Duration.ofSeconds(1);
-  private static final Duration LONGEST_RETRY = Duration.ofMinutes(16);
+  private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(16);
 
   private final Informer requests;
   private final Clock clock;
@@ -44,14 +45,14 @@ final class CertificateApprovingController implements Controller {
         requests
             .get(key)
             .filter(request -> !SigningRequests.isSigned(request))
-            .filter(request -> !SigningRequests.has(request, SigningRequests.APPROVED))
-            .filter(request -> !SigningRequests.has(request, SigningRequests.DENIED));
+            .filter(request -> !SigningRequests.hasCondition(request, SigningRequests.APPROVED))
+            .filter(request -> !SigningRequests.hasCondition(request, SigningRequests.DENIED));
     if (found.isEmpty()) {
       return new Result.Done();
     }
     ObjectValue request = found.get();
     Optional<CertificateRequest> content =
-        SigningRequests.parse(request).filter(known -> isForKubeletClient(request, known));
+        SigningRequests.parse(request).filter(parsed -> isForKubeletClient(request, parsed));
     if (content.isEmpty()) {
       return new Result.Done();
     }
@@ -69,11 +70,12 @@ final class CertificateApprovingController implements Controller {
   private static boolean isForKubeletClient(ObjectValue request, CertificateRequest content) {
     return SigningRequests.signer(request)
         .filter(signer -> signer == Signer.KUBELET_CLIENT)
-        .filter(signer -> signer.fault(content, SigningRequests.usages(request)).isEmpty())
+        .filter(signer -> signer.error(content, SigningRequests.usages(request)).isEmpty())
         .isPresent();
   }
 
-  /// Asks whether the user who sent the request may create it with a virtual subresource.
+  /// Checks whether the user who sent the request may create a virtual subresource of
+  /// CertificateSigningRequests.
   private static boolean isAllowed(ObjectValue request, String subresource, ControllerClient client)
       throws SpiException {
     ObjectValue attributes =
@@ -111,13 +113,14 @@ final class CertificateApprovingController implements Controller {
                 "Auto approving " + what + " after SubjectAccessReview."));
   }
 
-  /// The user may get the permission later. The older the request, the more seldom that is checked.
+  /// Returns the delay until the permission is checked again, since the user may get it later. The
+  /// delay grows with the age of the request.
   private Duration retryDelay(ObjectValue request) {
     Instant now = clock.instant();
     Duration age = Duration.between(ObjectMeta.created(request).orElse(now), now);
-    if (age.compareTo(SHORTEST_RETRY) < 0) {
-      return SHORTEST_RETRY;
+    if (age.compareTo(MIN_RETRY_DELAY) < 0) {
+      return MIN_RETRY_DELAY;
     }
-    return age.compareTo(LONGEST_RETRY) < 0 ? age : LONGEST_RETRY;
+    return age.compareTo(MAX_RETRY_DELAY) < 0 ? age : MAX_RETRY_DELAY;
   }
 }

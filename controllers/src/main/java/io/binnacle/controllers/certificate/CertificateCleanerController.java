@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Deletes requests that nobody needs any more.
+/// Deletes CertificateSigningRequests at the end of their [Retention].
 final class CertificateCleanerController implements Controller {
   private static final int NOT_FOUND = 404;
 

@@ -15,6 +15,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.random.RandomGenerator;
 /// Signs the approved requests of upstream's signers.
 final class CertificateSigningController implements Controller {
   private final SigningSettings settings;
+  private final Optional<Path> serverKeys;
   private final Informer requests;
   private final Clock clock;
   private final RandomGenerator random;
@@ -33,11 +35,12 @@ final class CertificateSigningController implements Controller {
   CertificateSigningController(SigningSettings settings, PluginContext context)
       throws SpiException {
     this.settings = settings;
+    this.serverKeys = context.serverKeys();
     this.requests = context.informer(SigningRequests.RESOURCE);
     this.clock = context.clock();
     this.random = context.random();
     for (Signer signer : Signer.values()) {
-      var _ = settings.authority(signer);
+      var _ = settings.authority(signer, serverKeys);
     }
   }
 
@@ -52,15 +55,15 @@ final class CertificateSigningController implements Controller {
         requests
             .get(key)
             .filter(request -> !SigningRequests.isSigned(request))
-            .filter(request -> SigningRequests.has(request, SigningRequests.APPROVED))
-            .filter(request -> !SigningRequests.has(request, SigningRequests.DENIED))
+            .filter(request -> SigningRequests.hasCondition(request, SigningRequests.APPROVED))
+            .filter(request -> !SigningRequests.hasCondition(request, SigningRequests.DENIED))
             .filter(request -> !Conditions.isTrue(request, SigningRequests.FAILED));
     Optional<Signer> signer = found.flatMap(SigningRequests::signer);
     if (found.isEmpty() || signer.isEmpty()) {
       return new Result.Done();
     }
     // Read each time, so that renewed files are used without a restart.
-    Optional<SigningAuthority> authority = settings.authority(signer.get());
+    Optional<SigningAuthority> authority = settings.authority(signer.get(), serverKeys);
     if (authority.isEmpty()) {
       return new Result.Done();
     }
@@ -75,11 +78,11 @@ final class CertificateSigningController implements Controller {
       return new Result.GiveUp("the certificate request is malformed");
     }
     Set<String> usages = SigningRequests.usages(request);
-    Optional<String> fault = signer.fault(content.get(), usages);
-    if (fault.isPresent()) {
+    Optional<String> error = signer.error(content.get(), usages);
+    if (error.isPresent()) {
       write(
           SigningRequests.withCondition(
-              request, SigningRequests.FAILED, "SignerValidationFailure", fault.get()),
+              request, SigningRequests.FAILED, "SignerValidationFailure", error.get()),
           client);
       return new Result.Done();
     }

@@ -14,12 +14,12 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// How long CertificateSigningRequests are kept.
+/// Calculates how long CertificateSigningRequests are kept.
 final class Retention {
-  /// For requests whose outcome is certain.
+  /// For requests that were denied, have failed or were signed.
   private static final Duration AFTER_DECISION = Duration.ofHours(1);
 
-  /// For requests that somebody may still approve or sign.
+  /// For requests that may still be approved or signed.
   private static final Duration WHILE_PENDING = Duration.ofHours(24);
 
   private Retention() {}
@@ -30,11 +30,11 @@ final class Retention {
       return ObjectMeta.created(request).map(created -> created.plus(WHILE_PENDING));
     }
     return FieldValues.objects(request, "status", "conditions").stream()
-        .flatMap(condition -> endsBy(request, condition))
+        .flatMap(condition -> possibleEnds(request, condition))
         .min(Instant::compareTo);
   }
 
-  private static Stream<Instant> endsBy(ObjectValue request, ObjectValue condition) {
+  private static Stream<Instant> possibleEnds(ObjectValue request, ObjectValue condition) {
     Optional<Instant> update = Timestamps.parse(condition.text("lastUpdateTime"));
     return switch (condition.text("type").orElse("")) {
       case SigningRequests.DENIED, SigningRequests.FAILED ->

@@ -37,16 +37,16 @@ enum Signer {
   }
 
   /// Returns why the signer refuses a request, in upstream's words; empty if it accepts it.
-  Optional<String> fault(CertificateRequest request, Set<String> usages) {
+  Optional<String> error(CertificateRequest request, Set<String> usages) {
     return switch (this) {
-      case KUBELET_SERVING -> kubeletServingFault(request, usages);
-      case KUBELET_CLIENT -> kubeletClientFault(request, usages);
-      case API_SERVER_CLIENT -> clientUsageFault(usages);
+      case KUBELET_SERVING -> kubeletServingError(request, usages);
+      case KUBELET_CLIENT -> kubeletClientError(request, usages);
+      case API_SERVER_CLIENT -> clientUsageError(usages);
       case LEGACY_UNKNOWN -> Optional.empty();
     };
   }
 
-  private static Optional<String> kubeletServingFault(
+  private static Optional<String> kubeletServingError(
       CertificateRequest request, Set<String> usages) {
     if (!request.organizations().equals(NODES)) {
       return Optional.of("subject organization is not system:nodes");
@@ -56,19 +56,19 @@ enum Signer {
       return Optional.of("DNS or IP subjectAltName is required");
     }
     return forbiddenName(names, NameKind.EMAIL, NameKind.URI)
-        .or(() -> nodeUsageFault(usages, SERVER))
-        .or(() -> nodeNameFault(request));
+        .or(() -> nodeUsageError(usages, SERVER))
+        .or(() -> nodeNameError(request));
   }
 
-  private static Optional<String> kubeletClientFault(
+  private static Optional<String> kubeletClientError(
       CertificateRequest request, Set<String> usages) {
     if (!request.organizations().equals(NODES)) {
       return Optional.of("subject organization is not system:nodes");
     }
     return forbiddenName(
             request.nameKinds(), NameKind.DNS, NameKind.EMAIL, NameKind.IP, NameKind.URI)
-        .or(() -> nodeNameFault(request))
-        .or(() -> nodeUsageFault(usages, CLIENT));
+        .or(() -> nodeNameError(request))
+        .or(() -> nodeUsageError(usages, CLIENT));
   }
 
   private static Optional<String> forbiddenName(Set<NameKind> names, NameKind... forbidden) {
@@ -78,21 +78,21 @@ enum Signer {
         .map(kind -> kind.text() + " subjectAltNames are not allowed");
   }
 
-  private static Optional<String> nodeNameFault(CertificateRequest request) {
+  private static Optional<String> nodeNameError(CertificateRequest request) {
     return request.commonName().startsWith("system:node:")
         ? Optional.empty()
         : Optional.of("subject common name does not begin with system:node:");
   }
 
   /// Only RSA keys need `key encipherment`.
-  private static Optional<String> nodeUsageFault(Set<String> usages, String purpose) {
+  private static Optional<String> nodeUsageError(Set<String> usages, String purpose) {
     List<String> all = Stream.of(SIGNATURE, ENCIPHERMENT, purpose).sorted().toList();
     return usages.equals(Set.copyOf(all)) || usages.equals(Set.of(SIGNATURE, purpose))
         ? Optional.empty()
         : Optional.of("usages did not match [" + String.join(" ", all) + "]");
   }
 
-  private static Optional<String> clientUsageFault(Set<String> usages) {
+  private static Optional<String> clientUsageError(Set<String> usages) {
     Set<String> allowed = Set.of(SIGNATURE, ENCIPHERMENT, CLIENT);
     Optional<String> invalid =
         usages.stream().filter(usage -> !allowed.contains(usage)).sorted().findFirst();

@@ -28,7 +28,7 @@ final class SigningRequests {
     return !request.text("status", "certificate").orElse("").isEmpty();
   }
 
-  static boolean has(ObjectValue request, String condition) {
+  static boolean hasCondition(ObjectValue request, String condition) {
     return Conditions.find(request, condition).isPresent();
   }
 

@@ -8,7 +8,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// The settings, named as kube-controller-manager's flags. A signer without files of its own uses
-/// those of the cluster.
+/// `clusterSigningCertFile` and `clusterSigningKeyFile`, which default to the server's own
+/// authority.
 ///
 /// @param clusterSigningDuration how long a certificate is valid at most
 record SigningSettings(
@@ -29,10 +30,13 @@ record SigningSettings(
     }
   }
 
-  /// Reads the authority of a signer; empty if it has none, so that its requests are left to
-  /// others.
-  Optional<SigningAuthority> authority(Signer signer) throws SpiException {
-    Optional<SigningAuthority> own =
+  /// Reads the authority of a signer; empty if it has none, so that other programs must sign its
+  /// requests.
+  ///
+  /// @param serverKeys the directory with the server's own authority
+  Optional<SigningAuthority> authority(Signer signer, Optional<Path> serverKeys)
+      throws SpiException {
+    Optional<SigningAuthority> ownAuthority =
         switch (signer) {
           case KUBELET_SERVING ->
               read(
@@ -49,7 +53,12 @@ record SigningSettings(
           case LEGACY_UNKNOWN ->
               read(signer, clusterSigningLegacyUnknownCertFile, clusterSigningLegacyUnknownKeyFile);
         };
-    return own.isPresent() ? own : read(signer, clusterSigningCertFile, clusterSigningKeyFile);
+    return ownAuthority.isPresent()
+        ? ownAuthority
+        : read(
+            signer,
+            clusterSigningCertFile.or(() -> serverKeys.map(keys -> keys.resolve("ca.crt"))),
+            clusterSigningKeyFile.or(() -> serverKeys.map(keys -> keys.resolve("ca.key"))));
   }
 
   private static Optional<SigningAuthority> read(

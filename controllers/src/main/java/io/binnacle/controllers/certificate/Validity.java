@@ -5,36 +5,37 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// When a certificate begins and ends.
+/// The validity period of a certificate.
 record Validity(Instant begin, Instant end) {
-  /// A certificate begins earlier than it is signed, for clients whose clocks are late.
+  /// A certificate is valid from this long before it is signed, for clients whose clocks are slow.
   private static final Duration BACKDATE = Duration.ofMinutes(5);
 
-  private static final Duration SHORTEST = Duration.ofMinutes(10);
+  private static final Duration MIN_DURATION = Duration.ofMinutes(10);
 
-  /// A certificate with a longer life ends as much earlier as it begins.
-  private static final Duration SHORT = Duration.ofHours(8);
+  /// A certificate that is valid for this long or longer also ends earlier by [#BACKDATE].
+  private static final Duration LONG_DURATION = Duration.ofHours(8);
 
   /// @param requested the `spec.expirationSeconds` of the request
-  /// @param longest the configured maximum
-  /// @param authorityEnd when the certificate of the authority ends
-  /// @throws SpiException when that is in the past
-  static Validity of(Optional<Long> requested, Duration longest, Instant now, Instant authorityEnd)
+  /// @param maximum the configured maximum
+  /// @param authorityEnd when the certificate of the authority expires
+  /// @throws SpiException when the certificate of the authority has expired
+  static Validity of(Optional<Long> requested, Duration maximum, Instant now, Instant authorityEnd)
       throws SpiException {
     if (!now.isBefore(authorityEnd)) {
       throw SpiException.misconfigured(
-          "the certificate of the signing authority has ended at " + authorityEnd);
+          "the certificate of the signing authority expired at " + authorityEnd);
     }
-    Duration life = requested.map(seconds -> limited(seconds, longest)).orElse(longest);
-    Instant end = now.plus(life.compareTo(SHORT) < 0 ? life : life.minus(BACKDATE));
+    Duration duration = requested.map(seconds -> clamp(seconds, maximum)).orElse(maximum);
+    Instant end =
+        now.plus(duration.compareTo(LONG_DURATION) < 0 ? duration : duration.minus(BACKDATE));
     return new Validity(now.minus(BACKDATE), end.isBefore(authorityEnd) ? end : authorityEnd);
   }
 
-  private static Duration limited(long seconds, Duration longest) {
-    Duration wanted = Duration.ofSeconds(seconds);
-    if (wanted.compareTo(longest) > 0) {
-      return longest;
+  private static Duration clamp(long seconds, Duration maximum) {
+    Duration duration = Duration.ofSeconds(seconds);
+    if (duration.compareTo(maximum) > 0) {
+      return maximum;
     }
-    return wanted.compareTo(SHORTEST) < 0 ? SHORTEST : wanted;
+    return duration.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : duration;
   }
 }

@@ -5,7 +5,7 @@ import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;
 
-/// Offers the publisher of the server's certificate authority.
+/// Offers the controller that publishes the certificates of the server's authority.
 public final class RootCertificatePlugin implements Plugin {
   @Override
   public List<ControllerFactory<?>> controllers() {

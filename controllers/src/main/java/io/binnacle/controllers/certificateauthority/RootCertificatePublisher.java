@@ -1,13 +1,14 @@
 package io.binnacle.controllers.certificateauthority;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -20,12 +21,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the ConfigMap `kube-root-ca.crt` in each namespace, which pods mount with their token.
+/// Creates the ConfigMap `kube-root-ca.crt` in each namespace, and restores it after changes. Pods
+/// mount it together with their token.
 final class RootCertificatePublisher implements Controller {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final String NAME = "kube-root-ca.crt";
-  private static final String DESCRIPTION_NAME = "kubernetes.io/description";
+  private static final String DESCRIPTION_ANNOTATION = "kubernetes.io/description";
   private static final String DESCRIPTION =
       "Contains a CA bundle that can be used to verify the kube-apiserver when using internal"
           + " endpoints such as the internal service IP or kubernetes.default.svc. No other usage"
@@ -33,26 +35,49 @@ final class RootCertificatePublisher implements Controller {
 
   private final Informer namespaces;
   private final Informer configMaps;
-  private final ObjectValue data;
+
+  /// The content of the ConfigMaps.
+  private volatile ObjectValue data = ObjectValue.empty();
+
+  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// The settings, named as kube-controller-manager's flags.
   ///
-  /// @param rootCaFile the certificates to publish
-  record Settings(Path rootCaFile) {}
+  /// @param rootCaFile the certificates to publish; the server's own authority if unset
+  record Settings(Optional<Path> rootCaFile) {}
 
-  private RootCertificatePublisher(PluginContext context, String certificates) {
+  private RootCertificatePublisher(PluginContext context) {
     this.namespaces = context.informer(NAMESPACES);
     this.configMaps = context.informer(CONFIG_MAPS);
-    this.data = ObjectValue.of("ca.crt", Value.of(certificates));
   }
 
   static RootCertificatePublisher of(Settings settings, PluginContext context) throws SpiException {
+    RootCertificatePublisher publisher = new RootCertificatePublisher(context);
+    Path file =
+        settings
+            .rootCaFile()
+            .or(() -> context.serverKeys().map(keys -> keys.resolve("ca.crt")))
+            .orElseThrow(() -> SpiException.misconfigured("root-ca-file: is required"));
+    var _ = context.watchFiles(List.of(file), () -> publisher.load(file));
+    return publisher;
+  }
+
+  /// Reads the certificates, and publishes them again in all namespaces.
+  private ObjectValue load(Path file) throws SpiException {
     try {
-      return new RootCertificatePublisher(context, Files.readString(settings.rootCaFile()));
+      data = ObjectValue.of("ca.crt", Value.of(Files.readString(file)));
     } catch (IOException e) {
-      throw SpiException.misconfigured(
-          "root-ca-file: cannot read " + settings.rootCaFile() + ": " + e.getMessage());
+      throw SpiException.misconfigured("root-ca-file: cannot read " + file + ": " + e.getMessage());
     }
+    queue.ifPresent(
+        reconcileQueue ->
+            namespaces.list("").forEach(found -> reconcileQueue.add(ObjectMeta.key(found))));
+    return data;
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue newQueue) {
+    queue = Optional.of(newQueue);
   }
 
   @Override
@@ -83,7 +108,7 @@ final class RootCertificatePublisher implements Controller {
 
   private boolean isComplete(ObjectValue configMap) {
     return configMap.object("data").equals(Optional.of(data))
-        && ObjectMeta.annotation(configMap, DESCRIPTION_NAME)
+        && ObjectMeta.annotation(configMap, DESCRIPTION_ANNOTATION)
             .filter(description -> !description.isEmpty())
             .isPresent();
   }
@@ -91,7 +116,7 @@ final class RootCertificatePublisher implements Controller {
   private ObjectValue completed(ObjectValue configMap) {
     return configMap
         .with("data", data)
-        .withAt(Value.of(DESCRIPTION), "metadata", "annotations", DESCRIPTION_NAME);
+        .withAt(Value.of(DESCRIPTION), "metadata", "annotations", DESCRIPTION_ANNOTATION);
   }
 
   private void create(String namespace, ControllerClient client) throws SpiException {
@@ -104,7 +129,7 @@ final class RootCertificatePublisher implements Controller {
     try {
       var _ = client.create(CONFIG_MAPS, namespace, completed(configMap));
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e) && !Refusals.isNamespaceTerminating(e)) {
+      if (!ApiFailures.isNotFound(e) && !ApiFailures.isNamespaceTerminating(e)) {
         throw e;
       }
     }

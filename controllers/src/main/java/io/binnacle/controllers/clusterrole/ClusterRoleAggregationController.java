@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Gives ClusterRoles with an `aggregationRule` the rules of the roles that it selects.
+/// Sets the rules of each ClusterRole with an `aggregationRule` to those of the roles that it
+/// selects.
 final class ClusterRoleAggregationController implements Controller {
   private static final GroupVersionResource ROLES =
       new GroupVersionResource("rbac.authorization.k8s.io", "v1", "clusterroles");
@@ -44,7 +45,7 @@ final class ClusterRoleAggregationController implements Controller {
 
   @Override
   public List<Trigger> triggers() {
-    // A role may have lost the label that selected it, so all are computed again.
+    // Any aggregated role may have selected the changed one before, so all are reconciled.
     return List.of(
         new Trigger(
             ROLES, _ -> aggregatedRoles.get(AGGREGATED).stream().map(ObjectMeta::key).toList()));

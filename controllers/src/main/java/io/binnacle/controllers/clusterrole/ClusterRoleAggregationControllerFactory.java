@@ -6,7 +6,8 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;
 
-/// Creates the controller. Unlike most, it writes by server-side apply, under a name of its own.
+/// Creates the [ClusterRoleAggregationController]. Unlike the other controllers of
+/// kube-controller-manager, it has a field manager of its own, since it uses server-side apply.
 final class ClusterRoleAggregationControllerFactory
     implements ControllerFactory<KubeControllerFactory.NoSettings> {
   @Override

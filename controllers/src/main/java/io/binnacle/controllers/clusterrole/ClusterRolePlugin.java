@@ -4,7 +4,7 @@ import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;
 
-/// Offers the controller that combines ClusterRoles.
+/// Offers the controller that aggregates ClusterRoles.
 public final class ClusterRolePlugin implements Plugin {
   @Override
   public List<ControllerFactory<?>> controllers() {

@@ -1,4 +1,4 @@
-/// The controller that combines ClusterRoles.
+/// The controller that aggregates ClusterRoles.
 @NullMarked
 package io.binnacle.controllers.clusterrole;
 

@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 
 /// The numbers that a field of a cron schedule allows.
 ///
-/// @param isAny whether it allows all because of a star; then the other field for days decides
-///   alone
+/// @param isAny whether the field is `*`, so that it restricts nothing
 record CronField(BitSet numbers, boolean isAny) {
   private static final Pattern RANGE = Pattern.compile("([*?]|\\w+)(?:-(\\w+))?(?:/([0-9]{1,9}))?");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");

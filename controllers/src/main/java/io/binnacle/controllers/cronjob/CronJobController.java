@@ -1,6 +1,6 @@
 package io.binnacle.controllers.cronjob;
 
-import io.binnacle.controllers.meta.ObjectClaims;
+import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.PluginContext;
@@ -24,25 +24,25 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/// Creates Jobs by the schedules of CronJobs, and deletes old ones.
+/// Creates Jobs by the schedules of CronJobs, and deletes old Jobs.
 final class CronJobController implements Controller {
   static final GroupVersionResource CRON_JOBS = new GroupVersionResource("batch", "v1", "cronjobs");
   static final GroupVersionKind KIND = new GroupVersionKind("batch", "v1", "CronJob");
   static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
 
-  /// Added to delays: a look a little too early would find nothing due.
+  /// Added to delays, so that a reconciliation never runs just before a Job is due.
   private static final Duration MARGIN = Duration.ofMillis(100);
 
   private final Informer cronJobs;
   private final Informer jobs;
-  private final ObjectClaims claims;
+  private final ControllerRefManager refManager;
   private final Clock clock;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
   CronJobController(PluginContext context) {
     this.cronJobs = context.informer(CRON_JOBS);
     this.jobs = context.informer(JOBS);
-    this.claims = new ObjectClaims(CRON_JOBS, KIND, JOBS, jobs);
+    this.refManager = new ControllerRefManager(CRON_JOBS, KIND, JOBS, jobs);
     this.clock = context.clock();
   }
 
@@ -66,20 +66,20 @@ final class CronJobController implements Controller {
         .toList();
   }
 
-  /// A new schedule is valid from now on: times that it had in the past must not start a Job.
+  /// A new schedule starts no Job for times in the past.
   private List<ObjectKey> keysOf(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    if (before.isPresent() && after.isPresent() && hasOtherSchedule(before.get(), after.get())) {
+    if (before.isPresent() && after.isPresent() && hasScheduleChanged(before.get(), after.get())) {
       Instant now = clock.instant();
       schedule(after.get())
-          .flatMap(schedule -> untilNext(after.get(), schedule, now))
+          .flatMap(schedule -> delayToNext(after.get(), schedule, now))
           .ifPresent(
-              delay -> queue.ifPresent(it -> it.addAfter(ObjectMeta.key(after.get()), delay)));
+              delay -> queue.ifPresent(keys -> keys.addAfter(ObjectMeta.key(after.get()), delay)));
       return List.of();
     }
     return after.or(() -> before).map(ObjectMeta::key).stream().toList();
   }
 
-  private static boolean hasOtherSchedule(ObjectValue before, ObjectValue after) {
+  private static boolean hasScheduleChanged(ObjectValue before, ObjectValue after) {
     return !before.at("spec", "schedule").equals(after.at("spec", "schedule"))
         || !before.at("spec", "timeZone").equals(after.at("spec", "timeZone"));
   }
@@ -98,7 +98,8 @@ final class CronJobController implements Controller {
     return Schedule.parse(cronJob.text("spec", "schedule").orElse(""), zone);
   }
 
-  /// Returns the last time for which a Job was created; at first, when the CronJob was.
+  /// Returns the last scheduled time for which a Job was created, or when the CronJob was created
+  /// if there is none.
   private static Instant lastStart(ObjectValue cronJob, Instant now) {
     return CronJobStatus.of(cronJob)
         .lastSchedule()
@@ -106,7 +107,8 @@ final class CronJobController implements Controller {
         .orElse(now);
   }
 
-  private static Optional<Duration> untilNext(ObjectValue cronJob, Schedule schedule, Instant now) {
+  private static Optional<Duration> delayToNext(
+      ObjectValue cronJob, Schedule schedule, Instant now) {
     Instant last = lastStart(cronJob, now);
     return schedule
         .next(schedule.latest(last, now).orElse(last))
@@ -120,23 +122,23 @@ final class CronJobController implements Controller {
       return new Result.Done();
     }
     ObjectValue cronJob = found.get();
-    CronJobRun run = new CronJobRun(cronJob, client);
-    run.review(claims.controlledBy(cronJob), jobs);
+    CronJobReconciliation reconciliation = new CronJobReconciliation(cronJob, client);
+    reconciliation.updateJobs(refManager.controlledBy(cronJob), jobs);
     Instant now = clock.instant();
     Optional<Schedule> schedule = Optional.empty();
     try {
-      if (run.mayStart()) {
+      if (reconciliation.mayStart()) {
         Schedule parsed = parseSchedule(cronJob);
         schedule = Optional.of(parsed);
-        run.startIfDue(parsed, lastStart(cronJob, now), now);
+        reconciliation.startIfDue(parsed, lastStart(cronJob, now), now);
       }
     } catch (ParseException e) {
-      run.reportSchedule(e);
+      reconciliation.reportInvalidSchedule(e);
     } finally {
-      run.writeStatus();
+      reconciliation.writeStatus();
     }
     return schedule
-        .flatMap(known -> untilNext(cronJob, known, now))
+        .flatMap(parsed -> delayToNext(cronJob, parsed, now))
         .<Result>map(Result.Again::new)
         .orElseGet(Result.Done::new);
   }

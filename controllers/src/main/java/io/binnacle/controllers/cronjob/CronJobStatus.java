@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// The `status` of a CronJob.
 ///
-/// @param active references to its Jobs that have not ended
+/// @param active references to its running Jobs
 /// @param lastSchedule the time for which the last Job was created
 /// @param lastSuccess when the last successful Job ended
 record CronJobStatus(
@@ -47,7 +47,10 @@ record CronJobStatus(
         Stream.concat(
                 lastSuccess.stream(),
                 jobs.stream()
-                    .filter(job -> JobHistory.ending(job).equals(Optional.of(JobHistory.COMPLETE)))
+                    .filter(
+                        job ->
+                            JobHistory.finishedCondition(job)
+                                .equals(Optional.of(JobHistory.COMPLETE)))
                     .flatMap(
                         job -> Timestamps.parse(job.text("status", "completionTime")).stream()))
             .max(Instant::compareTo);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The ended Jobs of a CronJob.
+/// Finds the finished Jobs of a CronJob that exceed its history limits.
 final class JobHistory {
   static final String COMPLETE = "Complete";
   static final String FAILED = "Failed";
@@ -24,12 +24,13 @@ final class JobHistory {
     return Timestamps.parse(job.text("status", "startTime")).orElse(Instant.MAX);
   }
 
-  /// Returns the condition by which a Job has ended; empty if it has not.
-  static Optional<String> ending(ObjectValue job) {
+  /// Returns the type of the condition by which a Job has finished: `Complete` or `Failed`; empty
+  /// if it is running.
+  static Optional<String> finishedCondition(ObjectValue job) {
     return Stream.of(COMPLETE, FAILED).filter(type -> Conditions.isTrue(job, type)).findFirst();
   }
 
-  /// Returns the Jobs that exceed the limits of the CronJob, the oldest ones.
+  /// Returns the oldest finished Jobs, as many as exceed the limits of the CronJob.
   static List<ObjectValue> surplus(ObjectValue cronJob, List<ObjectValue> all) {
     List<ObjectValue> jobs = all.stream().filter(job -> !ObjectMeta.isBeingDeleted(job)).toList();
     return Stream.concat(
@@ -39,10 +40,10 @@ final class JobHistory {
   }
 
   private static Stream<ObjectValue> surplus(
-      List<ObjectValue> jobs, String ending, Optional<Long> limit) {
+      List<ObjectValue> jobs, String condition, Optional<Long> limit) {
     List<ObjectValue> ended =
         jobs.stream()
-            .filter(job -> ending(job).equals(Optional.of(ending)))
+            .filter(job -> finishedCondition(job).equals(Optional.of(condition)))
             .sorted(BY_START)
             .toList();
     return ended.stream().limit(Math.max(0, ended.size() - limit.orElse((long) ended.size())));

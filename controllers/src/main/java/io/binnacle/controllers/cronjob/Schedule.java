@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// When the Jobs of a CronJob start, to the second.
-sealed interface Schedule permits CronFields, FixedInterval {
-  /// A time zone before the schedule, as old CronJobs have it.
+/// The schedule of a CronJob, with a precision of a second.
+sealed interface Schedule permits CronSchedule, FixedInterval {
+  /// Matches a schedule with a time zone before it, which only old CronJobs have.
   Pattern WITH_ZONE = Pattern.compile("(?:CRON_)?TZ=(\\S*)\\s+(.*)");
 
-  /// Returns the first time after another one; empty if there is none within five years.
+  /// Returns the first scheduled time after a given time; empty if there is none within five years.
   Optional<Instant> next(Instant after);
 
-  /// Returns the last time after `since` that is not after `now`.
+  /// Returns the last scheduled time that is after `since` and not after `now`.
   Optional<Instant> latest(Instant since, Instant now);
 
   /// Parses what upstream accepts: five fields, or a word such as `@daily` or `@every 90m`.
@@ -32,6 +32,6 @@ sealed interface Schedule permits CronFields, FixedInterval {
     }
     return text.startsWith(FixedInterval.PREFIX)
         ? FixedInterval.parse(text)
-        : CronFields.parse(text, zone);
+        : CronSchedule.parse(text, zone);
   }
 }

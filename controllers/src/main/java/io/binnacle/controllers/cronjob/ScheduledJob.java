@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/// The Job of a CronJob for a certain time. Its name contains the time, so that it cannot be
+/// The Job of a CronJob for one scheduled time. Its name contains the time, so that it cannot be
 /// created twice.
 record ScheduledJob(ObjectValue cronJob, Instant time) {
   private static final String TIME = "batch.kubernetes.io/cronjob-scheduled-timestamp";

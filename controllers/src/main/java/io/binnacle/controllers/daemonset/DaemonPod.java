@@ -12,11 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes the pods of DaemonSets, which the scheduler assigns by a node affinity to a single node.
+/// Builds the pods of DaemonSets. Each has a node affinity by which the scheduler can assign it
+/// only to its node.
 final class DaemonPod {
   static final String HASH = "controller-revision-hash";
-  private static final String GENERATION = "pod-template-generation";
-  private static final String GENERATION_OF_TEMPLATE = "deprecated.daemonset.template.generation";
+  private static final String GENERATION_LABEL = "pod-template-generation";
+  private static final String GENERATION_ANNOTATION = "deprecated.daemonset.template.generation";
 
   /// The path of the `NodeSelector` in the `spec` of a pod.
   static final String[] REQUIRED_AFFINITY = {
@@ -29,7 +30,8 @@ final class DaemonPod {
     return daemonSet.object("spec", "template").orElse(ObjectValue.empty());
   }
 
-  /// Returns the tolerations of a pod, with those that let it stay on nodes with problems.
+  /// Returns the tolerations of a pod, including those by which pods of DaemonSets stay on nodes
+  /// with problems.
   ///
   /// @param spec the `spec` of the template
   static List<ObjectValue> tolerations(ObjectValue spec) {
@@ -53,12 +55,12 @@ final class DaemonPod {
             .put("operator", "Exists")
             .put("effect", effect)
             .build();
-    // One with a time limit is replaced.
-    tolerations.removeIf(known -> known.without("tolerationSeconds").equals(toleration));
+    // Replaces the same toleration with a time limit.
+    tolerations.removeIf(existing -> existing.without("tolerationSeconds").equals(toleration));
     tolerations.add(toleration);
   }
 
-  /// Returns a pod without a node, for [#on].
+  /// Returns a pod without a node affinity; see [#withNode].
   ///
   /// @param hash the hash of the revision
   static ObjectValue of(ObjectValue daemonSet, String hash) {
@@ -71,7 +73,7 @@ final class DaemonPod {
     ObjectValue labels = ObjectMeta.labels(pod).with(HASH, Value.of(hash));
     Optional<String> generation = generation(daemonSet);
     if (generation.isPresent()) {
-      labels = labels.with(GENERATION, Value.of(generation.get()));
+      labels = labels.with(GENERATION_LABEL, Value.of(generation.get()));
     }
     List<ObjectValue> tolerations =
         tolerations(template.object("spec").orElse(ObjectValue.empty()));
@@ -80,10 +82,10 @@ final class DaemonPod {
   }
 
   private static Optional<String> generation(ObjectValue daemonSet) {
-    return ObjectMeta.annotation(daemonSet, GENERATION_OF_TEMPLATE);
+    return ObjectMeta.annotation(daemonSet, GENERATION_ANNOTATION);
   }
 
-  static ObjectValue on(String node, ObjectValue pod) {
+  static ObjectValue withNode(ObjectValue pod, String node) {
     ObjectValue name =
         ObjectValue.builder()
             .put("key", "metadata.name")
@@ -98,13 +100,13 @@ final class DaemonPod {
     return pod.with("spec", spec);
   }
 
-  /// Returns the node that a pod is or will be assigned to; empty if it is bound to none.
+  /// Returns the node that a pod is or will be assigned to; empty if there is none.
   static String nodeOf(ObjectValue pod) {
     String node = Pods.node(pod);
-    return node.isEmpty() ? targetOf(pod).orElse("") : node;
+    return node.isEmpty() ? nodeOfAffinity(pod).orElse("") : node;
   }
 
-  private static Optional<String> targetOf(ObjectValue pod) {
+  private static Optional<String> nodeOfAffinity(ObjectValue pod) {
     return pod.object("spec").flatMap(spec -> spec.object(REQUIRED_AFFINITY)).stream()
         .flatMap(required -> FieldValues.objects(required, "nodeSelectorTerms").stream())
         .flatMap(term -> FieldValues.objects(term, "matchFields").stream())
@@ -115,10 +117,11 @@ final class DaemonPod {
         .findFirst();
   }
 
-  /// Whether a pod has the present template of its DaemonSet.
+  /// Whether a pod has the current template of its DaemonSet.
   static boolean isUpdated(ObjectValue pod, ObjectValue daemonSet, String hash) {
     ObjectValue labels = ObjectMeta.labels(pod);
     return labels.text(HASH).equals(Optional.of(hash))
-        || (labels.has(GENERATION) && labels.text(GENERATION).equals(generation(daemonSet)));
+        || (labels.has(GENERATION_LABEL)
+            && labels.text(GENERATION_LABEL).equals(generation(daemonSet)));
   }
 }

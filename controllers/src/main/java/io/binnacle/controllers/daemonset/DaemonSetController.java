@@ -3,9 +3,9 @@ package io.binnacle.controllers.daemonset;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.controllers.meta.ObjectClaims;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.PodControl;
@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/// Keeps a pod of each DaemonSet on every node that must have one.
+/// Runs a pod of each DaemonSet on every node that must have one.
 final class DaemonSetController implements Controller {
   static final GroupVersionResource DAEMON_SETS =
       new GroupVersionResource("apps", "v1", "daemonsets");
@@ -45,7 +45,7 @@ final class DaemonSetController implements Controller {
 
   private final Informer daemonSets;
   private final Informer nodes;
-  private final ObjectClaims claims;
+  private final ControllerRefManager refManager;
   private final RevisionHistory history;
   private final FailedPodBackoff backoff = new FailedPodBackoff();
   private final Clock clock;
@@ -53,8 +53,8 @@ final class DaemonSetController implements Controller {
   DaemonSetController(PluginContext context) {
     this.daemonSets = context.informer(DAEMON_SETS);
     this.nodes = context.informer(Nodes.RESOURCE);
-    this.claims =
-        new ObjectClaims(DAEMON_SETS, KIND, Pods.RESOURCE, context.informer(Pods.RESOURCE));
+    this.refManager =
+        new ControllerRefManager(DAEMON_SETS, KIND, Pods.RESOURCE, context.informer(Pods.RESOURCE));
     this.history =
         new RevisionHistory(
             DAEMON_SETS, KIND, DaemonPod.HASH, context.informer(RevisionHistory.RESOURCE));
@@ -65,7 +65,7 @@ final class DaemonSetController implements Controller {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         ChangeTrigger.of(Trigger.self(DAEMON_SETS)),
-        claims.trigger(daemonSets, DaemonSetController::selectorOf),
+        refManager.trigger(daemonSets, DaemonSetController::selectorOf),
         history.trigger(daemonSets, DaemonSetController::selectorOf),
         new ChangeTrigger(Nodes.RESOURCE, this::affectedByNode));
   }
@@ -74,28 +74,28 @@ final class DaemonSetController implements Controller {
     return LabelSelector.of(daemonSet.object("spec", "selector"));
   }
 
-  /// Returns the DaemonSets for which a change of a node matters. Kubelets change the status of
-  /// their nodes all the time.
+  /// Returns the DaemonSets whose pods depend on what has changed in a node. Most changes are only
+  /// heartbeats of kubelets.
   private List<ObjectKey> affectedByNode(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    if (placementFacts(before).equals(placementFacts(after))) {
+    if (placementFields(before).equals(placementFields(after))) {
       return List.of();
     }
     return daemonSets.list("").stream()
         .filter(
             daemonSet -> {
               PlacementRules rules = PlacementRules.of(daemonSet);
-              return !before.map(rules::on).equals(after.map(rules::on));
+              return !before.map(rules::placementOn).equals(after.map(rules::placementOn));
             })
         .map(ObjectMeta::key)
         .toList();
   }
 
-  private static List<Optional<Value>> placementFacts(Optional<ObjectValue> node) {
+  private static List<Optional<Value>> placementFields(Optional<ObjectValue> node) {
     return List.of(
-        node.flatMap(it -> it.at("metadata", "name")),
-        node.flatMap(it -> it.at("metadata", "labels")),
-        node.flatMap(it -> it.at("spec", "taints")));
+        node.flatMap(object -> object.at("metadata", "name")),
+        node.flatMap(object -> object.at("metadata", "labels")),
+        node.flatMap(object -> object.at("spec", "taints")));
   }
 
   @Override
@@ -124,7 +124,7 @@ final class DaemonSetController implements Controller {
     }
     List<Revision> revisions = history.claim(daemonSet, selector, client);
     RevisionHistory.Current current = history.current(daemonSet, revisions, client);
-    List<ObjectValue> pods = claims.claim(daemonSet, selector, client);
+    List<ObjectValue> pods = refManager.claim(daemonSet, selector, client);
     DaemonState state =
         DaemonState.of(
             daemonSet,
@@ -133,13 +133,13 @@ final class DaemonSetController implements Controller {
             pods,
             clock.instant());
 
-    NodeReview review = new NodeReview(state, backoff);
-    review.ended().forEach(pod -> recordEnd(pod, podControl));
+    PlacementPlanner planner = new PlacementPlanner(state, backoff);
+    planner.ended().forEach(pod -> recordEndedPod(pod, podControl));
     PodPlan plan =
-        review.plan().isEmpty() && state.updatesPods()
+        planner.plan().isEmpty() && state.updatesPods()
             ? new RollingUpdate(state).plan()
-            : review.plan();
-    Optional<SpiException> failure = carryOut(plan, state, podControl);
+            : planner.plan();
+    Optional<SpiException> failure = execute(plan, state, podControl);
     if (failure.isEmpty()) {
       deleteOldRevisions(daemonSet, current.revision(), revisions, pods, client);
     }
@@ -151,13 +151,13 @@ final class DaemonSetController implements Controller {
     if (failure.isPresent()) {
       throw failure.get();
     }
-    return Stream.concat(review.delay().stream(), status.nextAvailability().stream())
+    return Stream.concat(planner.delay().stream(), status.nextAvailability().stream())
         .min(Duration::compareTo)
         .<Result>map(Result.Again::new)
         .orElseGet(Result.Done::new);
   }
 
-  private static void recordEnd(ObjectValue pod, PodControl podControl) {
+  private static void recordEndedPod(ObjectValue pod, PodControl podControl) {
     boolean hasFailed = Pods.phase(pod).equals("Failed");
     podControl
         .client()
@@ -174,23 +174,23 @@ final class DaemonSetController implements Controller {
   }
 
   /// @return the first failure
-  private static Optional<SpiException> carryOut(
+  private static Optional<SpiException> execute(
       PodPlan plan, DaemonState state, PodControl podControl) throws InterruptedException {
     ObjectValue pod = DaemonPod.of(state.daemonSet(), state.hash());
-    Queue<String> targets = new ConcurrentLinkedQueue<>(plan.nodes());
-    Optional<SpiException> creation =
+    Queue<String> nodesWithoutPod = new ConcurrentLinkedQueue<>(plan.nodes());
+    Optional<SpiException> creationFailure =
         ConcurrentCalls.slowStart(
                 Math.min(MAX_CHANGES, plan.nodes().size()),
-                _ -> podControl.create(DaemonPod.on(targets.remove(), pod)))
+                _ -> podControl.create(DaemonPod.withNode(pod, nodesWithoutPod.remove())))
             .failure();
-    Optional<SpiException> deletion =
+    Optional<SpiException> deletionFailure =
         ConcurrentCalls.forEach(
                 plan.surplus().stream().limit(MAX_CHANGES).toList(), podControl::delete)
             .failure();
-    return creation.or(() -> deletion);
+    return creationFailure.or(() -> deletionFailure);
   }
 
-  /// Deletes the oldest revisions that no pod has, if there are more than the DaemonSet allows.
+  /// Deletes the oldest revisions that no pod uses, if there are more than `revisionHistoryLimit`.
   private static void deleteOldRevisions(
       ObjectValue daemonSet,
       Revision current,

@@ -48,7 +48,7 @@ record DaemonSetStatus(DaemonState state) {
   private List<ObjectValue> placedPods() {
     List<ObjectValue> pods = new ArrayList<>();
     for (Map.Entry<String, Placement> entry : state.placements().entrySet()) {
-      if (entry.getValue() == Placement.RUNS) {
+      if (entry.getValue() == Placement.MUST_RUN) {
         state.podsOn(entry.getKey()).stream().findFirst().ifPresent(pods::add);
       }
     }
@@ -57,12 +57,12 @@ record DaemonSetStatus(DaemonState state) {
 
   private long misplaced() {
     return state.placements().entrySet().stream()
-        .filter(entry -> entry.getValue() != Placement.RUNS)
+        .filter(entry -> entry.getValue() != Placement.MUST_RUN)
         .filter(entry -> !state.podsOn(entry.getKey()).isEmpty())
         .count();
   }
 
-  /// Returns when the next ready pod becomes available; empty if all are.
+  /// Returns the time until the next ready pod becomes available; empty if all are available.
   Optional<Duration> nextAvailability() {
     return state.podsByNode().values().stream()
         .flatMap(List::stream)

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /// A DaemonSet with its nodes and pods.
 ///
-/// @param hash the hash of its present template
+/// @param hash the hash of its current template
 /// @param placements the placement for each node
 /// @param podsByNode the pods by the node that they are or will be assigned to, oldest first
 record DaemonState(
@@ -40,10 +40,10 @@ record DaemonState(
       Instant now) {
     PlacementRules rules = PlacementRules.of(daemonSet);
     Map<String, Placement> placements = new LinkedHashMap<>();
-    nodes.forEach(node -> placements.put(ObjectMeta.name(node), rules.on(node)));
+    nodes.forEach(node -> placements.put(ObjectMeta.name(node), rules.placementOn(node)));
     Map<String, List<ObjectValue>> podsByNode = new LinkedHashMap<>();
     pods.stream()
-        // A node need not wait for finalizers of ended pods.
+        // An ended pod that only waits for its finalizers does not delay the next pod.
         .filter(pod -> !(Pods.hasEnded(pod) && ObjectMeta.isBeingDeleted(pod)))
         .sorted(OLDEST_FIRST)
         .forEach(
@@ -58,7 +58,7 @@ record DaemonState(
   }
 
   Placement placementOn(String node) {
-    return placements.getOrDefault(node, Placement.NONE);
+    return placements.getOrDefault(node, Placement.MUST_NOT_RUN);
   }
 
   /// Returns the nodes that have pods or must have one.
@@ -66,7 +66,7 @@ record DaemonState(
     Set<String> nodes = new TreeSet<>(podsByNode.keySet());
     placements.forEach(
         (node, placement) -> {
-          if (placement == Placement.RUNS) {
+          if (placement == Placement.MUST_RUN) {
             nodes.add(node);
           }
         });
@@ -76,7 +76,7 @@ record DaemonState(
   /// Returns how many nodes must have a pod.
   int desired() {
     return (int)
-        placements.values().stream().filter(placement -> placement == Placement.RUNS).count();
+        placements.values().stream().filter(placement -> placement == Placement.MUST_RUN).count();
   }
 
   boolean isUpdated(ObjectValue pod) {
@@ -111,7 +111,9 @@ record DaemonState(
   private int limit(String field, int nodes) {
     return updatesPods()
         ? FieldValues.scaled(
-            daemonSet.at("spec", "updateStrategy", "rollingUpdate", field), nodes, true)
+            daemonSet.at("spec", "updateStrategy", "rollingUpdate", field),
+            nodes,
+            /* roundsUp= */ true)
         : 0;
   }
 }

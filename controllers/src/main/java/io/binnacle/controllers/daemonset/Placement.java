@@ -2,8 +2,8 @@ package io.binnacle.controllers.daemonset;
 
 /// Whether a node must have a pod of a DaemonSet.
 enum Placement {
-  RUNS,
-  /// The node gets no pod, but keeps the one that it has.
+  MUST_RUN,
+  /// The node gets no new pod, but keeps an existing one.
   MAY_STAY,
-  NONE
+  MUST_NOT_RUN
 }

@@ -21,17 +21,17 @@ record PlacementRules(ObjectValue spec, List<Toleration> tolerations) {
         spec, DaemonPod.tolerations(spec).stream().map(Toleration::parse).toList());
   }
 
-  Placement on(ObjectValue node) {
+  Placement placementOn(ObjectValue node) {
     String nodeName = spec.text("nodeName").orElse("");
     if (!(nodeName.isEmpty() || nodeName.equals(ObjectMeta.name(node)))
         || !hasSelectedLabels(node)
         || !hasAffinityTo(node)) {
-      return Placement.NONE;
+      return Placement.MUST_NOT_RUN;
     }
     if (!tolerates(Taint.of(node, Taint.NO_EXECUTE))) {
-      return Placement.NONE;
+      return Placement.MUST_NOT_RUN;
     }
-    return tolerates(Taint.of(node, Taint.NO_SCHEDULE)) ? Placement.RUNS : Placement.MAY_STAY;
+    return tolerates(Taint.of(node, Taint.NO_SCHEDULE)) ? Placement.MUST_RUN : Placement.MAY_STAY;
   }
 
   private boolean tolerates(List<Taint> taints) {
@@ -63,7 +63,7 @@ record PlacementRules(ObjectValue spec, List<Toleration> tolerations) {
     return !(labels.isEmpty() && fields.isEmpty())
         && labels.stream().allMatch(byLabel)
         // The only field is the name.
-        && fields.stream().allMatch(it -> isMet(it, Optional.of(ObjectMeta.name(node))));
+        && fields.stream().allMatch(field -> isMet(field, Optional.of(ObjectMeta.name(node))));
   }
 
   private static boolean isMet(ObjectValue requirement, Optional<String> value) {
@@ -79,7 +79,7 @@ record PlacementRules(ObjectValue spec, List<Toleration> tolerations) {
     };
   }
 
-  /// Compares numbers; 0 if a text is none.
+  /// Compares the values as numbers; returns 0 if one is not a number.
   private static int compare(Optional<String> value, List<String> values) {
     try {
       return value.isEmpty() || values.size() != 1

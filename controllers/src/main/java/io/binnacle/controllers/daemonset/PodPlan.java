@@ -3,7 +3,7 @@ package io.binnacle.controllers.daemonset;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
-/// What must be done to the pods of a DaemonSet.
+/// The pods of a DaemonSet to create and to delete.
 ///
 /// @param nodes the nodes that need a new pod
 /// @param surplus the pods to delete

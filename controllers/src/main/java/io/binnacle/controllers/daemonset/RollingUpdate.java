@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// Replaces pods with an old template, within the limits of the update strategy. Assumes that
-/// [NodeReview] has found nothing to do.
+/// [PlacementPlanner] has found nothing to do.
 record RollingUpdate(DaemonState state) {
 
   /// The pods of a node that are not being deleted.
   private record Pair(Optional<ObjectValue> updated, Optional<ObjectValue> old) {}
 
   PodPlan plan() {
-    return state.maxSurge() == 0 ? planWithGaps() : planWithSurge();
+    return state.maxSurge() == 0 ? planWithoutSurge() : planWithSurge();
   }
 
   /// @return empty if the node has several pods of the same kind
@@ -29,10 +29,10 @@ record RollingUpdate(DaemonState state) {
   }
 
   /// Deletes old pods; new ones follow when they are gone.
-  private PodPlan planWithGaps() {
+  private PodPlan planWithoutSurge() {
     List<ObjectValue> unavailable = new ArrayList<>();
     List<ObjectValue> candidates = new ArrayList<>();
-    int gaps = 0;
+    int unavailableNodes = 0;
     for (String node : state.nodesInUse()) {
       Optional<Pair> pair = pairOn(node);
       Optional<ObjectValue> updated = pair.flatMap(Pair::updated);
@@ -40,13 +40,15 @@ record RollingUpdate(DaemonState state) {
       if (old.isPresent() && updated.isEmpty()) {
         (state.isAvailable(old.get()) ? candidates : unavailable).add(old.get());
       } else if (old.isPresent() || updated.filter(state::isAvailable).isEmpty()) {
-        gaps++;
+        unavailableNodes++;
       }
     }
     // Without any limit nothing would ever be updated.
     int limit = Math.max(1, state.maxUnavailable());
     List<ObjectValue> surplus = new ArrayList<>(unavailable);
-    candidates.stream().limit(Math.max(0, limit - gaps - unavailable.size())).forEach(surplus::add);
+    candidates.stream()
+        .limit(Math.max(0, limit - unavailableNodes - unavailable.size()))
+        .forEach(surplus::add);
     return new PodPlan(List.of(), surplus);
   }
 
@@ -54,7 +56,7 @@ record RollingUpdate(DaemonState state) {
   private PodPlan planWithSurge() {
     List<ObjectValue> surplus = new ArrayList<>();
     List<ObjectValue> misplaced = new ArrayList<>();
-    List<String> urgent = new ArrayList<>();
+    List<String> nodesWithoutAvailablePod = new ArrayList<>();
     List<String> candidates = new ArrayList<>();
     int surge = 0;
     int available = 0;
@@ -77,15 +79,15 @@ record RollingUpdate(DaemonState state) {
         } else {
           surge++;
         }
-      } else if (state.placementOn(node) != Placement.RUNS) {
+      } else if (state.placementOn(node) != Placement.MUST_RUN) {
         (isAvailable ? misplaced : surplus).add(old.get());
       } else {
-        (isAvailable ? candidates : urgent).add(node);
+        (isAvailable ? candidates : nodesWithoutAvailablePod).add(node);
       }
     }
     // A pod on a node that needs none is deleted only when enough others are available.
     misplaced.stream().limit(Math.max(0, available - state.desired())).forEach(surplus::add);
-    List<String> nodes = new ArrayList<>(urgent);
+    List<String> nodes = new ArrayList<>(nodesWithoutAvailablePod);
     candidates.stream().limit(Math.max(0, state.maxSurge() - surge)).forEach(nodes::add);
     return new PodPlan(nodes, surplus);
   }

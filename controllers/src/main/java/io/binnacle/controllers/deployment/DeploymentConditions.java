@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The conditions of Deployments, which also tell when they were updated.
+/// Reads and sets the conditions of Deployments, which have a `lastUpdateTime` in addition to the
+/// usual fields.
 final class DeploymentConditions {
   static final String AVAILABLE = "Available";
   static final String PROGRESSING = "Progressing";
@@ -33,23 +34,23 @@ final class DeploymentConditions {
   /// Returns a Deployment with a condition, or the Deployment itself if it has one with the same
   /// status and reason.
   static ObjectValue with(ObjectValue deployment, Condition condition, Instant now) {
-    boolean isKnown =
+    boolean isUnchanged =
         hasReason(deployment, condition.type(), condition.reason())
             && status(deployment, condition.type()).equals(Optional.of(condition.status()));
-    return isKnown ? deployment : renewed(deployment, condition, now);
+    return isUnchanged ? deployment : withUpdateTime(deployment, condition, now);
   }
 
   private static Optional<String> status(ObjectValue deployment, String type) {
     return Conditions.find(deployment, type).flatMap(condition -> condition.text("status"));
   }
 
-  /// Returns a Deployment with a condition that was updated now.
-  static ObjectValue renewed(ObjectValue deployment, Condition condition, Instant now) {
+  /// Returns a Deployment with a condition whose `lastUpdateTime` is `now`.
+  static ObjectValue withUpdateTime(ObjectValue deployment, Condition condition, Instant now) {
     Value time = new TextValue(Timestamps.seconds(now));
     Value transition =
         status(deployment, condition.type()).equals(Optional.of(condition.status()))
             ? Conditions.find(deployment, condition.type())
-                .flatMap(known -> known.get("lastTransitionTime"))
+                .flatMap(existing -> existing.get("lastTransitionTime"))
                 .orElse(time)
             : time;
     ObjectValue renewed =

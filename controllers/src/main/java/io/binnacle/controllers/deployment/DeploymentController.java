@@ -1,10 +1,10 @@
 package io.binnacle.controllers.deployment;
 
+import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.controllers.meta.ObjectClaims;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -25,7 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Rolls out the templates of Deployments.
+/// Rolls out the pod templates of Deployments by ReplicaSets.
 final class DeploymentController implements Controller {
   static final GroupVersionResource RESOURCE =
       new GroupVersionResource("apps", "v1", "deployments");
@@ -33,16 +33,16 @@ final class DeploymentController implements Controller {
 
   private final Informer deployments;
   private final Informer replicaSets;
-  private final ObjectClaims claims;
-  private final ObjectClaims pods;
+  private final ControllerRefManager refManager;
+  private final ControllerRefManager podRefManager;
   private final Clock clock;
 
   DeploymentController(PluginContext context) {
     this.deployments = context.informer(RESOURCE);
     this.replicaSets = context.informer(ReplicaSets.RESOURCE);
-    this.claims = new ObjectClaims(RESOURCE, KIND, ReplicaSets.RESOURCE, replicaSets);
-    this.pods =
-        new ObjectClaims(
+    this.refManager = new ControllerRefManager(RESOURCE, KIND, ReplicaSets.RESOURCE, replicaSets);
+    this.podRefManager =
+        new ControllerRefManager(
             ReplicaSets.RESOURCE, ReplicaSets.KIND, Pods.RESOURCE, context.informer(Pods.RESOURCE));
     this.clock = context.clock();
   }
@@ -51,16 +51,17 @@ final class DeploymentController implements Controller {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         ChangeTrigger.of(Trigger.self(RESOURCE)),
-        claims.trigger(deployments, DeploymentController::selectorOf),
-        new ChangeTrigger(Pods.RESOURCE, this::waitingFor));
+        refManager.trigger(deployments, DeploymentController::selectorOf),
+        new ChangeTrigger(Pods.RESOURCE, this::affectedByPod));
   }
 
   private static LabelSelector selectorOf(ObjectValue deployment) {
     return LabelSelector.of(deployment.object("spec", "selector"));
   }
 
-  /// Returns the Deployment that may wait for the end of a pod before it creates new ones.
-  private List<ObjectKey> waitingFor(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  /// Returns the Deployment of an ended pod if its strategy is `Recreate`: it waits for the end of
+  /// all old pods before it creates new ones.
+  private List<ObjectKey> affectedByPod(Optional<ObjectValue> before, Optional<ObjectValue> after) {
     if (before.isEmpty() || after.filter(pod -> !Pods.hasEnded(pod)).isPresent()) {
       return List.of();
     }
@@ -90,13 +91,13 @@ final class DeploymentController implements Controller {
     Instant now = clock.instant();
     try {
       ReplicaSets owned =
-          ReplicaSets.of(deployment, claims.claim(deployment, selectorOf(deployment), client));
+          ReplicaSets.of(deployment, refManager.claim(deployment, selectorOf(deployment), client));
       Optional<Instant> next =
-          new Rollout(deployment, owned, pods::controlledBy, client, now).advance();
+          new Rollout(deployment, owned, podRefManager::controlledBy, client, now).advance();
       return next.<Result>map(time -> again(Duration.between(now, time)))
           .orElseGet(Result.Done::new);
     } catch (ControllerClient.ApiFailure e) {
-      if (Refusals.isNamespaceTerminating(e)) {
+      if (ApiFailures.isNamespaceTerminating(e)) {
         return new Result.Done();
       }
       throw e;

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What the `spec` of a Deployment asks for.
+/// Reads the `spec` of a Deployment.
 record DeploymentSpec(ObjectValue deployment) {
-  /// For a deadline and a history this number means that there is no limit.
+  /// The value of `progressDeadlineSeconds` and `revisionHistoryLimit` that stands for no limit.
   private static final long UNLIMITED = Integer.MAX_VALUE;
 
   int replicas() {
@@ -29,7 +29,7 @@ record DeploymentSpec(ObjectValue deployment) {
   }
 
   private int maxSurge() {
-    return isRollingUpdate() ? scaled("maxSurge", true) : 0;
+    return isRollingUpdate() ? scaled("maxSurge", /* roundsUp= */ true) : 0;
   }
 
   /// Returns the minimum number of available pods during a rollout.
@@ -41,7 +41,7 @@ record DeploymentSpec(ObjectValue deployment) {
     if (!isRollingUpdate()) {
       return 0;
     }
-    int unavailable = scaled("maxUnavailable", false);
+    int unavailable = scaled("maxUnavailable", /* roundsUp= */ false);
     // Percentages can make both limits 0; with that, a rollout could not begin.
     boolean isStuck = unavailable == 0 && maxSurge() == 0;
     return Math.min(isStuck ? 1 : unavailable, replicas());

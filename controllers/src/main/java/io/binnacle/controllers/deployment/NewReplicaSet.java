@@ -8,13 +8,13 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.OptionalLong;
 
-/// Makes the ReplicaSet of a new template.
+/// Builds the ReplicaSet for a new template.
 final class NewReplicaSet {
   private static final int MAX_NAME = 253;
 
   private NewReplicaSet() {}
 
-  /// Returns a ReplicaSet whose name depends on the template and on `status.collisionCount` alone.
+  /// Returns a ReplicaSet whose name depends only on the template and on `status.collisionCount`.
   static ObjectValue of(ObjectValue deployment, int replicas, long revision) {
     ObjectValue template = deployment.object("spec", "template").orElse(ObjectValue.empty());
     String hash =
@@ -54,11 +54,13 @@ final class NewReplicaSet {
             .put("spec", spec.put("template", labeled).build())
             .build();
     return Revisions.withReplicas(
-        Revisions.mark(replicaSet, deployment, revision), new DeploymentSpec(deployment));
+        Revisions.withRevision(replicaSet, deployment, revision), new DeploymentSpec(deployment));
   }
 
   private static String name(String deployment, String hash) {
-    int max = MAX_NAME - 1 - hash.length();
-    return (deployment.length() > max ? deployment.substring(0, max) : deployment) + "-" + hash;
+    int maxPrefix = MAX_NAME - 1 - hash.length();
+    return (deployment.length() > maxPrefix ? deployment.substring(0, maxPrefix) : deployment)
+        + "-"
+        + hash;
   }
 }

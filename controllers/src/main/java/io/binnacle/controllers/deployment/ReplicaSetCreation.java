@@ -1,9 +1,9 @@
 package io.binnacle.controllers.deployment;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.Conditions.Condition;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -13,10 +13,10 @@ import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Creates the ReplicaSet of a new template.
+/// Creates the ReplicaSet for a new template.
 record ReplicaSetCreation(ControllerClient client, RolloutControl control, Instant now) {
 
-  /// A new ReplicaSet, and the Deployment with what that changes in its status.
+  /// A new ReplicaSet, and the Deployment with the resulting changes of its status.
   record Outcome(ObjectValue deployment, ObjectValue replicaSet) {}
 
   /// Creates the ReplicaSet. If another one has its name, the next hash is tried.
@@ -32,7 +32,7 @@ record ReplicaSetCreation(ControllerClient client, RolloutControl control, Insta
         return new Outcome(withProgress(owner, "True", "NewReplicaSetCreated", message), created);
       } catch (ApiFailure e) {
         if (!e.status().reason().equals("AlreadyExists")) {
-          report(owner, replicaSet, e);
+          reportFailure(owner, replicaSet, e);
           throw e;
         }
         Optional<ObjectValue> existing = findOwn(owner, replicaSet);
@@ -51,7 +51,8 @@ record ReplicaSetCreation(ControllerClient client, RolloutControl control, Insta
         deployment, new Condition(DeploymentConditions.PROGRESSING, status, reason, message), now);
   }
 
-  /// Returns the ReplicaSet that has the name, if it is the wanted one.
+  /// Returns the existing ReplicaSet with the name if it has the template and belongs to the
+  /// Deployment.
   private Optional<ObjectValue> findOwn(ObjectValue deployment, ObjectValue replicaSet)
       throws SpiException {
     return client
@@ -64,9 +65,9 @@ record ReplicaSetCreation(ControllerClient client, RolloutControl control, Insta
                     .isPresent());
   }
 
-  private void report(ObjectValue deployment, ObjectValue replicaSet, ApiFailure failure)
+  private void reportFailure(ObjectValue deployment, ObjectValue replicaSet, ApiFailure failure)
       throws SpiException {
-    if (Refusals.isNamespaceTerminating(failure)) {
+    if (ApiFailures.isNamespaceTerminating(failure)) {
       return;
     }
     String reason = "ReplicaSetCreateError";

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// The ReplicaSets of a Deployment.
 ///
-/// @param current the one with the present template; empty before it is created
+/// @param current the one with the current template; empty before it is created
 /// @param old those with former templates, oldest first
 record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
   static final GroupVersionResource RESOURCE =
@@ -48,7 +48,8 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
     return template(replicaSet).equals(template(deployment));
   }
 
-  /// Returns the template of a ReplicaSet as it is in a Deployment.
+  /// Returns the template of a Deployment or a ReplicaSet, without the label that differs between
+  /// them.
   static ObjectValue template(ObjectValue workload) {
     return workload
         .object("spec", "template")
@@ -62,24 +63,26 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
     return all;
   }
 
-  /// Returns those that shall have pods.
+  /// Returns the ReplicaSets that must have pods.
   List<ObjectValue> active() {
     return all().stream().filter(replicaSet -> size(replicaSet) > 0).toList();
   }
 
-  /// Returns these with the new state of one of them.
+  /// Returns the ReplicaSets with the new state of one of them.
   ReplicaSets with(ObjectValue updated) {
     String uid = ObjectMeta.uid(updated);
     return new ReplicaSets(
-        current.map(known -> ObjectMeta.uid(known).equals(uid) ? updated : known),
-        old.stream().map(known -> ObjectMeta.uid(known).equals(uid) ? updated : known).toList());
+        current.map(replicaSet -> ObjectMeta.uid(replicaSet).equals(uid) ? updated : replicaSet),
+        old.stream()
+            .map(replicaSet -> ObjectMeta.uid(replicaSet).equals(uid) ? updated : replicaSet)
+            .toList());
   }
 
   ReplicaSets withCurrent(ObjectValue created) {
     return new ReplicaSets(Optional.of(created), old);
   }
 
-  /// Returns how many pods they shall have together.
+  /// Returns how many pods the ReplicaSets must have together.
   int totalSize() {
     return all().stream().mapToInt(ReplicaSets::size).sum();
   }
@@ -89,7 +92,7 @@ record ReplicaSets(Optional<ObjectValue> current, List<ObjectValue> old) {
     return all().stream().mapToInt(replicaSet -> status(replicaSet, statusField)).sum();
   }
 
-  /// Returns how many pods a ReplicaSet shall have.
+  /// Returns how many pods a ReplicaSet must have.
   static int size(ObjectValue replicaSet) {
     return FieldValues.number(replicaSet, "spec", "replicas");
   }

@@ -16,13 +16,12 @@ final class Revisions {
   static final String DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas";
   static final String MAX_REPLICAS = "deployment.kubernetes.io/max-replicas";
 
-  /// The earlier revisions of a ReplicaSet that a Deployment went back to.
+  /// The earlier revisions of a ReplicaSet that a rollback has made current again.
   static final String HISTORY = "deployment.kubernetes.io/revision-history";
 
   private static final int MAX_HISTORY_LENGTH = 2000;
 
-  /// The annotations of a Deployment that do not concern its ReplicaSets, and those that they have
-  /// of their own.
+  /// The annotations that are not copied between a Deployment and its ReplicaSets.
   private static final Set<String> NOT_SHARED =
       Set.of(
           "kubectl.kubernetes.io/last-applied-configuration",
@@ -56,7 +55,7 @@ final class Revisions {
     return number(replicaSet, MAX_REPLICAS).map(Long::intValue);
   }
 
-  /// Returns the number in an annotation; empty if there is none or somebody has spoiled it.
+  /// Returns the number in an annotation; empty if there is none or it is malformed.
   private static Optional<Long> number(ObjectValue object, String annotation) {
     try {
       return ObjectMeta.annotation(object, annotation)
@@ -67,9 +66,9 @@ final class Revisions {
     }
   }
 
-  /// Returns the current ReplicaSet with the annotations of its Deployment and at least a certain
-  /// revision.
-  static ObjectValue mark(ObjectValue replicaSet, ObjectValue deployment, long revision) {
+  /// Returns a ReplicaSet with the annotations of its Deployment, and with `revision` unless its
+  /// own is higher.
+  static ObjectValue withRevision(ObjectValue replicaSet, ObjectValue deployment, long revision) {
     ObjectValue marked = copyAnnotations(deployment, replicaSet);
     long before = of(replicaSet);
     if (before >= revision) {
@@ -83,10 +82,10 @@ final class Revisions {
 
   /// Returns the earlier revisions and a further one, without the oldest if there are too many.
   private static String historyWith(long revision, ObjectValue replicaSet) {
-    String known = ObjectMeta.annotation(replicaSet, HISTORY).orElse("");
+    String history = ObjectMeta.annotation(replicaSet, HISTORY).orElse("");
     List<String> revisions = new ArrayList<>();
-    if (!known.isEmpty()) {
-      revisions.addAll(List.of(known.split(",")));
+    if (!history.isEmpty()) {
+      revisions.addAll(List.of(history.split(",")));
     }
     revisions.add(Long.toString(revision));
     while (String.join(",", revisions).length() > MAX_HISTORY_LENGTH) {
@@ -95,7 +94,8 @@ final class Revisions {
     return String.join(",", revisions);
   }
 
-  /// Returns a ReplicaSet with what [ScalePlan] must know when the Deployment is scaled again.
+  /// Returns a ReplicaSet with the annotations that [ScalePlan] needs when the Deployment is scaled
+  /// again.
   static ObjectValue withReplicas(ObjectValue replicaSet, DeploymentSpec spec) {
     return annotate(
         annotate(replicaSet, DESIRED_REPLICAS, Integer.toString(spec.replicas())),
@@ -103,7 +103,7 @@ final class Revisions {
         Integer.toString(spec.maxPods()));
   }
 
-  /// Returns an object with the annotations of another, except those that each has of its own.
+  /// Returns an object with the annotations of another, except those in [#NOT_SHARED].
   static ObjectValue copyAnnotations(ObjectValue from, ObjectValue to) {
     ObjectValue annotations = from.object("metadata", "annotations").orElse(ObjectValue.empty());
     ObjectValue copy = to;

@@ -6,14 +6,16 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// The way back to an earlier template that the first versions of the Deployment API had: the
-/// revision is in an annotation. Today `kubectl rollout undo` changes the template itself.
+/// A rollback to an earlier template that a Deployment requests by the annotation
+/// `deprecated.deployment.rollback.to`. Only clients of the first versions of the API use it:
+/// `kubectl rollout undo` changes the template itself.
 ///
-/// @param deployment the Deployment without the annotation, and with the template if there is one
+/// @param deployment the Deployment without the annotation, and with the earlier template if it was
+///   found
 record Rollback(ObjectValue deployment, EventType type, String reason, String message) {
   static final String ANNOTATION = "deprecated.deployment.rollback.to";
 
-  /// Returns what the annotation of a Deployment asks for; empty if it has none.
+  /// Returns the rollback that the annotation of a Deployment requests; empty if it has none.
   static Optional<Rollback> of(ObjectValue deployment, ReplicaSets replicaSets) {
     return ObjectMeta.annotation(deployment, ANNOTATION)
         .filter(revision -> revision.matches("\\d{1,18}"))
@@ -21,7 +23,7 @@ record Rollback(ObjectValue deployment, EventType type, String reason, String me
   }
 
   private static Rollback to(long requested, ObjectValue deployment, ReplicaSets replicaSets) {
-    ObjectValue cleaned = deployment.withoutAt("metadata", "annotations", ANNOTATION);
+    ObjectValue withoutRequest = deployment.withoutAt("metadata", "annotations", ANNOTATION);
     long revision = requested == 0 ? previous(replicaSets) : requested;
     Optional<ObjectValue> target =
         replicaSets.all().stream()
@@ -29,7 +31,7 @@ record Rollback(ObjectValue deployment, EventType type, String reason, String me
             .findFirst();
     if (target.isEmpty()) {
       return new Rollback(
-          cleaned,
+          withoutRequest,
           EventType.WARNING,
           "DeploymentRollbackRevisionNotFound",
           revision == 0
@@ -39,13 +41,13 @@ record Rollback(ObjectValue deployment, EventType type, String reason, String me
     String name = "deployment \"" + ObjectMeta.name(deployment) + "\"";
     if (ReplicaSets.hasTemplateOf(deployment, target.get())) {
       return new Rollback(
-          cleaned,
+          withoutRequest,
           EventType.WARNING,
           "DeploymentRollbackTemplateUnchanged",
           "The rollback revision contains the same template as current " + name);
     }
     ObjectValue restored =
-        Revisions.copyAnnotations(target.get(), Revisions.withoutSharedAnnotations(cleaned))
+        Revisions.copyAnnotations(target.get(), Revisions.withoutSharedAnnotations(withoutRequest))
             .withAt(ReplicaSets.template(target.get()), "spec", "template");
     return new Rollback(
         restored,

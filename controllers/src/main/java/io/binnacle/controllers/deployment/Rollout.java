@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Takes the next step of a Deployment towards its template and its number of pods. What the
-/// ReplicaSets do then leads to the step after it.
+/// Performs the next step of the rollout of a Deployment. When its ReplicaSets have changed, the
+/// Deployment is reconciled again, which performs the following step.
 final class Rollout {
   private static final String PROGRESSING = DeploymentConditions.PROGRESSING;
   private static final String PAUSED = "DeploymentPaused";
@@ -27,7 +27,7 @@ final class Rollout {
   private final RolloutControl control;
   private final Instant now;
 
-  /// The Deployment with what this step changes in its status.
+  /// The Deployment with the changes of its status in this step.
   private ObjectValue deployment;
 
   private ReplicaSets replicaSets;
@@ -49,24 +49,24 @@ final class Rollout {
     this.replicaSets = replicaSets;
   }
 
-  /// Takes the step and writes the status.
+  /// Performs the step and writes the status.
   ///
-  /// @return when to look again even if nothing changes
+  /// @return when to reconcile the Deployment again even if no object changes
   Optional<Instant> advance() throws SpiException {
     if (ObjectMeta.isBeingDeleted(stored)) {
-      control.writeStatus(new RolloutStatus(replicaSets, now).counted(deployment));
+      control.writeStatus(new RolloutStatus(replicaSets, now).withCounts(deployment));
       return Optional.empty();
     }
-    markPause();
-    markCurrent();
+    recordPause();
+    updateCurrent();
     if (spec.isPaused() || isScaled()) {
       for (Resize resize : plan().rescaled()) {
         resize(resize);
       }
       if (spec.isPaused()) {
-        control.deleteSurplus(replicaSets.old());
+        control.deleteOldReplicaSets(replicaSets.old());
       }
-      control.writeStatus(new RolloutStatus(replicaSets, now).counted(deployment));
+      control.writeStatus(new RolloutStatus(replicaSets, now).withCounts(deployment));
       return Optional.empty();
     }
     Optional<Rollback> rollback = Rollback.of(deployment, replicaSets);
@@ -81,12 +81,12 @@ final class Rollout {
     } else {
       recreate();
     }
-    ObjectValue updated = new RolloutStatus(replicaSets, now).estimated(deployment);
+    ObjectValue updated = new RolloutStatus(replicaSets, now).withCountsAndConditions(deployment);
     if (RolloutStatus.isComplete(updated)) {
-      control.deleteSurplus(replicaSets.old());
+      control.deleteOldReplicaSets(replicaSets.old());
     }
     control.writeStatus(updated);
-    return RolloutStatus.timeLimit(updated);
+    return RolloutStatus.progressTimeout(updated);
   }
 
   private ScalePlan plan() {
@@ -95,7 +95,7 @@ final class Rollout {
 
   /// Records when a Deployment is paused and resumed, so that the pause does not count as time
   /// without progress.
-  private void markPause() {
+  private void recordPause() {
     boolean wasPaused = DeploymentConditions.hasReason(deployment, PROGRESSING, PAUSED);
     if (spec.progressDeadline().isEmpty()
         || spec.isPaused() == wasPaused
@@ -114,14 +114,15 @@ final class Rollout {
             deployment, new Condition(PROGRESSING, status, reason, message), now);
   }
 
-  /// Gives the current ReplicaSet the latest revision and what else it takes over from the
-  /// Deployment.
-  private void markCurrent() throws SpiException {
+  /// Updates the current ReplicaSet: sets the latest revision, and the annotations and
+  /// `minReadySeconds` of the Deployment.
+  private void updateCurrent() throws SpiException {
     if (replicaSets.current().isEmpty()) {
       return;
     }
     ObjectValue current = replicaSets.current().get();
-    ObjectValue marked = Revisions.mark(current, stored, Revisions.latest(replicaSets.old()) + 1);
+    ObjectValue marked =
+        Revisions.withRevision(current, stored, Revisions.latest(replicaSets.old()) + 1);
     long readySeconds = FieldValues.number(stored, "spec", "minReadySeconds");
     if (readySeconds != FieldValues.number(current, "spec", "minReadySeconds")) {
       marked = marked.withAt(Value.of(readySeconds), "spec", "minReadySeconds");
@@ -140,7 +141,8 @@ final class Rollout {
     }
   }
 
-  /// Sets the revision that the Deployment shows; it is written together with the status.
+  /// Sets the revision in the annotation of the Deployment, which is written together with the
+  /// status.
   private void setRevision(long revision) {
     deployment = Revisions.annotate(deployment, Revisions.REVISION, Long.toString(revision));
   }
@@ -154,7 +156,7 @@ final class Rollout {
 
   private void rollingUpdate() throws SpiException {
     if (!scaleCurrent()) {
-      for (Resize resize : plan().reducedOld()) {
+      for (Resize resize : plan().scaledDownOld()) {
         resize(resize);
       }
     }

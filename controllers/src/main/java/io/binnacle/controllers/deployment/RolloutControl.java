@@ -1,8 +1,8 @@
 package io.binnacle.controllers.deployment;
 
 import io.binnacle.controllers.deployment.ScalePlan.Resize;
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -12,8 +12,8 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Writes what a rollout changes: the sizes of ReplicaSets, the history and the status of the
-/// Deployment. Records Events about it.
+/// Writes the changes of a rollout: scales ReplicaSets, deletes old ones, and updates the status of
+/// the Deployment.
 record RolloutControl(ControllerClient client, DeploymentSpec spec) {
 
   /// Gives a ReplicaSet its new size.
@@ -42,8 +42,8 @@ record RolloutControl(ControllerClient client, DeploymentSpec spec) {
     }
   }
 
-  /// Deletes the oldest ReplicaSets without pods if there are more than the history may have.
-  void deleteSurplus(List<ObjectValue> old) throws SpiException {
+  /// Deletes the oldest ReplicaSets without pods if there are more than `revisionHistoryLimit`.
+  void deleteOldReplicaSets(List<ObjectValue> old) throws SpiException {
     OptionalLong limit = spec.historyLimit();
     if (limit.isEmpty()) {
       return;
@@ -73,7 +73,7 @@ record RolloutControl(ControllerClient client, DeploymentSpec spec) {
       client.delete(
           ReplicaSets.RESOURCE, ObjectMeta.key(replicaSet), ObjectMeta.deleteOptions(replicaSet));
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
     }

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The `status` of a Deployment, by which `kubectl rollout status` follows a rollout.
+/// Computes the `status` of a Deployment, which `kubectl rollout status` shows.
 final class RolloutStatus {
   static final String COMPLETE = "NewReplicaSetAvailable";
   static final String TIMED_OUT = "ProgressDeadlineExceeded";
@@ -29,7 +29,7 @@ final class RolloutStatus {
   }
 
   /// Returns a Deployment with the numbers of its pods and the condition `Available`.
-  ObjectValue counted(ObjectValue deployment) {
+  ObjectValue withCounts(ObjectValue deployment) {
     DeploymentSpec spec = new DeploymentSpec(deployment);
     int available = replicaSets.total("availableReplicas");
     ObjectValue.Builder status = ObjectValue.builder();
@@ -42,7 +42,7 @@ final class RolloutStatus {
     put(status, "readyReplicas", replicaSets.total("readyReplicas"));
     put(status, "availableReplicas", available);
     put(status, "unavailableReplicas", Math.max(0, replicaSets.totalSize() - available));
-    if (replicaSets.all().stream().allMatch(RolloutStatus::tellsTerminatingPods)) {
+    if (replicaSets.all().stream().allMatch(RolloutStatus::reportsTerminatingPods)) {
       status.put("terminatingReplicas", replicaSets.total("terminatingReplicas"));
     }
     for (String kept : new String[] {"conditions", "collisionCount"}) {
@@ -73,15 +73,14 @@ final class RolloutStatus {
   }
 
   /// Whether the number of terminating pods is known; a new ReplicaSet has none yet.
-  private static boolean tellsTerminatingPods(ObjectValue replicaSet) {
+  private static boolean reportsTerminatingPods(ObjectValue replicaSet) {
     return ReplicaSets.status(replicaSet, "observedGeneration") == 0
         || replicaSet.at("status", "terminatingReplicas").isPresent();
   }
 
-  /// Returns a Deployment with its numbers, and with conditions that tell whether the rollout makes
-  /// progress.
-  ObjectValue estimated(ObjectValue before) {
-    ObjectValue counted = counted(before);
+  /// Returns a Deployment with the numbers of its pods and with all conditions.
+  ObjectValue withCountsAndConditions(ObjectValue before) {
+    ObjectValue counted = withCounts(before);
     ObjectValue estimated =
         new DeploymentSpec(before)
             .progressDeadline()
@@ -109,10 +108,10 @@ final class RolloutStatus {
     }
     if (hasProgressed(before, counted)) {
       String message = subject + " is progressing.";
-      return DeploymentConditions.renewed(
+      return DeploymentConditions.withUpdateTime(
           counted, new Condition(PROGRESSING, "True", "ReplicaSetUpdated", message), now);
     }
-    if (timeLimit(counted, deadline).filter(now::isAfter).isPresent()) {
+    if (progressTimeout(counted, deadline).filter(now::isAfter).isPresent()) {
       String message = subject + " has timed out progressing.";
       return DeploymentConditions.with(
           counted, new Condition(PROGRESSING, "False", TIMED_OUT, message), now);
@@ -120,7 +119,7 @@ final class RolloutStatus {
     return counted;
   }
 
-  /// Whether all pods have the present template and are available, and no others exist.
+  /// Whether all pods have the current template and are available, and there are no old pods.
   static boolean isComplete(ObjectValue deployment) {
     int replicas = new DeploymentSpec(deployment).replicas();
     return Stream.of("replicas", "updatedReplicas", "availableReplicas")
@@ -143,17 +142,17 @@ final class RolloutStatus {
     return FieldValues.number(deployment, "status", field);
   }
 
-  /// Returns when the rollout of a Deployment has taken too long, unless it makes progress before;
-  /// empty if that need not be watched.
-  static Optional<Instant> timeLimit(ObjectValue deployment) {
+  /// Returns when the progress deadline of a rollout expires; empty if the rollout is complete or
+  /// has no deadline.
+  static Optional<Instant> progressTimeout(ObjectValue deployment) {
     return isComplete(deployment)
         ? Optional.empty()
         : new DeploymentSpec(deployment)
             .progressDeadline()
-            .flatMap(deadline -> timeLimit(deployment, deadline));
+            .flatMap(deadline -> progressTimeout(deployment, deadline));
   }
 
-  private static Optional<Instant> timeLimit(ObjectValue deployment, Duration deadline) {
+  private static Optional<Instant> progressTimeout(ObjectValue deployment, Duration deadline) {
     return Conditions.find(deployment, PROGRESSING)
         .filter(_ -> !DeploymentConditions.hasReason(deployment, PROGRESSING, COMPLETE))
         .filter(_ -> !DeploymentConditions.hasReason(deployment, PROGRESSING, TIMED_OUT))
@@ -161,7 +160,8 @@ final class RolloutStatus {
         .map(updated -> updated.plus(deadline));
   }
 
-  /// Returns a Deployment with the failure of a ReplicaSet, first of all of the current one.
+  /// Returns a Deployment with the condition `ReplicaFailure` of its current ReplicaSet, or else of
+  /// an old one.
   private ObjectValue withFailure(ObjectValue deployment) {
     return Stream.concat(replicaSets.current().stream(), replicaSets.old().stream())
         .flatMap(replicaSet -> Conditions.find(replicaSet, REPLICA_FAILURE).stream())

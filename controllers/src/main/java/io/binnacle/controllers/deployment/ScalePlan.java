@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// How many pods the ReplicaSets of a Deployment shall have.
+/// Calculates how many pods each ReplicaSet of a Deployment must have.
 ///
 /// @param podsBefore the `status.replicas` of the Deployment
 record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
@@ -31,7 +31,7 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
   }
 
   /// Returns which old ReplicaSets can have fewer pods at this point of a rolling update.
-  List<Resize> reducedOld() {
+  List<Resize> scaledDownOld() {
     List<ObjectValue> old =
         replicaSets.old().stream().filter(replicaSet -> size(replicaSet) > 0).toList();
     int unavailable = replicaSets.current().map(set -> size(set) - available(set)).orElse(0);
@@ -39,7 +39,7 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
     if (removable <= 0) {
       return List.of();
     }
-    // Pods that are not available go first, whatever their age: nobody will miss them.
+    // Unavailable pods are removed first, whatever their age.
     int available = replicaSets.all().stream().mapToInt(ScalePlan::available).sum();
     int surplus = Math.max(0, available - spec.minAvailable());
     int[] sizes = old.stream().mapToInt(ReplicaSets::size).toArray();
@@ -59,8 +59,7 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
     return reduced;
   }
 
-  /// Returns how many pods are available and stay: a ReplicaSet that shall have fewer pods than are
-  /// available will delete the others.
+  /// Returns how many available pods will remain: a ReplicaSet deletes those beyond its size.
   private static int available(ObjectValue replicaSet) {
     return Math.min(size(replicaSet), status(replicaSet, "availableReplicas"));
   }
@@ -107,13 +106,13 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
                     change > 0 ? ReplicaSets.BY_AGE.reversed() : ReplicaSets.BY_AGE))
             .toList();
     int[] shares = new int[ordered.size()];
-    int rest = change;
+    int remaining = change;
     for (int i = 0; i < shares.length; i++) {
-      int share = rest == 0 ? 0 : proportionalChange(ordered.get(i));
-      shares[i] = change > 0 ? Math.min(share, rest) : Math.max(share, rest);
-      rest -= shares[i];
+      int share = remaining == 0 ? 0 : proportionalChange(ordered.get(i));
+      shares[i] = change > 0 ? Math.min(share, remaining) : Math.max(share, remaining);
+      remaining -= shares[i];
     }
-    shares[0] += rest;
+    shares[0] += remaining;
     List<Resize> resized = new ArrayList<>();
     for (int i = 0; i < shares.length; i++) {
       ObjectValue replicaSet = ordered.get(i);
@@ -122,16 +121,16 @@ record ScalePlan(DeploymentSpec spec, ReplicaSets replicaSets, int podsBefore) {
     return resized;
   }
 
-  /// Returns by how much a ReplicaSet must grow or shrink to keep its part of the whole.
+  /// Returns by how much a ReplicaSet must grow or shrink to keep its share of all pods.
   private int proportionalChange(ObjectValue replicaSet) {
     int size = size(replicaSet);
     if (spec.replicas() == 0) {
       return -size;
     }
-    int wholeBefore =
-        Revisions.maxReplicas(replicaSet).filter(whole -> whole > 0).orElse(podsBefore);
-    return wholeBefore == 0
+    int totalBefore =
+        Revisions.maxReplicas(replicaSet).filter(total -> total > 0).orElse(podsBefore);
+    return totalBefore == 0
         ? 0
-        : (int) Math.round((double) size * spec.maxPods() / wholeBefore) - size;
+        : (int) Math.round((double) size * spec.maxPods() / totalBefore) - size;
   }
 }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The status of a PodDisruptionBudget: how many pods may be evicted now.
+/// Computes the status of a PodDisruptionBudget: how many pods may be evicted now.
 ///
 /// @param pods the pods that the budget selects
 record BudgetStatus(ObjectValue budget, List<ObjectValue> pods, Instant now) {
@@ -54,16 +54,19 @@ record BudgetStatus(ObjectValue budget, List<ObjectValue> pods, Instant now) {
   }
 
   /// Returns the budget with a status that allows no evictions, since it could not be computed.
-  ObjectValue forbidDisruptions(String why) {
+  ObjectValue forbidDisruptions(String message) {
     return withCondition(
-        budget.withAt(Value.of(0), "status", "disruptionsAllowed"), false, "SyncFailed", why);
+        budget.withAt(Value.of(0), "status", "disruptionsAllowed"),
+        /* isAllowed= */ false,
+        "SyncFailed",
+        message);
   }
 
   private int desiredHealthy(int expected) {
     Optional<Value> maxUnavailable = budget.at("spec", "maxUnavailable");
     return maxUnavailable.isPresent()
-        ? Math.max(0, expected - FieldValues.scaled(maxUnavailable, expected, true))
-        : FieldValues.scaled(budget.at("spec", "minAvailable"), expected, true);
+        ? Math.max(0, expected - FieldValues.scaled(maxUnavailable, expected, /* roundsUp= */ true))
+        : FieldValues.scaled(budget.at("spec", "minAvailable"), expected, /* roundsUp= */ true);
   }
 
   private boolean isHealthy(ObjectValue pod) {
@@ -123,8 +126,8 @@ record BudgetStatus(ObjectValue budget, List<ObjectValue> pods, Instant now) {
         .put(
             "lastTransitionTime",
             before
-                .filter(known -> known.text("status").equals(Optional.of(status)))
-                .flatMap(known -> known.text("lastTransitionTime"))
+                .filter(previous -> previous.text("status").equals(Optional.of(status)))
+                .flatMap(previous -> previous.text("lastTransitionTime"))
                 .orElseGet(() -> Timestamps.seconds(now)))
         .put("reason", reason)
         .put("message", message);

@@ -28,8 +28,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Counts how many pods of each PodDisruptionBudget may be evicted. The API server refuses
-/// evictions by these numbers.
+/// Maintains the status of PodDisruptionBudgets, by which the API server decides whether a pod may
+/// be evicted.
 final class DisruptionController implements Controller {
   private static final GroupVersionResource BUDGETS =
       new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
@@ -70,7 +70,7 @@ final class DisruptionController implements Controller {
     return affected;
   }
 
-  /// What budgets depend on. Kubelets update pods much more often.
+  /// The fields of a pod on which budgets depend. Most updates of pods change others.
   private record PodState(
       ObjectValue labels,
       Optional<OwnerReference> controller,
@@ -100,11 +100,11 @@ final class DisruptionController implements Controller {
   /// Returns the budgets of the pods of a workload whose scale has changed.
   private Collection<ObjectKey> affectedByWorkload(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    boolean isSame =
+    boolean hasSameScale =
         before
             .flatMap(workload -> workload.integer("spec", "replicas"))
             .equals(after.flatMap(workload -> workload.integer("spec", "replicas")));
-    return isSame
+    return hasSameScale
         ? List.of()
         : after.flatMap(DisruptionController::templateOf).map(this::budgetsOf).orElse(List.of());
   }
@@ -149,13 +149,13 @@ final class DisruptionController implements Controller {
     try {
       expected = expectedPods(regarding, selected, client);
     } catch (SpiException e) {
-      String why = String.valueOf(e.getMessage());
+      String message = String.valueOf(e.getMessage());
       client.recordEvent(
           regarding,
           EventType.WARNING,
           "CalculateExpectedPodCountFailed",
-          "Failed to calculate the number of expected pods: " + why);
-      write(budget, status.forbidDisruptions(why), client);
+          "Failed to calculate the number of expected pods: " + message);
+      write(budget, status.forbidDisruptions(message), client);
       if (e.kind() != ErrorKind.CALLER) {
         throw e;
       }
@@ -176,8 +176,8 @@ final class DisruptionController implements Controller {
     }
   }
 
-  /// Returns how many pods there should be. For a fixed number of available pods, those that exist
-  /// are enough to know. A budget without a rule expects none, and so allows no evictions.
+  /// Returns how many pods there should be. If `minAvailable` is a number, that is the number of
+  /// existing pods. A budget without a rule expects none, and so allows no evictions.
   private int expectedPods(ObjectValue budget, List<ObjectValue> selected, ControllerClient client)
       throws SpiException {
     Optional<Value> rule =

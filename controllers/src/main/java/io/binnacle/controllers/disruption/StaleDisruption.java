@@ -18,8 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The condition `DisruptionTarget` of a pod that was to be deleted, but has not been. It is taken
-/// back after some time, so that a later failure of the pod is not blamed on the disruption.
+/// Resets the condition `DisruptionTarget` of pods that were not deleted within two minutes, so
+/// that a later failure of such a pod is not attributed to the disruption.
 final class StaleDisruption {
   private static final String CONDITION = "DisruptionTarget";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -29,9 +29,9 @@ final class StaleDisruption {
 
   private StaleDisruption() {}
 
-  /// Returns the key by which a pod is reconciled; nothing if it has no such condition.
+  /// Returns the queue key of a pod with the condition; none for other pods.
   static List<ObjectKey> keysOf(ObjectValue pod) {
-    return staleSince(pod).isPresent()
+    return disruptedSince(pod).isPresent()
         ? List.of(new ObjectKey(ObjectMeta.namespace(pod), KEY_PREFIX + ObjectMeta.name(pod)))
         : List.of();
   }
@@ -43,22 +43,22 @@ final class StaleDisruption {
         : Optional.empty();
   }
 
-  /// Returns since when the pod is to be deleted.
-  private static Optional<Instant> staleSince(ObjectValue pod) {
+  /// Returns since when a pod that has not been deleted has the condition.
+  private static Optional<Instant> disruptedSince(ObjectValue pod) {
     if (ObjectMeta.isBeingDeleted(pod) || Pods.hasEnded(pod)) {
       return Optional.empty();
     }
     return Conditions.find(pod, CONDITION)
         .filter(condition -> condition.text("status").equals(Optional.of("True")))
-        // A kubelet may need any time to end a pod.
+        // A kubelet may take any time to terminate a pod.
         .filter(condition -> !condition.text("reason").equals(Optional.of("TerminationByKubelet")))
         .flatMap(condition -> Timestamps.parse(condition.text("lastTransitionTime")));
   }
 
-  /// Takes the condition back if it is old enough.
+  /// Resets the condition if it is older than the timeout.
   static Result reconcile(ObjectValue pod, Instant now, ControllerClient client)
       throws SpiException {
-    Optional<Instant> deadline = staleSince(pod).map(since -> since.plus(TIMEOUT));
+    Optional<Instant> deadline = disruptedSince(pod).map(since -> since.plus(TIMEOUT));
     if (deadline.isEmpty()) {
       return new Result.Done();
     }

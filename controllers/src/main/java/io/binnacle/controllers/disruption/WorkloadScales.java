@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds out how many pods the workloads should have to which given pods belong. Thread-safe.
+/// Determines how many pods the workloads of given pods should have. Thread-safe.
 final class WorkloadScales {
-  /// The kinds whose objects are in memory, by group and kind.
+  /// The built-in workloads, which are read from informers, by group and kind.
   static final Map<String, GroupVersionResource> WORKLOADS =
       Map.of(
           "/ReplicationController", GroupVersionResource.core("replicationcontrollers"),

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.endpoints;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.BatchPeriod;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.controllers.pod.EndpointSubsets;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.ServicePods;
@@ -29,7 +29,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the Endpoints of Services that select pods: the older form of EndpointSlices.
+/// Maintains the Endpoints of Services that select pods. Endpoints are the predecessor of
+/// EndpointSlices.
 final class EndpointsController implements Controller {
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
   private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
@@ -42,7 +43,7 @@ final class EndpointsController implements Controller {
   private final ServicePods servicePods;
   private final TriggerTimes triggerTimes = new TriggerTimes();
 
-  /// @param batchPeriod how long a change of a pod may wait for others
+  /// @param batchPeriod how long a change of a pod may wait, so that several are handled together
   EndpointsController(Duration batchPeriod, PluginContext context) {
     this.batches = new BatchPeriod(batchPeriod);
     this.services = context.informer(ServicePods.SERVICES);
@@ -64,9 +65,9 @@ final class EndpointsController implements Controller {
         new ChangeTrigger(ENDPOINTS, this::affectedBy));
   }
 
-  /// Returns the key of Endpoints that their Service lacks after a deletion; also of those that
-  /// exist at the start, since their Service may have been deleted while no controller ran. Users'
-  /// own Endpoints may exist without a Service, and may be deleted and created again.
+  /// Returns the key of deleted Endpoints whose Service exists, so that they are created again. At
+  /// the start also returns the keys of this controller's own Endpoints, since their Service may
+  /// have been deleted while no controller ran.
   private List<ObjectKey> affectedBy(Optional<ObjectValue> before, Optional<ObjectValue> after) {
     return after.isEmpty()
         ? before.map(ObjectMeta::key).filter(key -> services.get(key).isPresent()).stream().toList()
@@ -105,7 +106,7 @@ final class EndpointsController implements Controller {
     try {
       client.delete(ENDPOINTS, key, ObjectValue.empty());
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
     }
@@ -114,8 +115,8 @@ final class EndpointsController implements Controller {
   /// Returns the Endpoints as they should be; equal to the existing ones if nothing has changed.
   private static ObjectValue desired(
       ObjectValue service, List<ObjectValue> pods, Optional<ObjectValue> existing) {
-    List<ObjectValue> all = ServiceSubsets.of(service, pods);
-    List<ObjectValue> subsets = Capacity.limit(all);
+    List<ObjectValue> allSubsets = ServiceSubsets.of(service, pods);
+    List<ObjectValue> subsets = AddressLimit.limit(allSubsets);
     ObjectValue updated =
         existing
             .orElseGet(
@@ -135,7 +136,7 @@ final class EndpointsController implements Controller {
               ? updated.without("subsets")
               : updated.with("subsets", new ListValue(List.copyOf(subsets)));
     }
-    return Capacity.isExceeded(all)
+    return AddressLimit.isExceeded(allSubsets)
         ? updated.withAt(Value.of("truncated"), "metadata", "annotations", OVER_CAPACITY)
         : updated.withoutAt("metadata", "annotations", OVER_CAPACITY);
   }
@@ -153,7 +154,7 @@ final class EndpointsController implements Controller {
               ? client.create(ENDPOINTS, ObjectMeta.namespace(desired), desired)
               : client.update(ENDPOINTS, "", desired);
     } catch (ApiFailure e) {
-      if (isNew && Refusals.isNamespaceTerminating(e)) {
+      if (isNew && ApiFailures.isNamespaceTerminating(e)) {
         return;
       }
       client.recordEvent(

@@ -12,7 +12,8 @@ public final class EndpointsPlugin implements Plugin {
 
   /// The settings, named like the flags of kube-controller-manager.
   ///
-  /// @param endpointUpdatesBatchPeriod how long a change of a pod may wait for others
+  /// @param endpointUpdatesBatchPeriod how long a change of a pod may wait, so that several are
+  ///   handled together
   public record Settings(@Default("0s") Duration endpointUpdatesBatchPeriod) {}
 
   @Override

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes the `subsets` of the Endpoints of a Service.
+/// Builds the `subsets` of the Endpoints of a Service.
 final class ServiceSubsets {
   private ServiceSubsets() {}
 

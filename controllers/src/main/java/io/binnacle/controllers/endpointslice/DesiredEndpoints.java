@@ -24,7 +24,8 @@ record DesiredEndpoints(Map<List<Value>, List<ObjectValue>> byPorts) {
   /// @param node the pod's node; empty if it does not exist
   record Candidate(ObjectValue pod, Optional<ObjectValue> node) {
 
-    /// Whether the pod has an address that may be in use. A pod that is being deleted still has.
+    /// Whether the pod has an address that may be in use. A pod that is being deleted still has
+    /// one.
     static boolean hasAddress(ObjectValue pod) {
       return !Pods.hasEnded(pod) && !pod.items("status", "podIPs").isEmpty();
     }

@@ -5,8 +5,8 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/// What makes an endpoint the same as before, so that it keeps its place in a slice when its
-/// conditions or its topology change.
+/// Identifies an endpoint by its addresses, its hostname and its pod. An endpoint stays in its
+/// slice when only its conditions or its topology change.
 record EndpointIdentity(
     List<Value> addresses,
     Optional<String> hostname,

@@ -28,8 +28,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the EndpointSlices of Services that select pods: which addresses, ports and conditions the
-/// pods have, so that kube-proxy and others send traffic to them.
+/// Maintains the EndpointSlices of Services that select pods. They contain the addresses, ports and
+/// conditions of the pods, by which kube-proxy and others send traffic to them.
 final class EndpointSliceController implements Controller {
   private final int capacity;
   private final BatchPeriod batches;
@@ -68,12 +68,13 @@ final class EndpointSliceController implements Controller {
         new ChangeTrigger(Nodes.RESOURCE, this::affectedByNode));
   }
 
-  /// Returns the Services whose endpoints change with a node: with its existence and its zone.
+  /// Returns the Services whose endpoints depend on the existence or the zone of a node.
   private Collection<ObjectKey> affectedByNode(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     List<ObjectKey> affected = new ArrayList<>(topologyHints.affectedByNode(before, after));
-    boolean isKnown = before.isPresent() && after.isPresent();
-    if (!isKnown || !before.flatMap(ZoneShares::zoneOf).equals(after.flatMap(ZoneShares::zoneOf))) {
+    boolean isUpdate = before.isPresent() && after.isPresent();
+    if (!isUpdate
+        || !before.flatMap(ZoneShares::zoneOf).equals(after.flatMap(ZoneShares::zoneOf))) {
       String name = after.or(() -> before).map(ObjectMeta::name).orElse("");
       podsByNode.on(name).forEach(pod -> affected.addAll(servicePods.servicesOf(pod)));
     }
@@ -106,12 +107,12 @@ final class EndpointSliceController implements Controller {
     return new Result.Done();
   }
 
-  private static void reportFailure(ObjectValue service, String why, ControllerClient client) {
+  private static void reportFailure(ObjectValue service, String message, ControllerClient client) {
     client.recordEvent(
         service,
         EventType.WARNING,
         "FailedToUpdateEndpointSlices",
-        "Error updating Endpoint Slices for Service " + ObjectMeta.key(service) + ": " + why);
+        "Error updating Endpoint Slices for Service " + ObjectMeta.key(service) + ": " + message);
   }
 
   /// Returns the pods that can be endpoints. Pods whose node does not exist cannot: they are about

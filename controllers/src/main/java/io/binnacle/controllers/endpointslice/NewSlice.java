@@ -10,7 +10,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
-/// Makes the slices of Services.
+/// Builds new EndpointSlices for Services.
 final class NewSlice {
   /// The name of the controller in the labels of its slices.
   static final String MANAGER = "endpointslice-controller.k8s.io";

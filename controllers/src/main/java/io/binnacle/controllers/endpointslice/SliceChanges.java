@@ -4,7 +4,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What must be written so that the slices of a Service are as they should.
+/// The EndpointSlices of a Service to create, update and delete.
 ///
 /// @param created slices without a name
 /// @param updated existing slices with new contents
@@ -27,12 +27,12 @@ record SliceChanges(
 
   SliceChanges plus(SliceChanges other) {
     return new SliceChanges(
-        joined(created, other.created),
-        joined(updated, other.updated),
-        joined(deleted, other.deleted));
+        concatenate(created, other.created),
+        concatenate(updated, other.updated),
+        concatenate(deleted, other.deleted));
   }
 
-  private static List<ObjectValue> joined(List<ObjectValue> first, List<ObjectValue> second) {
+  private static List<ObjectValue> concatenate(List<ObjectValue> first, List<ObjectValue> second) {
     List<ObjectValue> all = new ArrayList<>(first);
     all.addAll(second);
     return all;

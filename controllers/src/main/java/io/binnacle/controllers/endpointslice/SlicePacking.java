@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Distributes endpoints with the same ports over slices. Every change of a slice is sent to every
-/// node, so it changes few slices rather than keeping their number low.
+/// Distributes endpoints with the same ports over slices. Changes as few slices as possible, even
+/// if there are more than necessary, since every change of a slice is sent to every node.
 ///
 /// @param template a new slice without endpoints
 /// @param capacity the maximum number of endpoints in a slice
@@ -49,10 +49,10 @@ record SlicePacking(ObjectValue template, int capacity) {
     changed.forEach(draft -> fill(draft, missing));
     List<ObjectValue> created = new ArrayList<>();
     while (!missing.isEmpty()) {
-      Optional<Draft> roomy = fullestWithRoom(unchanged, missing.size());
-      Draft draft = roomy.orElseGet(() -> new Draft(Optional.empty(), new ArrayList<>()));
+      Optional<Draft> withRoom = fullestWithRoom(unchanged, missing.size());
+      Draft draft = withRoom.orElseGet(() -> new Draft(Optional.empty(), new ArrayList<>()));
       fill(draft, missing);
-      if (roomy.isPresent()) {
+      if (withRoom.isPresent()) {
         changed.add(draft);
       } else {
         created.add(withEndpoints(template, draft));

@@ -49,8 +49,8 @@ record SlicePlan(ObjectValue service, AddressType addressType, int capacity) {
         .anyMatch(owner -> owner.uid().equals(ObjectMeta.uid(service)));
   }
 
-  /// Keeps an empty slice for a Service without endpoints, so that clients can tell that the
-  /// Service has been looked at.
+  /// Adds an empty slice for a Service without endpoints, which shows clients that the controller
+  /// has processed the Service.
   private SliceChanges withPlaceholder(SliceChanges changes, int existing) {
     if (changes.deleted().size() < existing || !changes.created().isEmpty()) {
       return changes;
@@ -69,7 +69,7 @@ record SlicePlan(ObjectValue service, AddressType addressType, int capacity) {
         && ObjectMeta.labels(slice).equals(ObjectMeta.labels(placeholder));
   }
 
-  /// Replaces pairs of a deleted and a created slice by updates, which are fewer changes.
+  /// Replaces pairs of a deleted and a created slice by updates, which are fewer writes.
   private SliceChanges reuseDeleted(SliceChanges changes) {
     List<ObjectValue> created = new ArrayList<>(changes.created());
     List<ObjectValue> updated = new ArrayList<>(changes.updated());

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/// Gives endpoints the `hints` that their Service asks for: by its annotation for the topology
-/// mode, or else by its `trafficDistribution`. Thread-safe; one thread at a time for each Service.
+/// Sets the `hints` of endpoints by the topology annotation of their Service, or else by its
+/// `trafficDistribution`. Thread-safe; one thread at a time for each Service.
 final class TopologyHints {
   private static final List<String> ANNOTATIONS =
       List.of("service.kubernetes.io/topology-aware-hints", "service.kubernetes.io/topology-mode");
@@ -76,9 +76,9 @@ final class TopologyHints {
     Outcome outcome =
         ZoneAllocation.allocate(endpoints.all(), zonesOf(slices), ZoneShares.of(nodes.list("")));
     return switch (outcome) {
-      case Outcome.Impossible(String why) -> {
+      case Outcome.Impossible(String problem) -> {
         allocated.remove(key);
-        report(service, type, DISABLED, why, client);
+        report(service, type, DISABLED, problem, client);
         yield endpoints;
       }
       case Outcome.Allocated(Map<EndpointIdentity, String> zones) -> {

@@ -5,8 +5,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
-/// The `hints` of endpoints by the `trafficDistribution` of their Service. They tell kube-proxy for
-/// which zones and nodes an endpoint is meant.
+/// Sets the `hints` of endpoints by the `trafficDistribution` of their Service. By these,
+/// kube-proxy prefers endpoints in the same zone or on the same node.
 enum TrafficHints {
   NONE,
   ZONE,
@@ -26,24 +26,24 @@ enum TrafficHints {
       return endpoint;
     }
     ObjectValue.Builder hints = ObjectValue.builder();
-    endpoint.text("zone").ifPresent(zone -> hints.put("forZones", namesOf(zone)));
+    endpoint.text("zone").ifPresent(zone -> hints.put("forZones", listOfName(zone)));
     if (this == ZONE_AND_NODE) {
-      endpoint.text("nodeName").ifPresent(node -> hints.put("forNodes", namesOf(node)));
+      endpoint.text("nodeName").ifPresent(node -> hints.put("forNodes", listOfName(node)));
     }
     return hints.size() == 0 ? endpoint : endpoint.with("hints", hints.build());
   }
 
-  /// Returns the names for which an endpoint is meant: always one.
-  private static Value namesOf(String name) {
+  /// Returns the value of `forZones` or `forNodes` with a single name.
+  private static Value listOfName(String name) {
     return ListValue.of(ObjectValue.of("name", Value.of(name)));
   }
 
-  /// Returns an endpoint that is meant for a zone.
+  /// Returns an endpoint with a hint for a zone.
   static ObjectValue forZone(ObjectValue endpoint, String zone) {
-    return endpoint.with("hints", ObjectValue.of("forZones", namesOf(zone)));
+    return endpoint.with("hints", ObjectValue.of("forZones", listOfName(zone)));
   }
 
-  /// Returns the zone for which an endpoint is meant.
+  /// Returns the zone in the hints of an endpoint.
   static Optional<String> zoneOf(ObjectValue endpoint) {
     return endpoint.items("hints", "forZones").stream()
         .flatMap(zone -> zone instanceof ObjectValue name ? name.text("name").stream() : null)

@@ -15,14 +15,15 @@ import java.util.TreeMap;
 /// @param shares the shares of the zones
 /// @param count the number of ready endpoints
 record ZoneAllocation(Map<String, Double> shares, int count) {
-  /// By how much the endpoints of a zone may get more traffic than the average.
+  /// How much more traffic than the average the endpoints of a zone may get, as a fraction of the
+  /// average.
   private static final double OVERLOAD = 0.2;
 
-  /// The zone of each endpoint that is ready, or why there are none.
+  /// The zone of each ready endpoint, or the reason why no zones were allocated.
   sealed interface Outcome {
     record Allocated(Map<EndpointIdentity, String> zones) implements Outcome {}
 
-    record Impossible(String why) implements Outcome {}
+    record Impossible(String reason) implements Outcome {}
   }
 
   /// Allocates endpoints.
@@ -111,7 +112,7 @@ record ZoneAllocation(Map<String, Double> shares, int count) {
         .forEach(zone -> surplus.put(zone, counts.getOrDefault(zone, 0) - desired(zone)));
     for (EndpointIdentity endpoint : movable) {
       String from = zones.getOrDefault(endpoint, "");
-      String to = poorest(surplus);
+      String to = zoneWithFewest(surplus);
       double spare = surplus.getOrDefault(from, 0.0);
       double need = -surplus.getOrDefault(to, 0.0);
       if (Math.min(spare, need) >= 0.5 && Math.max(spare, need) >= 1) {
@@ -122,7 +123,7 @@ record ZoneAllocation(Map<String, Double> shares, int count) {
     }
   }
 
-  private static String poorest(Map<String, Double> surplus) {
+  private static String zoneWithFewest(Map<String, Double> surplus) {
     return surplus.entrySet().stream()
         .min(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)

@@ -10,20 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// How much of the CPUs of all ready nodes each zone has.
+/// The share of each zone in the CPUs of all ready nodes.
 ///
-/// @param byZone numbers that add up to 1; empty if the nodes do not tell, or are in one zone
+/// @param byZone numbers that add up to 1; empty if a node reports no CPUs or no zone, or if there
+///   is only one zone
 record ZoneShares(Map<String, Double> byZone) {
   private static final String ZONE = "topology.kubernetes.io/zone";
   private static final List<String> CONTROL_PLANE =
       List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
 
-  /// What one node contributes.
+  /// The contribution of one node to its zone.
   record Contribution(boolean isCounted, Optional<String> zone, double cpu) {
     static Contribution of(Optional<ObjectValue> node) {
       return node.filter(ZoneShares::isCounted)
-          .map(counted -> new Contribution(true, zoneOf(counted), cpuOf(counted)))
-          .orElseGet(() -> new Contribution(false, Optional.empty(), 0));
+          .map(counted -> new Contribution(/* isCounted= */ true, zoneOf(counted), cpuOf(counted)))
+          .orElseGet(() -> new Contribution(/* isCounted= */ false, Optional.empty(), 0));
     }
   }
 

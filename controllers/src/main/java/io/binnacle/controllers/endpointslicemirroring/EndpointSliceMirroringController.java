@@ -17,15 +17,15 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/// Copies the Endpoints of Services without a selector, which users have made, to EndpointSlices:
-/// clients such as kube-proxy read those alone.
+/// Copies Endpoints that users have created, for Services without a selector, to EndpointSlices,
+/// since clients such as kube-proxy read only EndpointSlices.
 final class EndpointSliceMirroringController implements Controller {
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
 
   private static final String SKIP = "endpointslice.kubernetes.io/skip-mirror";
 
-  /// Marks Endpoints that are a lock of programs that elect a leader.
+  /// Marks Endpoints that programs use as a lock for leader election.
   private static final String LEADER = "control-plane.alpha.kubernetes.io/leader";
 
   private final int capacity;

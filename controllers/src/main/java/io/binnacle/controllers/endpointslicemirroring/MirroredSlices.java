@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 /// addresses and one for its IPv6 addresses.
 ///
 /// @param slices slices without names, none of them empty
-/// @param skipped the number of addresses that had no room
+/// @param skipped the number of addresses beyond the maximum
 record MirroredSlices(List<ObjectValue> slices, int skipped) {
   /// The name of the controller in the labels of its slices.
   static final String MANAGER = "endpointslicemirroring-controller.k8s.io";
 
   private static final GroupVersionKind ENDPOINTS = new GroupVersionKind("", "v1", "Endpoints");
 
-  /// An annotation by kubectl about the Endpoints alone.
+  /// An annotation of kubectl that describes only the Endpoints.
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   /// @param capacity the maximum number of addresses of a subset
@@ -34,15 +34,16 @@ record MirroredSlices(List<ObjectValue> slices, int skipped) {
     List<ObjectValue> slices = new ArrayList<>();
     int skipped = 0;
     for (ObjectValue subset : EndpointSubsets.pack(FieldValues.objects(endpoints, "subsets"))) {
-      List<ObjectValue> all =
+      List<ObjectValue> endpointsOfSubset =
           Stream.concat(
                   FieldValues.objects(subset, "addresses").stream()
-                      .map(address -> endpoint(address, true)),
+                      .map(address -> endpoint(address, /* isReady= */ true)),
                   FieldValues.objects(subset, "notReadyAddresses").stream()
-                      .map(address -> endpoint(address, false)))
+                      .map(address -> endpoint(address, /* isReady= */ false)))
               .toList();
-      List<ObjectValue> mirrored = all.subList(0, Math.min(capacity, all.size()));
-      skipped += all.size() - mirrored.size();
+      List<ObjectValue> mirrored =
+          endpointsOfSubset.subList(0, Math.min(capacity, endpointsOfSubset.size()));
+      skipped += endpointsOfSubset.size() - mirrored.size();
       for (boolean ipv6 : new boolean[] {false, true}) {
         List<ObjectValue> family =
             mirrored.stream().filter(endpoint -> isIpv6(endpoint) == ipv6).toList();

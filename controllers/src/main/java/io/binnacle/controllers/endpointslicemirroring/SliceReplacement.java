@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
-/// Turns existing slices into desired ones: first those that have the same ports already, then any
-/// others.
+/// Matches existing slices with desired ones, so that few are created and deleted. Prefers existing
+/// slices with the same ports.
 final class SliceReplacement {
   /// The fields of a slice that can change; its address type cannot.
   private static final List<String> METADATA = List.of("labels", "annotations", "ownerReferences");
@@ -43,8 +43,8 @@ final class SliceReplacement {
     }
   }
 
-  private static boolean haveSamePorts(ObjectValue one, ObjectValue other) {
-    return Set.copyOf(FieldValues.objects(one, "ports"))
+  private static boolean haveSamePorts(ObjectValue slice, ObjectValue other) {
+    return Set.copyOf(FieldValues.objects(slice, "ports"))
         .equals(Set.copyOf(FieldValues.objects(other, "ports")));
   }
 

@@ -1,4 +1,4 @@
-/// The controller that copies Endpoints which users have made to EndpointSlices.
+/// The controller that copies Endpoints that users have created to EndpointSlices.
 @NullMarked
 package io.binnacle.controllers.endpointslicemirroring;
 

@@ -77,9 +77,9 @@ final class EphemeralVolumeController implements Controller {
       return new Result.Done();
     }
     for (ObjectValue volume : ephemeralVolumes(pod.get())) {
-      Optional<String> obstacle = createClaim(pod.get(), volume, client);
-      if (obstacle.isPresent()) {
-        return new Result.GiveUp(obstacle.get());
+      Optional<String> conflict = createClaim(pod.get(), volume, client);
+      if (conflict.isPresent()) {
+        return new Result.GiveUp(conflict.get());
       }
     }
     return new Result.Done();
@@ -87,7 +87,7 @@ final class EphemeralVolumeController implements Controller {
 
   /// Creates the claim of a volume unless it exists.
   ///
-  /// @return why the pod cannot have the claim until somebody deletes another one
+  /// @return why the claim cannot be created, if another claim with its name must be deleted first
   private Optional<String> createClaim(ObjectValue pod, ObjectValue volume, ControllerClient client)
       throws SpiException {
     ObjectKey key =
@@ -102,13 +102,13 @@ final class EphemeralVolumeController implements Controller {
       }
       return Optional.empty();
     }
-    if (PodClaims.wasMadeFor(pod, existing.get())) {
+    if (PodClaims.wasCreatedFor(pod, existing.get())) {
       return Optional.empty();
     }
-    String obstacle =
+    String conflict =
         "PVC %s was not created for pod %s (pod is not owner)".formatted(key, ObjectMeta.key(pod));
-    report(pod, volume, obstacle, client);
-    return Optional.of(obstacle);
+    report(pod, volume, conflict, client);
+    return Optional.of(conflict);
   }
 
   private static void report(

@@ -5,12 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Owners that are known not to exist, so that the API is asked once for all dependents of an
-/// owner. A uid is never used again, so an absent owner stays absent. Thread-safe.
+/// Remembers owners that do not exist, so that the API server is asked only once for all dependents
+/// of an owner. A uid is never used again, so an absent owner stays absent. Thread-safe.
 final class AbsentOwners {
   private static final int MAX_REMEMBERED = 4096;
 
-  /// Whether each owner exists in a namespace where it cannot own the object.
+  /// The absent owners, each with whether it exists in another namespace, where it cannot own the
+  /// object.
   private final Map<Owner, Boolean> owners = new LimitedMap();
 
   /// @param kind the kind and its group, e.g. `Deployment.apps`
@@ -30,7 +31,8 @@ final class AbsentOwners {
     owners.put(new Owner(kind, key, uid), isElsewhere);
   }
 
-  /// Returns what was added about an owner; empty if it is not known to be absent.
+  /// Returns whether an absent owner exists in another namespace; empty if the owner is not known
+  /// to be absent.
   synchronized Optional<Boolean> find(String kind, ObjectKey key, String uid) {
     return Optional.ofNullable(owners.get(new Owner(kind, key, uid)));
   }

@@ -5,7 +5,6 @@ import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.ApiResource;
-import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -16,56 +15,62 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Tells whether the server already serves what the CustomResourceDefinitions define: it does so
-/// shortly after it has reported their change. Thread-safe.
+/// Checks whether the server already serves the kinds of all CustomResourceDefinitions. The server
+/// begins to serve them shortly after it has reported a definition. Thread-safe.
 final class CustomKinds {
   static final GroupVersionResource DEFINITIONS =
       new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
-  /// After this time the server is asked again.
+  /// The delay before the next check.
   static final Duration SERVING_DELAY = Duration.ofMillis(100);
 
   private final PluginContext context;
-  private final Informer definitions;
 
-  /// The names of the definitions that were there before.
-  private final Set<String> known = new HashSet<>();
+  /// The served versions of the established definitions, by name. Definitions are large, so only
+  /// this is remembered of them.
+  private final Map<String, List<String>> established = new HashMap<>();
+
+  /// The names of the definitions that existed at the last check.
+  private final Set<String> previous = new HashSet<>();
 
   CustomKinds(PluginContext context) {
     this.context = context;
-    this.definitions = context.informer(DEFINITIONS);
+  }
+
+  /// Called for each change of a definition.
+  synchronized void changed(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    before.ifPresent(definition -> established.remove(ObjectMeta.name(definition)));
+    after
+        .filter(definition -> Conditions.isTrue(definition, "Established"))
+        .ifPresent(
+            definition -> established.put(ObjectMeta.name(definition), servedVersions(definition)));
+  }
+
+  private static List<String> servedVersions(ObjectValue definition) {
+    return FieldValues.objects(definition, "spec", "versions").stream()
+        .filter(version -> version.flag("served"))
+        .flatMap(version -> version.text("name").stream())
+        .toList();
   }
 
   synchronized boolean areServed() {
-    Map<String, String> servedVersions = new HashMap<>();
+    Map<String, String> served = new HashMap<>();
     for (ApiResource resource : context.apiResources()) {
-      servedVersions.put(resource.address().qualifiedResource(), resource.address().version());
+      served.put(resource.address().qualifiedResource(), resource.address().version());
     }
-    Set<String> established = new HashSet<>();
     boolean areServed = true;
-    for (ObjectValue definition : definitions.list("")) {
-      if (Conditions.isTrue(definition, "Established")) {
-        String name = ObjectMeta.name(definition);
-        established.add(name);
-        areServed &= isServedAs(definition, Optional.ofNullable(servedVersions.get(name)));
-      }
+    for (Map.Entry<String, List<String>> definition : established.entrySet()) {
+      List<String> definedVersions = definition.getValue();
+      String version = served.get(definition.getKey());
+      // A definition can have no served version.
+      areServed &= version == null ? definedVersions.isEmpty() : definedVersions.contains(version);
     }
-    known.removeAll(established);
-    areServed &= known.stream().noneMatch(servedVersions::containsKey);
+    previous.removeAll(established.keySet());
+    areServed &= previous.stream().noneMatch(served::containsKey);
     if (areServed) {
-      known.clear();
+      previous.clear();
     }
-    known.addAll(established);
+    previous.addAll(established.keySet());
     return areServed;
-  }
-
-  /// @param version the version that the server serves; empty for none, as a definition may demand
-  private static boolean isServedAs(ObjectValue definition, Optional<String> version) {
-    List<String> wanted =
-        FieldValues.objects(definition, "spec", "versions").stream()
-            .filter(candidate -> candidate.flag("served"))
-            .flatMap(candidate -> candidate.text("name").stream())
-            .toList();
-    return version.map(wanted::contains).orElseGet(wanted::isEmpty);
   }
 }

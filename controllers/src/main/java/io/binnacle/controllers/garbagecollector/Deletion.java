@@ -5,15 +5,15 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
-/// How far the deletion of an object has come.
+/// The state of the deletion of an object.
 enum Deletion {
   NONE,
   /// Its dependents must lose their reference to it first.
   ORPHANS_DEPENDENTS,
   /// The dependents that block its deletion must be gone first.
   DELETES_DEPENDENTS,
-  /// It does not wait for the garbage collector.
-  ENDS;
+  /// It is being deleted without waiting for its dependents.
+  IN_BACKGROUND;
 
   /// The finalizer of an object that is deleted with the policy `Orphan`.
   static final String ORPHAN = "orphan";
@@ -29,7 +29,7 @@ enum Deletion {
     if (finalizers.contains(ORPHAN)) {
       return ORPHANS_DEPENDENTS;
     }
-    return finalizers.contains(FOREGROUND) ? DELETES_DEPENDENTS : ENDS;
+    return finalizers.contains(FOREGROUND) ? DELETES_DEPENDENTS : IN_BACKGROUND;
   }
 
   /// Returns the `propagationPolicy` that the finalizers of an object ask for.

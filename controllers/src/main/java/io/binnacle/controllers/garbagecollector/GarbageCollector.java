@@ -5,11 +5,11 @@ import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
-import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Deletes objects whose owners are gone, and removes the finalizers `foregroundDeletion` and
 /// `orphan` when the dependents of an object have been deleted or released.
 ///
-/// The keys that it reconciles are those of [Node#queueKey].
+/// The keys that it reconciles are those of [GraphNode#queueKey].
 final class GarbageCollector implements Controller, Lifecycle {
-  /// The key that has the served kinds read again.
+  /// The key whose reconciliation reads the served kinds again.
   private static final ObjectKey SERVED_KINDS = new ObjectKey("", "");
 
   private static final Duration OBSERVATION_DELAY = Duration.ofSeconds(1);
@@ -36,7 +36,7 @@ final class GarbageCollector implements Controller, Lifecycle {
   private final CustomKinds customKinds;
 
   /// The objects with an owner of a kind that is not served.
-  private final Set<ObjectKey> undecided = ConcurrentHashMap.newKeySet();
+  private final Set<ObjectKey> withUnknownOwner = ConcurrentHashMap.newKeySet();
 
   private Optional<ReconcileQueue> queue = Optional.empty();
 
@@ -48,12 +48,12 @@ final class GarbageCollector implements Controller, Lifecycle {
   }
 
   @Override
-  public void setQueue(ReconcileQueue own) {
-    queue = Optional.of(own);
+  public void setQueue(ReconcileQueue reconcileQueue) {
+    queue = Optional.of(reconcileQueue);
   }
 
   private void enqueue(ObjectKey key) {
-    queue.ifPresent(own -> own.add(key));
+    queue.ifPresent(reconcileQueue -> reconcileQueue.add(key));
   }
 
   @Override
@@ -67,8 +67,14 @@ final class GarbageCollector implements Controller, Lifecycle {
   }
 
   @Override
-  public List<Trigger> triggers() {
-    return List.of(new Trigger(CustomKinds.DEFINITIONS, _ -> List.of(SERVED_KINDS)));
+  public List<ChangeTrigger> changeTriggers() {
+    return List.of(
+        new ChangeTrigger(
+            CustomKinds.DEFINITIONS,
+            (before, after) -> {
+              customKinds.changed(before, after);
+              return List.of(SERVED_KINDS);
+            }));
   }
 
   /// More than upstream's 20, since each deletion mostly waits for the store.
@@ -84,9 +90,9 @@ final class GarbageCollector implements Controller, Lifecycle {
       return refreshKinds();
     }
     kinds.awaitSync();
-    Optional<Node> node = graph.find(key);
+    Optional<GraphNode> node = graph.find(key);
     if (node.isEmpty()) {
-      undecided.remove(key);
+      withUnknownOwner.remove(key);
       return new Result.Done();
     }
     return switch (node.get().deletion()) {
@@ -101,15 +107,15 @@ final class GarbageCollector implements Controller, Lifecycle {
         }
         yield new Result.Done();
       }
-      case ENDS -> new Result.Done();
+      case IN_BACKGROUND -> new Result.Done();
     };
   }
 
   private Result refreshKinds() throws SpiException {
     if (kinds.refresh()) {
-      Set<ObjectKey> again = Set.copyOf(undecided);
-      undecided.removeAll(again);
-      again.forEach(this::enqueue);
+      Set<ObjectKey> retried = Set.copyOf(withUnknownOwner);
+      withUnknownOwner.removeAll(retried);
+      retried.forEach(this::enqueue);
     }
     return customKinds.areServed()
         ? new Result.Done()
@@ -117,13 +123,13 @@ final class GarbageCollector implements Controller, Lifecycle {
   }
 
   /// Deletes an object if none of its owners exists.
-  private Result check(Node node, ControllerClient client) throws SpiException {
+  private Result check(GraphNode node, ControllerClient client) throws SpiException {
     Map<OwnerReference, OwnerState> states = new LinkedHashMap<>();
     for (OwnerReference reference : node.owners()) {
       states.put(reference, owners.stateOf(node, reference, client));
     }
     if (states.containsValue(OwnerState.UNKNOWN)) {
-      undecided.add(node.queueKey());
+      withUnknownOwner.add(node.queueKey());
       return new Result.Done();
     }
     switch (Verdict.of(states, graph.hasDependents(node.uid()), node.deletionPolicy())) {
@@ -144,13 +150,13 @@ final class GarbageCollector implements Controller, Lifecycle {
   }
 
   /// Whether an object that blocks its owner's deletion may wait for that deletion itself.
-  private boolean isInCycle(Node node) {
+  private boolean isInCycle(GraphNode node) {
     return node.owners().stream().anyMatch(OwnerReference::blocksDeletion)
         && graph.dependentsOf(node.uid()).stream()
             .anyMatch(dependent -> dependent.deletion() == Deletion.DELETES_DEPENDENTS);
   }
 
-  private void orphanDependents(Node owner, ControllerClient client)
+  private void orphanDependents(GraphNode owner, ControllerClient client)
       throws SpiException, InterruptedException {
     ObjectWrites writes = new ObjectWrites(client);
     Set<String> released = Set.of(owner.uid());

@@ -10,8 +10,8 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Set;
 
-/// Changes the owners and finalizers of an object. A change fails with a conflict if the object is
-/// no longer as it was read.
+/// Creates patches of the owners and finalizers of an object. A patch fails with a conflict if the
+/// object has changed since it was read.
 final class MetadataPatch {
   private static final String OWNERS = "ownerReferences";
 
@@ -27,7 +27,8 @@ final class MetadataPatch {
             .toList());
   }
 
-  /// Lets the deletion of all owners go on without the object.
+  /// Sets `blockOwnerDeletion` to false for all owners, so that their deletion does not wait for
+  /// the object.
   static Patch unblockingOwners(ObjectValue object) {
     return change(
         object,

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -17,8 +17,9 @@ import java.util.Set;
 record ObjectWrites(ControllerClient client) {
   private static final int CONFLICT = 409;
 
-  /// Lets the deletion of the owners go on. The object is deleted when this change is reported.
-  void unblockOwners(Node node) throws SpiException {
+  /// Unblocks the deletion of the owners. The object itself is deleted when it is reconciled after
+  /// this change.
+  void unblockOwners(GraphNode node) throws SpiException {
     Optional<ObjectValue> latest = read(node);
     if (latest.isPresent()) {
       patch(node, MetadataPatch.unblockingOwners(latest.get()));
@@ -26,7 +27,7 @@ record ObjectWrites(ControllerClient client) {
   }
 
   /// Removes the references to some owners.
-  void release(Node node, Set<String> released) throws SpiException {
+  void release(GraphNode node, Set<String> released) throws SpiException {
     Optional<ObjectValue> latest = read(node);
     if (latest.isPresent()) {
       patch(node, MetadataPatch.withoutOwners(latest.get(), released));
@@ -34,24 +35,24 @@ record ObjectWrites(ControllerClient client) {
   }
 
   /// Returns an object as the cache has it; empty if it is gone.
-  private Optional<ObjectValue> read(Node node) throws SpiException {
+  private Optional<ObjectValue> read(GraphNode node) throws SpiException {
     return client
         .get(node.kind().resource(), node.key())
         .filter(object -> ObjectMeta.uid(object).equals(node.uid()));
   }
 
-  private void patch(Node node, Patch patch) throws SpiException {
+  private void patch(GraphNode node, Patch patch) throws SpiException {
     try {
       var _ = client.patch(node.kind().resource(), node.key(), "", patch);
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
     }
   }
 
   /// Deletes an object, unless it has got other owners in the meantime.
-  void delete(Node node, String policy) throws SpiException {
+  void delete(GraphNode node, String policy) throws SpiException {
     ObjectValue sameObject = ObjectValue.of("uid", Value.of(node.uid()));
     try {
       deleteIf(sameObject.with("resourceVersion", Value.of(node.resourceVersion())), node, policy);
@@ -59,7 +60,7 @@ record ObjectWrites(ControllerClient client) {
       if (e.status().code() != CONFLICT) {
         throw e;
       }
-      // The cache may not have the change yet that caused the conflict.
+      // The cache may not have received the conflicting change yet.
       Optional<ObjectValue> latest =
           client
               .fetch(node.kind().resource(), node.key(), "")
@@ -68,13 +69,14 @@ record ObjectWrites(ControllerClient client) {
         if (!OwnerReference.of(latest.get()).equals(node.owners())) {
           throw e;
         }
-        // It changes often, as the status of a pod may, and not in what matters here.
+        // Only other fields have changed, such as the status of a pod, which can change often.
         deleteIf(sameObject, node, policy);
       }
     }
   }
 
-  private void deleteIf(ObjectValue preconditions, Node node, String policy) throws ApiFailure {
+  private void deleteIf(ObjectValue preconditions, GraphNode node, String policy)
+      throws ApiFailure {
     try {
       client.delete(
           node.kind().resource(),
@@ -84,13 +86,13 @@ record ObjectWrites(ControllerClient client) {
               .put("propagationPolicy", policy)
               .build());
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
     }
   }
 
-  void removeFinalizer(Node node, String finalizer) throws SpiException {
+  void removeFinalizer(GraphNode node, String finalizer) throws SpiException {
     Optional<ObjectValue> latest = read(node);
     if (latest.isPresent() && Finalizers.has(latest.get(), finalizer)) {
       patch(node, MetadataPatch.withoutFinalizer(latest.get(), finalizer));

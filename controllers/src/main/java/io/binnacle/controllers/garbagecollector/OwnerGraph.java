@@ -12,29 +12,30 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// The objects of the cluster and which of them own others, as the server has reported them. Each
-/// change selects the objects that may have become garbage or can go on with their deletion.
+/// change queues the objects that may have become garbage or whose deletion may continue.
 /// Thread-safe.
 final class OwnerGraph {
-  private final Map<String, Map<ObjectKey, Node>> byKind = new HashMap<>();
+  private final Map<String, Map<ObjectKey, GraphNode>> byKind = new HashMap<>();
 
   /// The objects with an owner, by its uid. The owner need not exist.
-  private final Map<String, Set<Node>> dependents = new HashMap<>();
+  private final Map<String, Set<GraphNode>> dependents = new HashMap<>();
 
   /// The objects that wait for the deletion of their dependents, by uid.
-  private final Map<String, Node> deletingDependents = new HashMap<>();
+  private final Map<String, GraphNode> deletingDependents = new HashMap<>();
 
-  private final Consumer<Node> queue;
+  private final Consumer<GraphNode> queue;
 
   /// @param queue receives the objects to check; must not block
-  OwnerGraph(Consumer<Node> queue) {
+  OwnerGraph(Consumer<GraphNode> queue) {
     this.queue = queue;
   }
 
   /// Adds an object or replaces its former state.
-  synchronized void put(Node node) {
-    Map<ObjectKey, Node> objects = byKind.computeIfAbsent(node.kind().name(), _ -> new HashMap<>());
-    Node before = objects.get(node.key());
-    if (before != null && before.renew(node)) {
+  synchronized void put(GraphNode node) {
+    Map<ObjectKey, GraphNode> objects =
+        byKind.computeIfAbsent(node.kind().name(), _ -> new HashMap<>());
+    GraphNode before = objects.get(node.key());
+    if (before != null && before.updateVersion(node)) {
       return;
     }
     if (before != null && !before.uid().equals(node.uid())) {
@@ -57,10 +58,10 @@ final class OwnerGraph {
     queueIfNeeded(node);
   }
 
-  private void unlink(Node node) {
+  private void unlink(GraphNode node) {
     deletingDependents.remove(node.uid());
     for (OwnerReference owner : node.owners()) {
-      Set<Node> others = dependents.get(owner.uid());
+      Set<GraphNode> others = dependents.get(owner.uid());
       if (others != null) {
         others.remove(node);
         if (others.isEmpty()) {
@@ -70,16 +71,16 @@ final class OwnerGraph {
     }
   }
 
-  private void queueUnblockedOwners(Node before, Node after) {
+  private void queueUnblockedOwners(GraphNode before, GraphNode after) {
     for (OwnerReference owner : before.owners()) {
-      Node waiting = deletingDependents.get(owner.uid());
+      GraphNode waiting = deletingDependents.get(owner.uid());
       if (waiting != null && !after.blocksDeletionOf(owner.uid())) {
         queue.accept(waiting);
       }
     }
   }
 
-  private void queueIfNeeded(Node node) {
+  private void queueIfNeeded(GraphNode node) {
     switch (node.deletion()) {
       case NONE -> {
         boolean isOwned =
@@ -98,7 +99,7 @@ final class OwnerGraph {
         queue.accept(node);
         dependentsOf(node.uid()).forEach(queue);
       }
-      case ENDS -> {}
+      case IN_BACKGROUND -> {}
     }
   }
 
@@ -106,19 +107,19 @@ final class OwnerGraph {
     find(kind, key).ifPresent(this::removeNode);
   }
 
-  private void removeNode(Node node) {
+  private void removeNode(GraphNode node) {
     byKind.getOrDefault(node.kind().name(), Map.of()).remove(node.key());
     unlink(node);
     dependentsOf(node.uid()).forEach(queue);
     for (OwnerReference owner : node.owners()) {
-      Node waiting = deletingDependents.get(owner.uid());
+      GraphNode waiting = deletingDependents.get(owner.uid());
       if (waiting != null) {
         queue.accept(waiting);
       }
     }
   }
 
-  /// Removes all objects of a kind but some.
+  /// Removes all objects of a kind except the existing ones.
   synchronized void retain(String kind, Set<ObjectKey> existing) {
     List.copyOf(byKind.getOrDefault(kind, Map.of()).values()).stream()
         .filter(node -> !existing.contains(node.key()))
@@ -126,12 +127,12 @@ final class OwnerGraph {
   }
 
   /// @param kind the kind and its group, e.g. `Deployment.apps`
-  synchronized Optional<Node> find(String kind, ObjectKey key) {
+  synchronized Optional<GraphNode> find(String kind, ObjectKey key) {
     return Optional.ofNullable(byKind.getOrDefault(kind, Map.of()).get(key));
   }
 
   /// Returns the object that waits in the queue under a key.
-  Optional<Node> find(ObjectKey queueKey) {
+  Optional<GraphNode> find(ObjectKey queueKey) {
     int slash = queueKey.name().indexOf('/');
     return find(
         queueKey.name().substring(0, slash),
@@ -139,9 +140,10 @@ final class OwnerGraph {
   }
 
   /// Returns the owner that an object refers to, in its own namespace or cluster-scoped.
-  synchronized Optional<Node> ownerOf(Node dependent, OwnerReference reference) {
-    Map<ObjectKey, Node> objects = byKind.getOrDefault(reference.kind().qualifiedKind(), Map.of());
-    Node owner = objects.get(new ObjectKey(dependent.key().namespace(), reference.name()));
+  synchronized Optional<GraphNode> ownerOf(GraphNode dependent, OwnerReference reference) {
+    Map<ObjectKey, GraphNode> objects =
+        byKind.getOrDefault(reference.kind().qualifiedKind(), Map.of());
+    GraphNode owner = objects.get(new ObjectKey(dependent.key().namespace(), reference.name()));
     if (owner == null) {
       owner = objects.get(new ObjectKey("", reference.name()));
     }
@@ -151,12 +153,12 @@ final class OwnerGraph {
   /// Whether the owner that a reference means exists in any namespace. Slow: reads all objects of
   /// the owner's kind.
   synchronized boolean existsAnywhere(OwnerReference reference) {
-    Collection<Node> objects =
+    Collection<GraphNode> objects =
         byKind.getOrDefault(reference.kind().qualifiedKind(), Map.of()).values();
     return objects.stream().anyMatch(node -> node.uid().equals(reference.uid()));
   }
 
-  synchronized List<Node> dependentsOf(String uid) {
+  synchronized List<GraphNode> dependentsOf(String uid) {
     return List.copyOf(dependents.getOrDefault(uid, Set.of()));
   }
 

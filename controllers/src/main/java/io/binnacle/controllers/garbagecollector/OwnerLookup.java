@@ -9,15 +9,15 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Finds out whether the owners of an object exist. An owner that the graph does not have is absent
-/// only if the API says so.
+/// Determines whether the owners of an object exist. If an owner is not in the graph, the API
+/// server is asked.
 record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
 
-  OwnerState stateOf(Node dependent, OwnerReference reference, ControllerClient client)
+  OwnerState stateOf(GraphNode dependent, OwnerReference reference, ControllerClient client)
       throws SpiException {
-    Optional<Node> known = graph.ownerOf(dependent, reference);
-    if (known.isPresent()) {
-      return known.get().deletion() == Deletion.DELETES_DEPENDENTS
+    Optional<GraphNode> observed = graph.ownerOf(dependent, reference);
+    if (observed.isPresent()) {
+      return observed.get().deletion() == Deletion.DELETES_DEPENDENTS
           ? OwnerState.DELETES_DEPENDENTS
           : OwnerState.EXISTS;
     }
@@ -36,7 +36,8 @@ record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
         return OwnerState.UNKNOWN;
       }
       Optional<ObjectValue> found = client.fetch(kind.get().resource(), key, "");
-      // The answer is the same when the version of the kind is no longer served.
+      // The API server also answers that nothing was found if it no longer serves the version of
+      // the kind.
       if (found.filter(owner -> ObjectMeta.uid(owner).equals(reference.uid())).isPresent()
           || !kinds.isServed(kind.get())) {
         return OwnerState.UNOBSERVED;
@@ -50,7 +51,7 @@ record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
 
   /// Warns of an owner in another namespace, which cannot own the object.
   private static void warnIf(
-      boolean isElsewhere, Node dependent, OwnerReference reference, ControllerClient client) {
+      boolean isElsewhere, GraphNode dependent, OwnerReference reference, ControllerClient client) {
     if (isElsewhere) {
       String namespace = dependent.key().namespace();
       client.recordEvent(

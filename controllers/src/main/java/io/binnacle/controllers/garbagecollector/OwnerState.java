@@ -1,6 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
-/// What is known of an owner that an object refers to.
+/// The state of an owner that an object refers to.
 enum OwnerState {
   EXISTS,
   /// It exists, but its watch has not reported it yet.
@@ -8,6 +8,6 @@ enum OwnerState {
   /// It exists and waits for the deletion of its dependents.
   DELETES_DEPENDENTS,
   ABSENT,
-  /// The server does not serve its kind, or no such object can own this one.
+  /// The server does not serve its kind, or objects of its kind cannot own the dependent.
   UNKNOWN
 }

@@ -21,8 +21,8 @@ final class ResourceObserver implements ObjectReader.Observer {
   private final AbsentOwners absent;
   private final CountDownLatch firstSync = new CountDownLatch(1);
 
-  /// The objects that have been reported since the start or the last restart; null when the graph
-  /// has no others.
+  /// The objects that have been reported since the start or the last restart. After the sync, all
+  /// other objects of the kind are removed from the graph, and this is null until a restart.
   private @Nullable Set<ObjectKey> reported = new HashSet<>();
 
   private boolean ended;
@@ -41,7 +41,7 @@ final class ResourceObserver implements ObjectReader.Observer {
     if (reported != null) {
       reported.add(key);
     }
-    graph.put(Node.of(kind, key, object));
+    graph.put(GraphNode.of(kind, key, object));
   }
 
   @Override
@@ -52,11 +52,11 @@ final class ResourceObserver implements ObjectReader.Observer {
     if (reported != null) {
       reported.remove(key);
     }
-    // First, since its dependents are checked immediately.
+    // The removal queues the dependents, and their check needs to know that the owner is absent.
     graph
         .find(kind.name(), key)
         .filter(node -> graph.hasDependents(node.uid()))
-        .ifPresent(node -> absent.add(kind.name(), key, node.uid(), false));
+        .ifPresent(node -> absent.add(kind.name(), key, node.uid(), /* isElsewhere= */ false));
     graph.remove(kind.name(), key);
   }
 
@@ -75,8 +75,8 @@ final class ResourceObserver implements ObjectReader.Observer {
     firstSync.countDown();
   }
 
-  /// Waits until all objects that existed at the start are in the graph, but not forever: custom
-  /// resources that cannot be converted must not keep the garbage of other kinds.
+  /// Waits until all objects that existed at the start are in the graph, at most for the timeout:
+  /// custom resources that cannot be converted must not prevent the deletion of other garbage.
   void awaitSync(Duration timeout) throws InterruptedException {
     if (!firstSync.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
       stopWaiting();
@@ -92,15 +92,15 @@ final class ResourceObserver implements ObjectReader.Observer {
     }
   }
 
-  /// Ignores all further reports.
-  ///
-  /// @param isServed whether another observer of the kind takes over; otherwise its objects are
-  ///   removed from the graph
-  synchronized void end(boolean isServed) {
+  /// Ignores all further reports. The objects of the kind stay in the graph, for the next observer.
+  synchronized void end() {
     ended = true;
     firstSync.countDown();
-    if (!isServed) {
-      graph.retain(kind.name(), Set.of());
-    }
+  }
+
+  /// Ignores all further reports, and removes the objects of the kind from the graph.
+  synchronized void endAndRemoveObjects() {
+    end();
+    graph.retain(kind.name(), Set.of());
   }
 }

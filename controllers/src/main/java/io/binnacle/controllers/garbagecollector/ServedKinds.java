@@ -5,15 +5,14 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The kinds that the server serves, which change with the CustomResourceDefinitions. Follows the
-/// objects of each. Thread-safe.
+/// The kinds that the server serves, which change with the CustomResourceDefinitions. Observes the
+/// objects of each kind. Thread-safe.
 final class ServedKinds implements AutoCloseable {
   private static final Set<String> NEEDED_VERBS = Set.of("delete", "list", "watch");
 
@@ -25,11 +24,11 @@ final class ServedKinds implements AutoCloseable {
   private final PluginContext context;
   private final OwnerGraph graph;
   private final AbsentOwners absent;
-  private final Map<String, Followed> followed = new HashMap<>();
+  private final Map<String, ObservedKind> observedKinds = new HashMap<>();
   private volatile Map<String, Kind> kinds = Map.of();
   private volatile List<ResourceObserver> observers = List.of();
 
-  private record Followed(
+  private record ObservedKind(
       Kind kind, ResourceObserver observer, ObjectReader.Following subscription) {}
 
   ServedKinds(PluginContext context, OwnerGraph graph, AbsentOwners absent) {
@@ -54,19 +53,24 @@ final class ServedKinds implements AutoCloseable {
     }
     boolean hasChanged = !served.equals(kinds);
     kinds = served;
-    for (Followed former : List.copyOf(followed.values())) {
+    for (ObservedKind former : List.copyOf(observedKinds.values())) {
       if (!former.kind().equals(collectable.get(former.kind().name()))) {
-        end(former, collectable.containsKey(former.kind().name()));
+        stopFollowing(former);
+        if (collectable.containsKey(former.kind().name())) {
+          former.observer().end();
+        } else {
+          former.observer().endAndRemoveObjects();
+        }
       }
     }
     try {
       for (Kind kind : collectable.values()) {
-        if (!followed.containsKey(kind.name())) {
+        if (!observedKinds.containsKey(kind.name())) {
           follow(kind);
         }
       }
     } finally {
-      observers = followed.values().stream().map(Followed::observer).toList();
+      observers = observedKinds.values().stream().map(ObservedKind::observer).toList();
     }
     return hasChanged;
   }
@@ -74,13 +78,12 @@ final class ServedKinds implements AutoCloseable {
   private void follow(Kind kind) throws SpiException {
     ResourceObserver observer = new ResourceObserver(kind, graph, absent);
     ObjectReader.Following subscription = context.objects().follow(kind.resource(), observer);
-    followed.put(kind.name(), new Followed(kind, observer, subscription));
+    observedKinds.put(kind.name(), new ObservedKind(kind, observer, subscription));
   }
 
-  private void end(Followed former, boolean isServed) {
-    followed.remove(former.kind().name());
+  private void stopFollowing(ObservedKind former) {
+    observedKinds.remove(former.kind().name());
     former.subscription().close();
-    former.observer().end(isServed);
   }
 
   /// @param name the kind and its group, e.g. `Deployment.apps`
@@ -104,6 +107,9 @@ final class ServedKinds implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    new ArrayList<>(followed.values()).forEach(former -> end(former, true));
+    for (ObservedKind former : List.copyOf(observedKinds.values())) {
+      stopFollowing(former);
+      former.observer().end();
+    }
   }
 }

@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What happens to an object that has owners.
+/// The decision of the garbage collector about an object with owners.
 sealed interface Verdict {
 
-  /// Nothing.
+  /// The object is kept.
   record Keep() implements Verdict {}
 
-  /// It loses the references to some owners.
+  /// The object is kept, but its references to some owners are removed.
   ///
   /// @param owners their uids
   record Release(Set<String> owners) implements Verdict {}
 
-  /// It is deleted.
+  /// The object is deleted.
   ///
   /// @param policy the `propagationPolicy`
   record Delete(String policy) implements Verdict {}
@@ -32,7 +32,8 @@ sealed interface Verdict {
     }
     Collection<OwnerState> states = owners.values();
     if (states.contains(OwnerState.EXISTS) || states.contains(OwnerState.UNOBSERVED)) {
-      // An owner that waits for its dependents would wait forever for one that stays.
+      // An owner that waits for the deletion of its dependents would wait forever for an object
+      // that is kept.
       Set<String> others =
           owners.entrySet().stream()
               .filter(

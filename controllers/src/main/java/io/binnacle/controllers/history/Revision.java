@@ -11,8 +11,8 @@ import java.util.Comparator;
 
 /// A ControllerRevision with a template that a workload has or had.
 ///
-/// Its `data` is the patch that gives the workload this template again, which is what `kubectl
-/// rollout undo` sends.
+/// Its `data` is the patch that restores this template in the workload. `kubectl rollout undo`
+/// sends it.
 public record Revision(ObjectValue object) {
   private static final String PATCH_DIRECTIVE = "$patch";
 
@@ -22,7 +22,7 @@ public record Revision(ObjectValue object) {
           .thenComparing(revision -> ObjectMeta.created(revision.object).orElse(Instant.EPOCH))
           .thenComparing(Revision::name);
 
-  /// Returns the `data` of a workload's present template.
+  /// Returns the `data` of a workload's current template.
   static ObjectValue dataOf(ObjectValue workload) {
     ObjectValue template = workload.object("spec", "template").orElse(ObjectValue.empty());
     return ObjectValue.empty()

@@ -1,11 +1,11 @@
 package io.binnacle.controllers.history;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ContentHash;
+import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.controllers.meta.ObjectClaims;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient;
@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/// Keeps a ControllerRevision for each template of the workloads of a kind. Thread-safe.
+/// Maintains a ControllerRevision for each template of the workloads of one kind. Thread-safe.
 ///
 /// ```java
-/// List<Revision> known = history.claim(workload, selector, client);
-/// RevisionHistory.Current current = history.current(workload, known, client);
+/// List<Revision> revisions = history.claim(workload, selector, client);
+/// RevisionHistory.Current current = history.current(workload, revisions, client);
 /// ```
 public final class RevisionHistory {
   public static final GroupVersionResource RESOURCE =
@@ -37,7 +37,7 @@ public final class RevisionHistory {
 
   private final GroupVersionKind ownerKind;
   private final String hashLabel;
-  private final ObjectClaims claims;
+  private final ControllerRefManager refManager;
 
   /// @param owners the resource of the workloads, e.g. `statefulsets`
   /// @param hashLabel the label in which a revision has its hash
@@ -49,45 +49,45 @@ public final class RevisionHistory {
       Informer revisions) {
     this.ownerKind = ownerKind;
     this.hashLabel = hashLabel;
-    this.claims = new ObjectClaims(owners, ownerKind, RESOURCE, revisions);
+    this.refManager = new ControllerRefManager(owners, ownerKind, RESOURCE, revisions);
   }
 
-  /// The revision of a workload's present template.
+  /// The revision of a workload's current template.
   ///
   /// @param collisions the `status.collisionCount` that the workload must have from now on
   public record Current(Revision revision, long collisions) {}
 
   /// Returns the trigger that reconciles the workload of a changed revision, as
-  /// [ObjectClaims#trigger] does.
+  /// [ControllerRefManager#trigger] does.
   public ChangeTrigger trigger(
       Informer workloads, Function<ObjectValue, LabelSelector> selectorOf) {
-    return claims.trigger(workloads, selectorOf);
+    return refManager.trigger(workloads, selectorOf);
   }
 
-  /// Returns the revisions of a workload, oldest first, after it has adopted those that nobody
-  /// controls.
+  /// Returns the revisions of a workload, oldest first, after it has adopted those without a
+  /// controller.
   public List<Revision> claim(ObjectValue owner, LabelSelector selector, ControllerClient client)
       throws SpiException {
-    return claims.claim(owner, selector, client).stream()
+    return refManager.claim(owner, selector, client).stream()
         .map(Revision::new)
         .sorted(Revision.ORDER)
         .toList();
   }
 
-  /// Returns the revision of the present template, which has the highest number afterwards. Creates
+  /// Returns the revision of the current template, which has the highest number afterwards. Creates
   /// it if there is none.
   ///
-  /// @param known the revisions of the workload, oldest first
-  public Current current(ObjectValue owner, List<Revision> known, ControllerClient client)
+  /// @param revisions the revisions of the workload, oldest first
+  public Current current(ObjectValue owner, List<Revision> revisions, ControllerClient client)
       throws SpiException {
     long collisions = owner.integer("status", "collisionCount").orElse(0L);
     Optional<Revision> same =
-        known.reversed().stream().filter(revision -> revision.isTemplateOf(owner)).findFirst();
-    long next = known.isEmpty() ? 1 : known.getLast().number() + 1;
+        revisions.reversed().stream().filter(revision -> revision.isTemplateOf(owner)).findFirst();
+    long next = revisions.isEmpty() ? 1 : revisions.getLast().number() + 1;
     if (same.isEmpty()) {
       return create(owner, next, collisions, client);
     }
-    if (same.get().equals(known.getLast())) {
+    if (same.get().equals(revisions.getLast())) {
       return new Current(same.get(), collisions);
     }
     ObjectValue renumbered = same.get().object().with("revision", Value.of(next));
@@ -147,9 +147,9 @@ public final class RevisionHistory {
         .build();
   }
 
-  /// Deletes the oldest of certain revisions.
+  /// Deletes the oldest unused revisions.
   ///
-  /// @param count how many; none if it is negative
+  /// @param count how many to delete; none if negative
   /// @param unused revisions that no pod has, oldest first
   public static void deleteOldest(long count, List<Revision> unused, ControllerClient client)
       throws SpiException {
@@ -158,7 +158,7 @@ public final class RevisionHistory {
         ObjectValue object = revision.object();
         client.delete(RESOURCE, ObjectMeta.key(object), ObjectMeta.deleteOptions(object));
       } catch (ApiFailure e) {
-        if (!Refusals.isNotFound(e)) {
+        if (!ApiFailures.isNotFound(e)) {
           throw e;
         }
       }

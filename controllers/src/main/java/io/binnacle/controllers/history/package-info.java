@@ -1,4 +1,4 @@
-/// The former templates of StatefulSets and DaemonSets.
+/// Records the templates of StatefulSets and DaemonSets as ControllerRevisions.
 @NullMarked
 package io.binnacle.controllers.history;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param size the number of addresses
 record AddressRange(int first, long size) {
 
-  /// Parses a CIDR; empty if it is not one of IPv4, or has no address for a pod.
+  /// Parses a CIDR; empty if it is not an IPv4 range or is too small for a pod.
   static Optional<AddressRange> parse(String cidr) {
     int slash = cidr.indexOf('/');
     if (slash < 0) {
@@ -34,9 +34,9 @@ record AddressRange(int first, long size) {
     }
   }
 
-  /// Returns the address with a number from 1 on, which is that of the node's bridge.
-  String address(long number) {
-    int address = (int) (first + number);
+  /// Returns an address by its position in the range; position 1 is the bridge of the node.
+  String address(long position) {
+    int address = (int) (first + position);
     return (address >>> 24)
         + "."
         + (address >>> 16 & 0xff)

@@ -5,9 +5,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// An image as a runtime names it.
+/// The name of a container image, completed as container runtimes do.
 ///
-/// @param repository with its registry, e.g. `docker.io/library/nginx`
+/// @param repository the repository with its registry, e.g. `docker.io/library/nginx`
 /// @param reference the tag with a colon, or the digest with an `@`
 record ContainerImage(String repository, String reference) {
 

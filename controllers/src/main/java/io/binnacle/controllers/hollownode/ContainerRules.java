@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/// What happens to a container, as [PodRules] describes it.
+/// The simulated behavior of a container, which the annotations in [PodRules] determine.
 ///
-/// @param waitingReason why it never starts
+/// @param waitingReason why the container never starts; empty if it starts
 /// @param readyDelay empty if it never becomes ready
 /// @param duration empty if it runs forever
 record ContainerRules(
@@ -17,7 +17,7 @@ record ContainerRules(
     Optional<Double> failureProbability,
     Duration terminationDelay) {
 
-  /// Returns how a run of the container ends by itself.
+  /// Returns the exit code of a run that ends by itself.
   ///
   /// @param seed identifies the run: the same run always ends in the same way
   int exitCodeOf(long seed) {
@@ -28,8 +28,8 @@ record ContainerRules(
     return fails ? Math.max(exitCode, 1) : 0;
   }
 
-  /// Returns how the container ends when it is asked to: a service ends well, but the signal cuts
-  /// off work that is not finished.
+  /// Returns the exit code after a request to terminate: 0 if the container would run forever, as a
+  /// service does; 143, for SIGTERM, if it has not finished its work.
   int exitCodeOfTermination() {
     return duration.isPresent() ? 143 : 0;
   }

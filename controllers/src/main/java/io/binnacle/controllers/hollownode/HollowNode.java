@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The Node objects of hollow nodes, as a kubelet registers and reports them.
+/// Builds the Node objects of hollow nodes and updates their status, as a kubelet does.
 ///
-/// @param kubelets where the kubelet of a node listens, by its name
+/// @param kubelets returns the address of the kubelet of a node, by the name of the node
 record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress> kubelets) {
   static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
 
@@ -52,7 +52,7 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
           new Conditions.Condition(
               "Ready", "True", "KubeletReady", "kubelet is posting ready status"));
 
-  /// Whether a node is to be simulated.
+  /// Whether a node is simulated.
   static boolean isHollow(ObjectValue node) {
     return ObjectMeta.annotation(node, ANNOTATION).equals(Optional.of("true"));
   }
@@ -68,7 +68,7 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
     return matcher.matches() ? Optional.of(Integer.parseInt(matcher.group(1))) : Optional.empty();
   }
 
-  /// Returns one of the controller's own nodes.
+  /// Builds one of the controller's own nodes.
   ObjectValue create(int index, Instant now) {
     String name = name(index);
     Map<String, String> labels = new TreeMap<>();
@@ -110,8 +110,8 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
     return object.build();
   }
 
-  /// Whether a node lacks something that its kubelet would have reported.
-  boolean differs(ObjectValue node) {
+  /// Whether the status of a node differs from what its kubelet would report.
+  boolean isOutdated(ObjectValue node) {
     return !report(node, latestReport(node)).equals(node);
   }
 
@@ -121,16 +121,16 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
         .orElse(Instant.EPOCH);
   }
 
-  /// Returns when a node must be reported again. The interval varies, so that nodes that have
-  /// started together do not report together forever.
+  /// Returns when the status of a node is reported next. The interval varies, so that nodes that
+  /// have started together do not always report together.
   static Instant nextReport(ObjectValue node) {
     Instant latest = latestReport(node);
     int seed = (ObjectMeta.name(node) + latest.getEpochSecond()).hashCode();
     return latest.plus(REPORT_INTERVAL).minusSeconds(Math.floorMod(seed, 60));
   }
 
-  /// Returns the node with its status. What others have written stays, such as a pressure on the
-  /// node or a resource of a device plugin, unless it says that nothing is known.
+  /// Returns the node with the reported status. Keeps what others have written, such as pressure
+  /// conditions and the resources of device plugins, except conditions with the status `Unknown`.
   ///
   /// @param heartbeat the time of the report
   ObjectValue report(ObjectValue node, Instant heartbeat) {
@@ -169,11 +169,11 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
   private static ListValue conditions(ObjectValue node, Instant heartbeat) {
     List<Value> conditions = new ArrayList<>();
     for (Conditions.Condition healthy : HEALTHY) {
-      Optional<ObjectValue> known =
+      Optional<ObjectValue> existing =
           Conditions.find(node, healthy.type())
               .filter(before -> !before.text("status").equals(Optional.of("Unknown")));
       ObjectValue condition =
-          known.orElseGet(
+          existing.orElseGet(
               () ->
                   ObjectValue.builder()
                       .put("type", healthy.type())
@@ -185,7 +185,8 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
       conditions.add(condition.with("lastHeartbeatTime", Value.of(Timestamps.seconds(heartbeat))));
     }
     for (ObjectValue other : FieldValues.objects(node, "status", "conditions")) {
-      if (HEALTHY.stream().noneMatch(own -> other.text("type").equals(Optional.of(own.type())))) {
+      if (HEALTHY.stream()
+          .noneMatch(condition -> other.text("type").equals(Optional.of(condition.type())))) {
         conditions.add(other);
       }
     }

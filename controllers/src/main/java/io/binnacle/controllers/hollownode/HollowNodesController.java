@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.hollownode.endpoint.RequestHandler;
+import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.kubelet.HollowKubelet;
 import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
 import io.binnacle.controllers.meta.ObjectMeta;
@@ -25,13 +25,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Plays the kubelets of all hollow nodes: keeps the Nodes and their Leases, and lets the pods on
-/// them live.
+/// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
+/// their pods.
 final class HollowNodesController implements Controller, BootstrapObjects, Lifecycle {
   private final HollowNodesSettings settings;
   private final Informer nodes;
   private final InformerCluster cluster;
-  private final HollowNode template;
+  private final HollowNode hollowNode;
   private final NodeLeases leases;
   private final HollowPods pods;
   private final RequestHandler kubelet;
@@ -45,7 +45,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
     this.clock = context.clock();
     Informer allPods = context.informer(Pods.RESOURCE);
     this.cluster = new InformerCluster(nodes, allPods);
-    this.template = new HollowNode(settings, node -> ports.orElseThrow().of(node));
+    this.hollowNode = new HollowNode(settings, node -> ports.orElseThrow().of(node));
     this.leases = new NodeLeases(nodes, clock);
     this.pods =
         new HollowPods(
@@ -69,11 +69,11 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
   }
 
   @Override
-  public ObjectValue reconcile(ObjectValue wanted, ObjectValue existing) {
-    return HollowNodesRole.upgrade(wanted, existing);
+  public ObjectValue reconcile(ObjectValue desired, ObjectValue existing) {
+    return HollowNodesRole.upgrade(desired, existing);
   }
 
-  /// Many keys wait for the store at the same time, which writes what they change together.
+  /// Many, since each mostly waits for the store, which commits the changes of several together.
   @Override
   public int workers() {
     return 50;
@@ -89,11 +89,12 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(HollowNode.NODES, this::ofNode),
-        new ChangeTrigger(Pods.RESOURCE, (before, after) -> ofPod(after.or(() -> before))));
+        new ChangeTrigger(HollowNode.NODES, this::affectedByNode),
+        new ChangeTrigger(Pods.RESOURCE, (before, after) -> keysOfPod(after.or(() -> before))));
   }
 
-  private Collection<ObjectKey> ofNode(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+  private Collection<ObjectKey> affectedByNode(
+      Optional<ObjectValue> before, Optional<ObjectValue> after) {
     String name = after.or(() -> before).map(ObjectMeta::name).orElse("");
     List<ObjectKey> keys = new ArrayList<>();
     keys.add(new ObjectKey("", name));
@@ -107,8 +108,9 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
     return keys;
   }
 
-  private static Collection<ObjectKey> ofPod(Optional<ObjectValue> pod) {
-    return pod.filter(any -> !Pods.node(any).isEmpty()).map(ObjectMeta::key).stream().toList();
+  private static Collection<ObjectKey> keysOfPod(Optional<ObjectValue> pod) {
+    return pod.filter(assigned -> !Pods.node(assigned).isEmpty()).map(ObjectMeta::key).stream()
+        .toList();
   }
 
   @Override
@@ -127,7 +129,7 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
     if (found.isEmpty()) {
       leases.forget(key.name());
       if (index.filter(number -> number < settings.count()).isPresent()) {
-        var _ = client.create(HollowNode.NODES, "", template.create(index.get(), now));
+        var _ = client.create(HollowNode.NODES, "", hollowNode.create(index.get(), now));
       }
       return new Result.Done();
     }
@@ -145,9 +147,9 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
   private Result report(ObjectValue node, Instant now, ControllerClient client)
       throws SpiException {
     Instant next = HollowNode.nextReport(node);
-    boolean isDue = !next.isAfter(now) || template.differs(node);
+    boolean isDue = !next.isAfter(now) || hollowNode.isOutdated(node);
     ObjectValue current =
-        isDue ? client.update(HollowNode.NODES, "status", template.report(node, now)) : node;
+        isDue ? client.update(HollowNode.NODES, "status", hollowNode.report(node, now)) : node;
     return new Result.Again(Duration.between(now, HollowNode.nextReport(current)));
   }
 }

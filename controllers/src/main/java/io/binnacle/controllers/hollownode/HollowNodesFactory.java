@@ -8,8 +8,8 @@ import io.binnacle.spi.model.Quantity;
 import java.net.InetAddress;
 import java.util.Map;
 
-/// Creates the controller `hollow-nodes`. It runs only when it is asked for: a cluster with real
-/// nodes needs none.
+/// Creates the controller `hollow-nodes`. It is off by default, since clusters with real nodes do
+/// not need it.
 final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings> {
   static final String NAME = "hollow-nodes";
 

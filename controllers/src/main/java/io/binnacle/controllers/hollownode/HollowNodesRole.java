@@ -6,7 +6,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
-/// What the service account of the controller may do: what the kubelets of all nodes may together.
+/// The ClusterRole of the controller, with the permissions of all kubelets together, and its
+/// binding to the service account.
 final class HollowNodesRole {
   private static final String NAME = "binnacle:controller:" + HollowNodesFactory.NAME;
   private static final String GROUP = "rbac.authorization.k8s.io";
@@ -63,8 +64,9 @@ final class HollowNodesRole {
         .build();
   }
 
-  /// Returns the object to store: a newer version may need other rights.
-  static ObjectValue upgrade(ObjectValue wanted, ObjectValue existing) {
-    return wanted.at("rules").map(rules -> existing.with("rules", rules)).orElse(existing);
+  /// Returns the existing object with the current rules, since a new version of the server may need
+  /// other permissions.
+  static ObjectValue upgrade(ObjectValue desired, ObjectValue existing) {
+    return desired.at("rules").map(rules -> existing.with("rules", rules)).orElse(existing);
   }
 }

@@ -6,13 +6,14 @@ import java.util.Map;
 
 /// The settings of the controller `hollow-nodes`.
 ///
-/// @param count how many nodes it creates and keeps: `hollow-0`, `hollow-1` and so on
+/// @param count how many nodes the controller maintains: `hollow-0`, `hollow-1` and so on
 /// @param labels labels that its nodes get, in addition to those of every node
-/// @param zones the values of `topology.kubernetes.io/zone`, which its nodes get in turn
-/// @param capacity what a node has of each resource, in addition to or instead of the defaults
+/// @param zones the values of `topology.kubernetes.io/zone`, which are assigned to its nodes in
+///   turn
+/// @param capacity the capacity of each node by resource; overrides or extends the defaults
 /// @param podCidr the IPv4 range of the pods on nodes without a `podCIDR`
-/// @param address where the kubelet of the nodes listens, and what they tell as their address
-/// @param port the port of the kubelet; 0 for free ones
+/// @param address the address at which the kubelet listens, and which the nodes report as theirs
+/// @param port the port of the kubelet; 0 for any free ports
 public record HollowNodesSettings(
     @Default("0") int count,
     Map<String, String> labels,

@@ -57,7 +57,7 @@ final class HollowPods {
     }
     Instant now = clock.instant();
     Optional<String> address = address(pod, node.get());
-    PodLife.Step step = new PodLife(pod, hostAddress, address, now).advance();
+    PodSimulation.Step step = new PodSimulation(pod, hostAddress, address, now).advance();
     if (pod.text("status", "startTime").isEmpty()) {
       reportProblems(pod, address, client);
     }
@@ -81,8 +81,8 @@ final class HollowPods {
     if (pod.flag("spec", "hostNetwork")) {
       return Optional.of(hostAddress);
     }
-    Optional<String> known = pod.text("status", "podIP");
-    return known.isPresent() || Pods.hasEnded(pod) ? known : addresses.assign(pod, node);
+    Optional<String> existing = pod.text("status", "podIP");
+    return existing.isPresent() || Pods.hasEnded(pod) ? existing : addresses.assign(pod, node);
   }
 
   private static void reportProblems(
@@ -100,7 +100,7 @@ final class HollowPods {
     }
   }
 
-  /// Tells which containers have begun to wait for their restart.
+  /// Records an Event for each container that has begun to wait for its restart.
   private static void reportRestarts(
       ObjectValue before, ObjectValue after, ControllerClient client) {
     List<String> waitedBefore = waitingForRestart(before);
@@ -133,7 +133,7 @@ final class HollowPods {
     return pod.with("apiVersion", Value.of("v1")).with("kind", Value.of("Pod"));
   }
 
-  /// Removes a pod whose containers have ended, as the last thing that a kubelet does for it.
+  /// Removes a pod that is being deleted and whose containers have ended, as kubelets do.
   private static void remove(ObjectValue pod, ControllerClient client) throws SpiException {
     ObjectValue options =
         ObjectValue.builder()

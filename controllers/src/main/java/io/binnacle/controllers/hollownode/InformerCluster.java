@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The hollow nodes and their pods as the informers know them. Thread-safe.
+/// Finds hollow nodes and their pods in informers. Thread-safe.
 final class InformerCluster implements HollowCluster {
   private static final Function<ObjectValue, List<String>> NODE_NAME = InformerCluster::nodeName;
   private static final Function<ObjectValue, List<String>> PORT = InformerCluster::port;

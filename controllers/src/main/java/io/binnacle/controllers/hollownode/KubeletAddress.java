@@ -3,7 +3,7 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 
-/// Where a kubelet can be reached.
+/// The address at which a kubelet listens.
 record KubeletAddress(String host, int port) {
 
   /// Returns the `addresses` of a node. Uses the host for both types: API servers try `Hostname`

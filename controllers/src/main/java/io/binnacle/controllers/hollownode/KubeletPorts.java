@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.hollownode.endpoint.HttpsListener;
-import io.binnacle.controllers.hollownode.endpoint.RequestHandler;
+import io.binnacle.controllers.hollownode.https.HttpsListener;
+import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.tls.ServingTls;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.spi.SpiException;
@@ -12,7 +12,7 @@ import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 
 /// The ports of the kubelet of all hollow nodes. Requests for a node's metrics do not name the
-/// node, so each node has a port of its own, as long as there are few. Thread-safe.
+/// node, so each of the first nodes has a port of its own. Thread-safe.
 final class KubeletPorts implements AutoCloseable {
   private static final int MAX_PORTS = 100;
 
@@ -46,7 +46,7 @@ final class KubeletPorts implements AutoCloseable {
     return new KubeletPorts(settings.address(), listeners);
   }
 
-  /// Returns where the kubelet of a node can be reached.
+  /// Returns the address at which the kubelet of a node listens.
   KubeletAddress of(String node) {
     int number = HollowNode.index(node).orElseGet(node::hashCode);
     return new KubeletAddress(

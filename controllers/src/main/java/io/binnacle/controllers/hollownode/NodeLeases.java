@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/// The Leases by which nodes show that they live, renewed every ten seconds. Nodes are renewed in
-/// groups: the groups spread the work over time, and the store writes a group to disk in one go.
-/// Thread-safe.
+/// Renews the Leases of hollow nodes every ten seconds, as kubelets do to show that their nodes are
+/// alive. Renews them in groups, which spreads the work over time, while the store can commit the
+/// Leases of a group together. Thread-safe.
 final class NodeLeases {
   private static final GroupVersionResource LEASES =
       new GroupVersionResource("coordination.k8s.io", "v1", "leases");
@@ -33,22 +33,23 @@ final class NodeLeases {
   private static final int DURATION_SECONDS = 40;
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /// The namespace in the keys of groups; no namespace has such a name.
-  private static final String GROUPS = "groups of leases";
+  /// The namespace in the keys by which groups are queued. No object has such a namespace, since
+  /// names contain no spaces.
+  private static final String GROUP_NAMESPACE = "groups of leases";
 
   private static final int GROUP_COUNT = 100;
   private static final int NOT_FOUND = 404;
 
-  private static final Function<ObjectValue, List<String>> GROUP = NodeLeases::groupsOf;
+  private static final Function<ObjectValue, List<String>> BY_GROUP = NodeLeases::groupsOf;
 
   private final Informer.Index nodesByGroup;
   private final Clock clock;
 
-  /// The Leases as they were written last, by the names of their nodes.
+  /// The last written version of each Lease, by the name of its node.
   private final Map<String, ObjectValue> leases = new ConcurrentHashMap<>();
 
   NodeLeases(Informer nodes, Clock clock) {
-    this.nodesByGroup = nodes.index(GROUP);
+    this.nodesByGroup = nodes.index(BY_GROUP);
     this.clock = clock;
   }
 
@@ -62,11 +63,11 @@ final class NodeLeases {
 
   /// Returns the key to reconcile for the Lease of a node.
   static ObjectKey key(String node) {
-    return new ObjectKey(GROUPS, group(node));
+    return new ObjectKey(GROUP_NAMESPACE, group(node));
   }
 
   static boolean isKey(ObjectKey key) {
-    return key.namespace().equals(GROUPS);
+    return key.namespace().equals(GROUP_NAMESPACE);
   }
 
   /// Renews the Leases of a group if they are due, and creates those that are missing.
@@ -76,17 +77,19 @@ final class NodeLeases {
       return new Result.Done();
     }
     Instant now = clock.instant();
-    Instant turn = latestTurn(group, now);
+    Instant scheduledRenewal = latestScheduledRenewal(group, now);
     List<ObjectValue> due =
         nodes.stream()
-            .filter(node -> renewTime(node).filter(time -> !time.isBefore(turn)).isEmpty())
+            .filter(
+                node -> renewTime(node).filter(time -> !time.isBefore(scheduledRenewal)).isEmpty())
             .toList();
     ConcurrentCalls.forEach(due, node -> renew(node, now, client)).check();
-    return new Result.Again(Duration.between(clock.instant(), turn.plus(INTERVAL)));
+    return new Result.Again(Duration.between(clock.instant(), scheduledRenewal.plus(INTERVAL)));
   }
 
-  /// Returns when the latest turn of a group was. Turns are spread evenly over the interval.
-  private static Instant latestTurn(ObjectKey group, Instant now) {
+  /// Returns the latest scheduled renewal of a group. The renewals of the groups are spread evenly
+  /// over the interval.
+  private static Instant latestScheduledRenewal(ObjectKey group, Instant now) {
     long interval = INTERVAL.toMillis();
     long phase = Integer.parseInt(group.name()) * interval / GROUP_COUNT;
     return now.minusMillis(Math.floorMod(now.toEpochMilli() - phase, interval));
@@ -99,9 +102,9 @@ final class NodeLeases {
 
   private void renew(ObjectValue node, Instant now, ControllerClient client) throws SpiException {
     String name = ObjectMeta.name(node);
-    Optional<ObjectValue> known = Optional.ofNullable(leases.remove(name));
-    if (known.isEmpty()) {
-      known = client.fetch(LEASES, new ObjectKey(NAMESPACE, name), "");
+    Optional<ObjectValue> existing = Optional.ofNullable(leases.remove(name));
+    if (existing.isEmpty()) {
+      existing = client.fetch(LEASES, new ObjectKey(NAMESPACE, name), "");
     }
     ObjectValue spec =
         ObjectValue.builder()
@@ -111,9 +114,9 @@ final class NodeLeases {
             .build();
     try {
       ObjectValue written =
-          known.isPresent()
-              ? client.update(LEASES, "", known.get().with("spec", spec))
-              : client.create(LEASES, NAMESPACE, create(node, spec));
+          existing.isPresent()
+              ? client.update(LEASES, "", existing.get().with("spec", spec))
+              : client.create(LEASES, NAMESPACE, newLease(node, spec));
       leases.put(name, written);
     } catch (ControllerClient.ApiFailure e) {
       // Someone deleted the Lease: the next attempt creates it.
@@ -123,10 +126,15 @@ final class NodeLeases {
     }
   }
 
-  private static ObjectValue create(ObjectValue node, ObjectValue spec) {
+  private static ObjectValue newLease(ObjectValue node, ObjectValue spec) {
     String name = ObjectMeta.name(node);
     ObjectValue owner =
-        new OwnerReference(NODE, name, ObjectMeta.uid(node), false, false)
+        new OwnerReference(
+                NODE,
+                name,
+                ObjectMeta.uid(node),
+                /* isController= */ false,
+                /* blocksDeletion= */ false)
             .toValue()
             .without("controller")
             .without("blockOwnerDeletion");

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.hollownode.PodPhase.Observed;
+import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.Conditions.Condition;
@@ -19,19 +19,20 @@ import java.util.stream.Collectors;
 
 /// The `conditions` of a pod that kubelets write.
 ///
-/// @param pod with its status as it was
+/// @param pod the pod with its previous status
 /// @param init the init containers, sidecars among them
-/// @param main the containers of the pod itself
-record PodConditions(ObjectValue pod, String phase, List<Observed> init, List<Observed> main) {
-  private static final Set<String> OWN =
+/// @param main the regular containers
+record PodConditions(
+    ObjectValue pod, String phase, List<SimulatedContainer> init, List<SimulatedContainer> main) {
+  private static final Set<String> KUBELET_CONDITIONS =
       Set.of(
           "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
 
-  /// Returns the conditions: first those of others.
+  /// Returns all conditions: first those that others have written, then the kubelet's.
   ListValue update(boolean hasNetwork, Instant now) {
     List<Value> conditions = new ArrayList<>();
     for (ObjectValue condition : FieldValues.objects(pod, "status", "conditions")) {
-      if (condition.text("type").filter(OWN::contains).isEmpty()) {
+      if (condition.text("type").filter(KUBELET_CONDITIONS::contains).isEmpty()) {
         conditions.add(condition);
       }
     }
@@ -43,7 +44,7 @@ record PodConditions(ObjectValue pod, String phase, List<Observed> init, List<Ob
             initialized(),
             ready(containersReady),
             containersReady,
-            condition("PodScheduled", true, "", ""))) {
+            condition("PodScheduled", /* isTrue= */ true, "", ""))) {
       conditions.add(toValue(condition, now));
     }
     return new ListValue(conditions);
@@ -55,7 +56,7 @@ record PodConditions(ObjectValue pod, String phase, List<Observed> init, List<Ob
 
   /// Returns a condition as it is stored, with the time at which its status changed.
   private ObjectValue toValue(Condition condition, Instant now) {
-    ObjectValue known =
+    ObjectValue existing =
         Conditions.find(pod, condition.type())
             .filter(before -> before.text("status").equals(Optional.of(condition.status())))
             .orElseGet(
@@ -65,7 +66,7 @@ record PodConditions(ObjectValue pod, String phase, List<Observed> init, List<Ob
                         .put("status", condition.status())
                         .put("lastTransitionTime", Timestamps.seconds(now))
                         .build());
-    ObjectValue updated = known;
+    ObjectValue updated = existing;
     if (ObjectMeta.generation(pod) > 0) {
       updated = updated.with("observedGeneration", Value.of(ObjectMeta.generation(pod)));
     }
@@ -79,45 +80,49 @@ record PodConditions(ObjectValue pod, String phase, List<Observed> init, List<Ob
 
   private Condition initialized() {
     if (phase.equals(PodPhase.SUCCEEDED)) {
-      return condition("Initialized", true, "PodCompleted", "");
+      return condition("Initialized", /* isTrue= */ true, "PodCompleted", "");
     }
-    boolean hasStarted = main.stream().anyMatch(one -> one.status().has("containerID"));
-    List<Observed> incomplete =
-        init.stream().filter(one -> !one.container().letsOthersStart(one.status())).toList();
+    boolean hasStarted = main.stream().anyMatch(container -> container.status().has("containerID"));
+    List<SimulatedContainer> incomplete =
+        init.stream()
+            .filter(container -> !container.simulation().allowsNextToStart(container.status()))
+            .toList();
     return hasStarted || incomplete.isEmpty()
-        ? condition("Initialized", true, "", "")
+        ? condition("Initialized", /* isTrue= */ true, "", "")
         : condition(
             "Initialized",
-            false,
+            /* isTrue= */ false,
             "ContainersNotInitialized",
             "containers with incomplete status: " + names(incomplete));
   }
 
   private Condition containersReady() {
     if (phase.equals(PodPhase.SUCCEEDED)) {
-      return condition("ContainersReady", false, "PodCompleted", "");
+      return condition("ContainersReady", /* isTrue= */ false, "PodCompleted", "");
     }
     if (phase.equals(PodPhase.FAILED)) {
-      return condition("ContainersReady", false, "PodFailed", "");
+      return condition("ContainersReady", /* isTrue= */ false, "PodFailed", "");
     }
-    List<Observed> unready = new ArrayList<>();
+    List<SimulatedContainer> unready = new ArrayList<>();
     init.stream()
-        .filter(one -> one.container().role() == Role.SIDECAR && !one.status().flag("ready"))
+        .filter(
+            container ->
+                container.simulation().role() == Role.SIDECAR && !container.status().flag("ready"))
         .forEach(unready::add);
-    main.stream().filter(one -> !one.status().flag("ready")).forEach(unready::add);
+    main.stream().filter(container -> !container.status().flag("ready")).forEach(unready::add);
     return unready.isEmpty()
-        ? condition("ContainersReady", true, "", "")
+        ? condition("ContainersReady", /* isTrue= */ true, "", "")
         : condition(
             "ContainersReady",
-            false,
+            /* isTrue= */ false,
             "ContainersNotReady",
             "containers with unready status: " + names(unready));
   }
 
   /// Formats names as Go prints a list.
-  private static String names(List<Observed> containers) {
+  private static String names(List<SimulatedContainer> containers) {
     return containers.stream()
-        .map(one -> one.status().text("name").orElse(""))
+        .map(container -> container.status().text("name").orElse(""))
         .collect(Collectors.joining(" ", "[", "]"));
   }
 
@@ -142,7 +147,8 @@ record PodConditions(ObjectValue pod, String phase, List<Observed> init, List<Ob
       }
     }
     return missing.isEmpty()
-        ? condition("Ready", true, "", "")
-        : condition("Ready", false, "ReadinessGatesNotReady", String.join(", ", missing));
+        ? condition("Ready", /* isTrue= */ true, "", "")
+        : condition(
+            "Ready", /* isTrue= */ false, "ReadinessGatesNotReady", String.join(", ", missing));
   }
 }

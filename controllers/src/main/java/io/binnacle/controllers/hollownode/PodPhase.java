@@ -4,7 +4,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
-/// The `phase` of a pod, by the states of its containers.
+/// Determines the `phase` of a pod by the states of its containers.
 final class PodPhase {
   static final String PENDING = "Pending";
   static final String RUNNING = "Running";
@@ -12,12 +12,12 @@ final class PodPhase {
   static final String FAILED = "Failed";
 
   /// A container and its status.
-  record Observed(ContainerLife container, ObjectValue status) {
+  record SimulatedContainer(ContainerSimulation simulation, ObjectValue status) {
     boolean isRunning() {
       return status.object("state", "running").isPresent();
     }
 
-    /// Returns how the container has ended; empty if it runs or has never run.
+    /// Returns the exit code of the last run; empty if the container is running or has never run.
     Optional<Integer> exitCode() {
       return isRunning()
           ? Optional.empty()
@@ -27,40 +27,45 @@ final class PodPhase {
               .map(Long::intValue);
     }
 
-    boolean hasEndedForGood() {
-      return exitCode().filter(code -> !container.isRestartedAfter(code)).isPresent();
+    boolean isFinished() {
+      return exitCode().filter(code -> !simulation.isRestartedAfter(code)).isPresent();
     }
 
-    boolean hasFailedForGood() {
-      return hasEndedForGood() && !exitCode().equals(Optional.of(0));
+    boolean hasFinallyFailed() {
+      return isFinished() && !exitCode().equals(Optional.of(0));
     }
   }
 
   private PodPhase() {}
 
-  /// Returns the phase of a pod whose containers may go on.
+  /// Returns the phase of a pod whose containers may still run or start.
   ///
   /// @param init the init containers, sidecars among them
-  /// @param main the containers of the pod itself
-  static String of(List<Observed> init, List<Observed> main) {
-    if (init.stream().anyMatch(Observed::hasFailedForGood)) {
+  /// @param main the regular containers
+  static String of(List<SimulatedContainer> init, List<SimulatedContainer> main) {
+    if (init.stream().anyMatch(SimulatedContainer::hasFinallyFailed)) {
       return FAILED;
     }
     boolean hasStarted =
-        main.stream().anyMatch(one -> one.isRunning() || one.exitCode().isPresent());
+        main.stream()
+            .anyMatch(container -> container.isRunning() || container.exitCode().isPresent());
     boolean isInitialized =
-        hasStarted || init.stream().allMatch(one -> one.container().letsOthersStart(one.status()));
+        hasStarted
+            || init.stream()
+                .allMatch(
+                    container -> container.simulation().allowsNextToStart(container.status()));
     boolean allStarted =
-        main.stream().allMatch(one -> one.isRunning() || one.exitCode().isPresent());
+        main.stream()
+            .allMatch(container -> container.isRunning() || container.exitCode().isPresent());
     if (!isInitialized || !allStarted) {
       return PENDING;
     }
-    return main.stream().allMatch(Observed::hasEndedForGood) ? ofEnded(main) : RUNNING;
+    return main.stream().allMatch(SimulatedContainer::isFinished) ? ofEnded(main) : RUNNING;
   }
 
-  /// Returns the phase of a pod whose containers have all ended for good.
-  static String ofEnded(List<Observed> main) {
-    return main.stream().allMatch(one -> one.exitCode().equals(Optional.of(0)))
+  /// Returns the phase of a pod whose containers have all ended and are not restarted.
+  static String ofEnded(List<SimulatedContainer> main) {
+    return main.stream().allMatch(container -> container.exitCode().equals(Optional.of(0)))
         ? SUCCEEDED
         : FAILED;
   }

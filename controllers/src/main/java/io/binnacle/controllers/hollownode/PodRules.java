@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.meta.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.Quantity;
@@ -9,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What happens to the containers of a pod, by its annotations `binnacle.io/RULE`, or
-/// `binnacle.io/RULE.CONTAINER` for one container alone. Init containers obey only the latter.
+/// Reads the annotations of a pod that determine how its containers are simulated.
+/// `binnacle.io/RULE` applies to all regular containers, `binnacle.io/RULE.CONTAINER` only to the
+/// container of that name, which can also be an init container.
 ///
 /// | rule | value | default |
 /// |---|---|---|
@@ -18,15 +20,15 @@ import java.util.Optional;
 /// | `waiting-reason` | why the container never starts, e.g. `ImagePullBackOff` | it starts |
 /// | `ready-delay` | when it becomes ready after its start, or `never` | `0s` |
 /// | `duration` | how long it runs, or `forever` | `1s` in pods of Jobs, `0s` for init containers, otherwise `forever` |
-/// | `exit-code` | how it ends then | `0` |
-/// | `failure-probability` | how often it ends with `exit-code`, or with 1 if that is 0, and otherwise with 0 | |
+/// | `exit-code` | its exit code when it ends after `duration` | `0` |
+/// | `failure-probability` | the probability that it ends with `exit-code`, or with 1 if that is 0; otherwise it ends with 0 | |
 /// | `termination-delay` | how long it takes to end when the pod is deleted | `0s` |
-/// | `logs` | what it writes when it starts, one or more lines | that it has started |
-/// | `log-interval-seconds` | how often it writes that again | never |
-/// | `cpu-usage`, `memory-usage` | what metrics show | a tenth of its requests |
+/// | `logs` | the text that it logs when it starts | a message that it has started |
+/// | `log-interval-seconds` | the interval at which it logs the text again | never |
+/// | `cpu-usage`, `memory-usage` | its usage in metrics | a tenth of its requests |
 ///
-/// A container that ends is restarted as its restart policy says: `duration: 5s` with `exit-code:
-/// 1` makes a crash loop.
+/// An ended container is restarted by its restart policy: `duration: 5s` with `exit-code: 1` makes
+/// a crash loop.
 record PodRules(ObjectValue pod) {
   private static final String PREFIX = "binnacle.io/";
   private static final String NEVER = "never";

@@ -6,7 +6,7 @@ import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Whether and when containers are restarted.
+/// Decides whether and when containers are restarted, as kubelets do.
 final class RestartPolicy {
   private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
   private static final Duration LONGEST_DELAY = Duration.ofMinutes(5);
@@ -15,20 +15,21 @@ final class RestartPolicy {
 
   /// Whether a container is restarted after it has ended.
   ///
-  /// @param container its specification, whose policy and rules come before those of the pod
+  /// @param container the container in the `spec` of the pod; its own policy and rules override the
+  ///   policy of the pod
   static boolean restarts(ObjectValue podSpec, ObjectValue container, int exitCode) {
-    Optional<String> own = container.text("restartPolicy");
-    if (own.isPresent() && isRestartedByRule(container, exitCode)) {
+    Optional<String> containerPolicy = container.text("restartPolicy");
+    if (containerPolicy.isPresent() && isRestartedByRule(container, exitCode)) {
       return true;
     }
-    return switch (own.or(() -> podSpec.text("restartPolicy")).orElse("Always")) {
+    return switch (containerPolicy.or(() -> podSpec.text("restartPolicy")).orElse("Always")) {
       case "Never" -> false;
       case "OnFailure" -> exitCode != 0;
       default -> true;
     };
   }
 
-  /// The first rule that matches the exit code counts.
+  /// Whether a rule of the container matches the exit code.
   private static boolean isRestartedByRule(ObjectValue container, int exitCode) {
     for (ObjectValue rule : FieldValues.objects(container, "restartPolicyRules")) {
       boolean isListed = rule.items("exitCodes", "values").contains(Value.of(exitCode));
@@ -41,7 +42,7 @@ final class RestartPolicy {
   }
 
   /// Returns how long after its end a container is restarted: immediately for the first time, then
-  /// after a delay that doubles each time, unless it had run well for long.
+  /// after a delay that doubles each time, unless the last run was long.
   static Duration delay(int restarts, Duration lastRun) {
     if (restarts == 0 || lastRun.compareTo(LONGEST_DELAY.multipliedBy(2)) >= 0) {
       return Duration.ZERO;

@@ -1,4 +1,4 @@
-/// Simulated nodes, on which pods live without containers.
+/// Simulates nodes and the pods on them, without running containers.
 @NullMarked
 package io.binnacle.controllers.hollownode;
 

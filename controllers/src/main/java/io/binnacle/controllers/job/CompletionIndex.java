@@ -4,8 +4,8 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// The annotations of pods of indexed Jobs. Users can write them: what is malformed counts as
-/// absent.
+/// Reads the annotations of the pods of indexed Jobs: the index of a pod, and the failures of
+/// earlier pods with the index. Malformed annotations count as absent, since users can change them.
 final class CompletionIndex {
   /// The index of the pod: an annotation and a label.
   static final String INDEX = "batch.kubernetes.io/job-completion-index";
@@ -13,7 +13,7 @@ final class CompletionIndex {
   /// How many earlier pods with the index have failed.
   static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
 
-  /// How many earlier pods with the index have failed by failures that do not count.
+  /// How many failures of earlier pods with the index the `podFailurePolicy` has ignored.
   static final String IGNORED_FAILURES = "batch.kubernetes.io/job-index-ignored-failure-count";
 
   private CompletionIndex() {}

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds out when a pod ended.
+/// Determines when a pod ended.
 final class EndTime {
   private EndTime() {}
 

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A set of completion indexes, in the form that `status.completedIndexes` has, e.g. `0,2-5`. Its
-/// size is that of the text, however many indexes a range has.
+/// A set of completion indexes, in the form that `status.completedIndexes` has, e.g. `0,2-5`. It
+/// takes memory for each range, not for each index.
 ///
 /// @param ranges in ascending order, with gaps between them
 record IndexRanges(List<Range> ranges) {
@@ -38,7 +38,7 @@ record IndexRanges(List<Range> ranges) {
         new IndexRanges(indexes.stream().map(index -> new Range(index, index)).toList()));
   }
 
-  /// Parses a text, without what is malformed.
+  /// Parses a text. Ignores malformed parts.
   ///
   /// @param completions the number of indexes that the Job has; greater ones are left out
   static IndexRanges parse(String text, int completions) {

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.job;
 
 import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.controllers.meta.ObjectClaims;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;
@@ -27,8 +27,8 @@ import java.util.function.Function;
 
 /// Runs the pods of Jobs until enough of them have succeeded or too many have failed.
 ///
-/// Its keys are those of Jobs. A key without a name stands for the pods of a namespace that still
-/// have the finalizer but no controller.
+/// Its keys are those of Jobs. A key without a name stands for the pods of a namespace that have
+/// the finalizer but no controller.
 final class JobController implements Controller {
   static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
   static final GroupVersionKind KIND = new GroupVersionKind("batch", "v1", "Job");
@@ -38,19 +38,20 @@ final class JobController implements Controller {
 
   private final Informer jobs;
   private final Informer.Index trackedPods;
-  private final ObjectClaims claims;
+  private final ControllerRefManager refManager;
   private final Clock clock;
-  private final Map<ObjectKey, KnownBackoff> backoffs = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
 
-  /// The backoff of the Job with a uid. Another Job with the same name starts anew.
-  private record KnownBackoff(String uid, Backoff backoff) {}
+  /// The backoff of the Job with a uid. A new Job with the same name starts without a backoff.
+  private record JobBackoff(String uid, Backoff backoff) {}
 
   JobController(PluginContext context) {
     Informer pods = context.informer(Pods.RESOURCE);
     this.jobs = context.informer(JOBS);
     this.trackedPods = pods.index(TRACKING_JOB);
-    this.claims =
-        new ObjectClaims(JOBS, KIND, Pods.RESOURCE, pods).withFinalizer(TrackingFinalizer.NAME);
+    this.refManager =
+        new ControllerRefManager(JOBS, KIND, Pods.RESOURCE, pods)
+            .withFinalizer(TrackingFinalizer.NAME);
     this.clock = context.clock();
   }
 
@@ -58,7 +59,7 @@ final class JobController implements Controller {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         ChangeTrigger.of(Trigger.self(JOBS)),
-        claims.trigger(jobs, JobController::selectorOf),
+        refManager.trigger(jobs, JobController::selectorOf),
         ChangeTrigger.of(
             new Trigger(
                 Pods.RESOURCE,
@@ -77,38 +78,40 @@ final class JobController implements Controller {
       return new Result.Done();
     }
     Optional<ObjectValue> running = found.filter(job -> !JobStatus.hasEnded(job));
-    releaseStrays(key, running, client);
+    releaseOrphans(key, running, client);
     if (running.isEmpty()) {
       backoffs.remove(key);
       return new Result.Done();
     }
     ObjectValue job = running.get();
-    List<ObjectValue> pods = claims.claim(job, selectorOf(job), client);
+    List<ObjectValue> pods = refManager.claim(job, selectorOf(job), client);
     String uid = ObjectMeta.uid(job);
     Backoff backoff =
         Optional.ofNullable(backoffs.get(key))
-            .filter(known -> known.uid().equals(uid))
-            .map(KnownBackoff::backoff)
+            .filter(existing -> existing.uid().equals(uid))
+            .map(JobBackoff::backoff)
             .orElse(Backoff.NONE);
     return new JobReconciliation(job, pods, backoff, client, clock.instant())
-        .run(counted -> backoffs.put(key, new KnownBackoff(uid, counted)));
+        .run(counted -> backoffs.put(key, new JobBackoff(uid, counted)));
   }
 
   /// Removes the finalizer from pods that no running Job will count.
   ///
   /// @param running the Job with the key, unless it has ended
-  private void releaseStrays(ObjectKey key, Optional<ObjectValue> running, ControllerClient client)
+  private void releaseOrphans(ObjectKey key, Optional<ObjectValue> running, ControllerClient client)
       throws SpiException, InterruptedException {
-    List<ObjectValue> strays = strays(trackedPods.get(key.toString()), running);
-    if (!strays.isEmpty() && !key.name().isEmpty()) {
+    List<ObjectValue> orphans = orphans(trackedPods.get(key.toString()), running);
+    if (!orphans.isEmpty() && !key.name().isEmpty()) {
       // The informer of pods may be ahead of that of Jobs.
-      strays = strays(strays, client.fetch(JOBS, key, "").filter(job -> !JobStatus.hasEnded(job)));
+      orphans =
+          orphans(orphans, client.fetch(JOBS, key, "").filter(job -> !JobStatus.hasEnded(job)));
     }
-    ConcurrentCalls.forEach(strays, pod -> TrackingFinalizer.removeFromStray(pod, client)).check();
+    ConcurrentCalls.forEach(orphans, pod -> TrackingFinalizer.removeFromOrphan(pod, client))
+        .check();
   }
 
   /// Returns the pods that a Job does not control.
-  private static List<ObjectValue> strays(List<ObjectValue> pods, Optional<ObjectValue> job) {
+  private static List<ObjectValue> orphans(List<ObjectValue> pods, Optional<ObjectValue> job) {
     return job.map(ObjectMeta::uid)
         .map(
             uid ->

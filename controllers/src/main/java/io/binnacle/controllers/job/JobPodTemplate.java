@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes the pods of a Job.
+/// Builds the pods of a Job.
 final class JobPodTemplate {
   private static final String VARIABLE = "JOB_COMPLETION_INDEX";
 

@@ -26,7 +26,7 @@ final class JobReconciliation {
   private final ObjectValue job;
   private final JobState state;
   private final RetriedIndexes retried;
-  private final EndingRules rules;
+  private final OutcomeRules rules;
   private final Backoff backoff;
   private final ControllerClient client;
   private final PodControl podControl;
@@ -43,7 +43,7 @@ final class JobReconciliation {
     this.job = job;
     this.state = JobState.of(started(job, now), pods);
     this.retried = RetriedIndexes.of(state);
-    this.rules = new EndingRules(state, now);
+    this.rules = new OutcomeRules(state, now);
     this.backoff = backoff.after(state.newSuccesses(), state.newFailures());
     this.client = client;
     this.podControl = new PodControl(client, withType(job));
@@ -67,33 +67,33 @@ final class JobReconciliation {
 
   /// @param counted receives the backoff when the status contains the pods that caused it
   Result run(Consumer<Backoff> counted) throws SpiException, InterruptedException {
-    Optional<Ending> decided = rules.decide();
+    Optional<JobOutcome> decided = rules.decide();
     PodPlan plan =
         decided.isPresent() || ObjectMeta.isBeingDeleted(job)
             ? new PodPlan.Keep()
             : PodPlan.of(state, retried, backoff, now);
-    PodChanges changes = decided.isPresent() ? deleteActive() : carryOut(plan);
+    PodChanges changes = decided.isPresent() ? deleteActive() : execute(plan);
     // A Job whose pods could not be deleted must not end yet.
-    Optional<Ending> ending =
+    Optional<JobOutcome> outcome =
         decided.isPresent()
             ? decided.filter(_ -> changes.failure().isEmpty())
             : rules.byCompletions(changes.active());
     JobStatus status = withPods(changes);
-    if (decided.isEmpty() && ending.isEmpty() && !ObjectMeta.isBeingDeleted(job)) {
+    if (decided.isEmpty() && outcome.isEmpty() && !ObjectMeta.isBeingDeleted(job)) {
       status = withSuspension(status);
     }
-    boolean hasEnded = track(status, ending, counted);
+    boolean hasEnded = countEndedPods(status, outcome, counted);
     if (changes.failure().isPresent()) {
       throw changes.failure().get();
     }
-    return hasEnded || ending.isPresent() ? new Result.Done() : next(plan);
+    return hasEnded || outcome.isPresent() ? new Result.Done() : next(plan);
   }
 
   private PodChanges deleteActive() throws InterruptedException {
     return PodChanges.delete(state.active(), state.active(), podControl::delete);
   }
 
-  private PodChanges carryOut(PodPlan plan) throws InterruptedException {
+  private PodChanges execute(PodPlan plan) throws InterruptedException {
     return switch (plan) {
       case PodPlan.Delete(List<ObjectValue> pods) ->
           PodChanges.delete(
@@ -121,50 +121,59 @@ final class JobReconciliation {
         .with("terminating", Value.of(state.terminating().size() + changes.deleted()));
   }
 
-  /// The time limit of a Job does not run while it is suspended.
+  /// Sets the condition `Suspended`. The time while a Job is suspended does not count towards its
+  /// deadline.
   private JobStatus withSuspension(JobStatus status) {
     if (state.spec().isSuspended()) {
       JobStatus suspended =
-          status.withCondition(JobStatus.SUSPENDED, true, "JobSuspended", "Job suspended", now);
+          status.withCondition(
+              JobStatus.SUSPENDED, /* isTrue= */ true, "JobSuspended", "Job suspended", now);
       return suspended.equals(status) ? status : suspended.without("startTime");
     }
     JobStatus resumed =
-        status.withCondition(JobStatus.SUSPENDED, false, "JobResumed", "Job resumed", now);
+        status.withCondition(
+            JobStatus.SUSPENDED, /* isTrue= */ false, "JobResumed", "Job resumed", now);
     return resumed.equals(status) ? status : resumed.withTime("startTime", now);
   }
 
-  /// Counts the pods that have ended, and ends the Job if nothing is left to wait for.
+  /// Counts the pods that have ended, and completes the Job if it has an outcome and all its pods
+  /// are counted.
   ///
   /// @return whether the Job has ended
-  private boolean track(JobStatus status, Optional<Ending> ending, Consumer<Backoff> counted)
+  private boolean countEndedPods(
+      JobStatus status, Optional<JobOutcome> outcome, Consumer<Backoff> counted)
       throws SpiException, InterruptedException {
-    Tally tally = Tally.of(new JobState(status, state.spec(), state.pods()), retried, ending);
-    JobStatus indexed = withIndexes(tally.status());
-    JobStatus announced = ending.map(it -> it.announce(indexed, now)).orElse(indexed);
+    EndedPods endedPods =
+        EndedPods.of(new JobState(status, state.spec(), state.pods()), retried, outcome);
+    JobStatus indexed = withIndexes(endedPods.status());
+    JobStatus announced = outcome.map(decided -> decided.announce(indexed, now)).orElse(indexed);
     JobStatus written = write(job, announced);
     recordSuspension(written.job());
     counted.accept(backoff);
 
     Set<String> tracked = ConcurrentHashMap.newKeySet();
-    tracked.addAll(tally.tracked());
-    ConcurrentCalls.Outcome outcome =
+    tracked.addAll(endedPods.tracked());
+    ConcurrentCalls.Outcome finalizerRemoval =
         ConcurrentCalls.forEach(
-            tally.ended(),
+            endedPods.ended(),
             pod -> {
               TrackingFinalizer.remove(pod, client);
               tracked.remove(ObjectMeta.uid(pod));
             });
     JobStatus complete = written.count(new HashSet<>(tracked));
     boolean isOver =
-        tally.isWhole()
-            && outcome.failure().isEmpty()
+        endedPods.isComplete()
+            && finalizerRemoval.failure().isEmpty()
             && complete.number("terminating") == 0
             && Stream.of(JobStatus.SUCCEEDED, JobStatus.FAILED)
                 .allMatch(counter -> complete.uncounted(counter).isEmpty());
-    Optional<Ending> reached = ending.filter(_ -> isOver);
-    var _ = write(written.job(), reached.map(it -> it.conclude(complete, now)).orElse(complete));
-    reached.ifPresent(it -> recordEnding(it, complete));
-    outcome.check();
+    Optional<JobOutcome> reached = outcome.filter(_ -> isOver);
+    var _ =
+        write(
+            written.job(),
+            reached.map(decided -> decided.conclude(complete, now)).orElse(complete));
+    reached.ifPresent(decided -> recordOutcome(decided, complete));
+    finalizerRemoval.check();
     return reached.isPresent();
   }
 
@@ -199,9 +208,9 @@ final class JobReconciliation {
     }
   }
 
-  private void recordEnding(Ending ending, JobStatus status) {
-    if (!ending.isSuccess()) {
-      record(EventType.WARNING, ending.reason(), ending.message());
+  private void recordOutcome(JobOutcome outcome, JobStatus status) {
+    if (!outcome.isSuccess()) {
+      record(EventType.WARNING, outcome.reason(), outcome.message());
       return;
     }
     int succeeded = status.number(JobStatus.SUCCEEDED);
@@ -218,7 +227,7 @@ final class JobReconciliation {
     client.recordEvent(podControl.owner(), type, reason, message);
   }
 
-  /// Returns when time alone will change something.
+  /// Returns when to reconcile the Job again even if no object changes.
   private Result next(PodPlan plan) {
     return Stream.concat(
             rules.timeToDeadline().stream(),

@@ -4,7 +4,7 @@ import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// What a Job asks for.
+/// Reads the `spec` of a Job.
 ///
 /// @param value the `spec` of the Job, with the defaults that the API server has set
 record JobSpec(ObjectValue value) {
@@ -27,7 +27,7 @@ record JobSpec(ObjectValue value) {
     return value.integer(field).map(Long::intValue);
   }
 
-  /// Whether each pod has an index, of which each must succeed once.
+  /// Whether each pod has an index, and a pod must succeed for each index.
   boolean isIndexed() {
     return value.text("completionMode").equals(Optional.of("Indexed"));
   }
@@ -48,7 +48,8 @@ record JobSpec(ObjectValue value) {
     return number("maxFailedIndexes");
   }
 
-  /// Longer times are as good as no limit, and could lie beyond the range of times.
+  /// Returns the deadline; empty if there is none. A longer one has no effect, and could exceed the
+  /// range of `Instant`.
   Optional<Long> activeDeadlineSeconds() {
     return value.integer("activeDeadlineSeconds").filter(seconds -> seconds <= Integer.MAX_VALUE);
   }
@@ -62,7 +63,7 @@ record JobSpec(ObjectValue value) {
   }
 
   /// Whether pods that are being deleted are replaced only when they have ended.
-  boolean replacesEndedPodsAlone() {
+  boolean replacesOnlyEndedPods() {
     return value.has("podFailurePolicy")
         || value.text("podReplacementPolicy").equals(Optional.of("Failed"));
   }

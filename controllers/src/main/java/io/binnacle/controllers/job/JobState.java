@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// A Job with its pods, and what their states mean for it.
+/// A Job with its pods, and what follows from the states of the pods.
 ///
 /// @param pods all pods of the Job, of which those with the finalizer are not yet counted
 record JobState(JobStatus status, JobSpec spec, List<ObjectValue> pods) {
@@ -37,7 +37,7 @@ record JobState(JobStatus status, JobSpec spec, List<ObjectValue> pods) {
   /// because its node is gone; it counts too, unless the Job waits for its end.
   boolean hasFailed(ObjectValue pod) {
     return Pods.phase(pod).equals("Failed")
-        || (!spec.replacesEndedPodsAlone() && ObjectMeta.isBeingDeleted(pod) && !hasSucceeded(pod));
+        || (!spec.replacesOnlyEndedPods() && ObjectMeta.isBeingDeleted(pod) && !hasSucceeded(pod));
   }
 
   /// Returns the pods that have succeeded since the status was written.
@@ -51,11 +51,11 @@ record JobState(JobStatus status, JobSpec spec, List<ObjectValue> pods) {
   }
 
   private List<ObjectValue> endedSince(String counter, Predicate<ObjectValue> hasEnded) {
-    Set<String> known = Set.copyOf(status.uncounted(counter));
+    Set<String> uncounted = Set.copyOf(status.uncounted(counter));
     return pods.stream()
         .filter(TrackingFinalizer::isOn)
         .filter(hasEnded)
-        .filter(pod -> !known.contains(ObjectMeta.uid(pod)) && hasValidIndex(pod))
+        .filter(pod -> !uncounted.contains(ObjectMeta.uid(pod)) && hasValidIndex(pod))
         .toList();
   }
 
@@ -96,7 +96,7 @@ record JobState(JobStatus status, JobSpec spec, List<ObjectValue> pods) {
     return indexes("completedIndexes", JobState::hasSucceeded);
   }
 
-  /// Returns the indexes that have failed for good, if each index has its own limit.
+  /// Returns the indexes that are not retried, if `backoffLimitPerIndex` is set.
   IndexRanges failedIndexes() {
     return spec.backoffLimitPerIndex()
         .map(limit -> indexes("failedIndexes", pod -> isLastFailure(pod, limit)))

@@ -20,14 +20,14 @@ record JobStatus(ObjectValue job) {
   private static final String STATUS = "status";
   private static final String UNCOUNTED = "uncountedTerminatedPods";
 
-  /// The names of the counters, and of the lists of pods that they do not contain yet.
+  /// The counters in the status. The lists in `uncountedTerminatedPods` have the same names.
   static final String SUCCEEDED = "succeeded";
 
   static final String FAILED = "failed";
 
-  /// Whether the Job has ended for good, with success or without.
+  /// Whether the Job has the condition `Complete` or `Failed`.
   static boolean hasEnded(ObjectValue job) {
-    return Conditions.isTrue(job, Ending.COMPLETE) || Conditions.isTrue(job, Ending.FAILED);
+    return Conditions.isTrue(job, JobOutcome.COMPLETE) || Conditions.isTrue(job, JobOutcome.FAILED);
   }
 
   int number(String field) {
@@ -67,7 +67,7 @@ record JobStatus(ObjectValue job) {
             : job.withAt(new ListValue(FieldValues.listOf(uids)), STATUS, UNCOUNTED, counter));
   }
 
-  /// Adds pods to the counters that have lost their finalizer since they ended.
+  /// Moves the uncounted pods that no longer have the finalizer to the counters.
   ///
   /// @param tracked the uids of the pods that still have it
   JobStatus count(Set<String> tracked) {
@@ -76,11 +76,11 @@ record JobStatus(ObjectValue job) {
 
   private JobStatus count(String counter, Set<String> tracked) {
     List<String> before = uncounted(counter);
-    List<String> left = before.stream().filter(tracked::contains).toList();
-    return left.size() == before.size()
+    List<String> remaining = before.stream().filter(tracked::contains).toList();
+    return remaining.size() == before.size()
         ? this
-        : withUncounted(counter, left)
-            .withNumber(counter, number(counter) + before.size() - left.size());
+        : withUncounted(counter, remaining)
+            .withNumber(counter, number(counter) + before.size() - remaining.size());
   }
 
   /// Sets a condition. One that has never been true is not set to false.

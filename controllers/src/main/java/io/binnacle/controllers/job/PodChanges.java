@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// What a reconciliation has done to the pods of a Job.
+/// The pods that a reconciliation of a Job has created and deleted.
 ///
 /// @param kept the active pods that it has not deleted
 /// @param created how many it has created

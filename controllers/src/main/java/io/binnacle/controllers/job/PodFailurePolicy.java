@@ -51,7 +51,7 @@ record PodFailurePolicy(List<ObjectValue> rules) {
     return new Decision(Action.COUNT, "");
   }
 
-  /// Returns what has happened, if a container has ended as the rule says.
+  /// Returns a description of the failure if the exit code of a container matches the rule.
   private static Optional<String> matchExitCode(ObjectValue rule, ObjectValue pod) {
     return Stream.of("containerStatuses", "initContainerStatuses")
         .flatMap(field -> FieldValues.objects(pod, "status", field).stream())

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What must be done for a Job to have the right number of pods.
+/// The changes that give a Job the right number of pods.
 sealed interface PodPlan {
   /// The maximum number of pods that one reconciliation creates or deletes.
   int MAX_CHANGES = 500;
 
-  /// Delete pods that are too many. They do not count as failed.
+  /// Delete surplus pods, which do not count as failed.
   record Delete(List<ObjectValue> pods) implements PodPlan {}
 
   /// Create pods.
@@ -32,14 +32,14 @@ sealed interface PodPlan {
 
   static PodPlan of(JobState state, RetriedIndexes retried, Backoff backoff, Instant now) {
     List<ObjectValue> active = state.active();
-    int wanted = wanted(state, active.size());
+    int desired = desired(state, active.size());
     List<ObjectValue> surplus =
-        state.spec().isSuspended() ? active : surplus(state, active, active.size() - wanted);
+        state.spec().isSuspended() ? active : surplus(state, active, active.size() - desired);
     if (!surplus.isEmpty()) {
       return new Delete(surplus.stream().limit(MAX_CHANGES).toList());
     }
-    int awaited = state.spec().replacesEndedPodsAlone() ? state.terminating().size() : 0;
-    int missing = Math.min(wanted - active.size() - awaited, MAX_CHANGES);
+    int awaited = state.spec().replacesOnlyEndedPods() ? state.terminating().size() : 0;
+    int missing = Math.min(desired - active.size() - awaited, MAX_CHANGES);
     if (missing <= 0) {
       return new Keep();
     }
@@ -56,7 +56,7 @@ sealed interface PodPlan {
             : Collections.nCopies(missing, Optional.empty()));
   }
 
-  private static int wanted(JobState state, int active) {
+  private static int desired(JobState state, int active) {
     if (state.spec().isSuspended()) {
       return 0;
     }
@@ -93,7 +93,7 @@ sealed interface PodPlan {
 
   private static List<Integer> missingIndexes(JobState state, int count) {
     List<ObjectValue> present = new ArrayList<>(state.active());
-    if (state.spec().replacesEndedPodsAlone()) {
+    if (state.spec().replacesOnlyEndedPods()) {
       present.addAll(state.terminating());
     }
     return state

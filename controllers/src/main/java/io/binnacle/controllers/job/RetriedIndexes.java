@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The indexes that must be tried again, of a Job whose indexes have limits of their own.
+/// The indexes to retry of a Job with `backoffLimitPerIndex`.
 ///
-/// The last failed pod of each index keeps its finalizer until it is replaced, since the new pod
-/// gets its annotations with the number of failures from it.
+/// The last failed pod of each index keeps its finalizer until it is replaced, since the numbers of
+/// failures in the annotations of the new pod are derived from it.
 ///
-/// @param lastFailures the pod by whose failure each index waits for another pod
+/// @param lastFailures the last failed pod of each index to retry
 record RetriedIndexes(Map<Integer, ObjectValue> lastFailures) {
 
   static RetriedIndexes of(JobState state) {
@@ -39,10 +39,10 @@ record RetriedIndexes(Map<Integer, ObjectValue> lastFailures) {
     return new RetriedIndexes(Map.copyOf(lastFailures));
   }
 
-  private static ObjectValue later(ObjectValue known, ObjectValue other) {
-    return failures(known) <= failures(other) && !EndTime.of(other).isBefore(EndTime.of(known))
-        ? other
-        : known;
+  private static ObjectValue later(ObjectValue first, ObjectValue second) {
+    return failures(first) <= failures(second) && !EndTime.of(second).isBefore(EndTime.of(first))
+        ? second
+        : first;
   }
 
   private static int failures(ObjectValue pod) {
@@ -67,7 +67,7 @@ record RetriedIndexes(Map<Integer, ObjectValue> lastFailures) {
         .orElse(Duration.ZERO);
   }
 
-  /// Returns those of some indexes for which a pod may be created now.
+  /// Returns the given indexes for which a pod may be created now.
   List<Integer> due(List<Integer> indexes, Instant now) {
     List<Integer> due = new ArrayList<>(indexes);
     due.removeIf(index -> remaining(index, now).isPositive());

@@ -4,7 +4,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
-/// The `spec.successPolicy` of an indexed Job: when it has succeeded before all indexes have.
+/// The `spec.successPolicy` of an indexed Job: when it succeeds although not all indexes have
+/// succeeded.
 ///
 /// @param rules one of which must be met
 record SuccessPolicy(List<ObjectValue> rules) {

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -15,7 +15,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
-/// The finalizer that keeps a pod until its Job has counted how it ended.
+/// The finalizer that prevents the removal of a pod until its Job has counted it as succeeded or
+/// failed.
 final class TrackingFinalizer {
   static final String NAME = "batch.kubernetes.io/job-tracking";
 
@@ -49,9 +50,10 @@ final class TrackingFinalizer {
   }
 
   /// Removes the finalizer if the pod has not changed: a Job may adopt it at the same time.
-  static void removeFromStray(ObjectValue pod, ControllerClient client) throws SpiException {
+  static void removeFromOrphan(ObjectValue pod, ControllerClient client) throws SpiException {
     ObjectValue.Builder metadata = ObjectValue.builder();
-    pod.at("metadata", "resourceVersion").ifPresent(it -> metadata.put("resourceVersion", it));
+    pod.at("metadata", "resourceVersion")
+        .ifPresent(version -> metadata.put("resourceVersion", version));
     remove(pod, metadata, client);
   }
 
@@ -66,7 +68,7 @@ final class TrackingFinalizer {
               "",
               Patch.strategicMerge(ObjectValue.of("metadata", metadata.build())));
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
     }

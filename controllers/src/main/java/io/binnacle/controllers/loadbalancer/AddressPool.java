@@ -11,15 +11,15 @@ import java.util.regex.Pattern;
 ///
 /// @param range the text of the IP range
 /// @param first the first address that may be used, as a number
-/// @param last the last one
+/// @param last the last address that may be used
 record AddressPool(String range, long first, long last) {
   private static final Pattern RANGE = Pattern.compile("([0-9.]+)/(\\d{1,2})");
   private static final Pattern ADDRESS =
       Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})");
   private static final int BITS = 32;
 
-  /// From this size on, the first and last addresses of a range are not given out: they are the
-  /// network's own address and broadcast.
+  /// From this size on, the first and last addresses of a range are not assigned: they are the
+  /// network address and the broadcast address.
   private static final int MIN_SIZE_WITH_BROADCAST = 4;
 
   static AddressPool parse(String range) throws SpiException {

@@ -33,9 +33,9 @@ final class LoadBalancerController implements Controller {
       "node.kubernetes.io/exclude-from-external-load-balancers";
 
   private static final Function<ObjectValue, List<String>> ADDRESSES =
-      LoadBalancerController::addressesOrWaiting;
+      LoadBalancerController::indexValues;
 
-  /// Stands for the address of Services that need one.
+  /// The index value of Services that wait for an address.
   private static final String WAITING = "waiting";
 
   private final AddressPool pool;
@@ -56,7 +56,7 @@ final class LoadBalancerController implements Controller {
         .toList();
   }
 
-  private static List<String> addressesOrWaiting(ObjectValue service) {
+  private static List<String> indexValues(ObjectValue service) {
     List<String> addresses = addresses(service);
     return addresses.isEmpty() && wantsAddress(service) ? List.of(WAITING) : addresses;
   }
@@ -88,7 +88,8 @@ final class LoadBalancerController implements Controller {
     return List.of(new ChangeTrigger(SERVICES, this::affectedBy));
   }
 
-  /// Returns the changed Service, and those that may get an address that it no longer has.
+  /// Returns the changed Service and, if it has released an address, the Services that wait for
+  /// one.
   private Collection<ObjectKey> affectedBy(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     List<ObjectKey> affected = new ArrayList<>();
@@ -107,12 +108,12 @@ final class LoadBalancerController implements Controller {
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> found = services.get(key);
-    if (found.isEmpty()) {
+    Optional<ObjectValue> stored = services.get(key);
+    if (stored.isEmpty()) {
       return new Result.Done();
     }
     ObjectValue service =
-        found.get().with("apiVersion", Value.of("v1")).with("kind", Value.of("Service"));
+        stored.get().with("apiVersion", Value.of("v1")).with("kind", Value.of("Service"));
     if (mustBeReleased(service)) {
       client.recordEvent(
           service, EventType.NORMAL, "DeletingLoadBalancer", "Deleting load balancer");
@@ -128,16 +129,16 @@ final class LoadBalancerController implements Controller {
     client.recordEvent(service, EventType.NORMAL, "EnsuringLoadBalancer", "Ensuring load balancer");
     List<String> current = addresses(service);
     Optional<String> address =
-        current.isEmpty() ? choose(service) : Optional.of(current.getFirst());
+        current.isEmpty() ? chooseAddress(service) : Optional.of(current.getFirst());
     if (address.isEmpty()) {
-      // It is reconciled again when another Service gives back its address.
-      String why = "no suitable address is free in " + pool.range();
+      // It is reconciled again when another Service releases its address.
+      String reason = "no suitable address is free in " + pool.range();
       client.recordEvent(
           service,
           EventType.WARNING,
           "SyncLoadBalancerFailed",
-          "Error syncing load balancer: failed to ensure load balancer: " + why);
-      return new Result.GiveUp(why);
+          "Error syncing load balancer: failed to ensure load balancer: " + reason);
+      return new Result.GiveUp(reason);
     }
     if (nodes.list("").stream().noneMatch(LoadBalancerController::isIncluded)) {
       client.recordEvent(
@@ -155,12 +156,12 @@ final class LoadBalancerController implements Controller {
     return !ObjectMeta.isBeingDeleted(node) && !ObjectMeta.labels(node).has(EXCLUDED_NODE);
   }
 
-  /// Returns the address that the Service asks for, or else the first one that is free.
-  private Optional<String> choose(ObjectValue service) {
-    Optional<String> wanted =
+  /// Returns the address that the Service requests, or else the first one that is free.
+  private Optional<String> chooseAddress(ObjectValue service) {
+    Optional<String> requested =
         service.text("spec", "loadBalancerIP").filter(address -> !address.isEmpty());
-    if (wanted.isPresent()) {
-      return wanted.filter(pool::contains).filter(this::isFree);
+    if (requested.isPresent()) {
+      return requested.filter(pool::contains).filter(this::isFree);
     }
     return FieldValues.texts(service, "spec", "ipFamilies").contains("IPv4")
         ? pool.firstFree(this::isFree)
@@ -171,8 +172,8 @@ final class LoadBalancerController implements Controller {
     return byAddress.get(address).isEmpty();
   }
 
-  /// Writes the finalizers and the addresses of a Service, by its status alone: the controller may
-  /// not change Services.
+  /// Writes the finalizers and addresses of a Service through its subresource `status`, since the
+  /// controller is not authorized to change the Service itself.
   private static void patch(ObjectValue service, List<String> addresses, ControllerClient client)
       throws SpiException {
     List<Value> ingress =

@@ -19,8 +19,8 @@ public final class BatchPeriod {
   }
 
   /// Must be called before the first change.
-  public void setQueue(ReconcileQueue keys) {
-    queue = keys;
+  public void setQueue(ReconcileQueue queue) {
+    this.queue = queue;
   }
 
   /// Returns the keys to reconcile immediately, and queues the others for later.

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Makes calls at the same time, so that the store writes them to disk together. Their threads end
-/// before the methods return.
+/// Makes API calls in parallel, so that the store writes their changes to disk together. Each
+/// method returns when all its calls have ended.
 public final class ConcurrentCalls {
-  /// More at once would only take more memory.
+  /// More parallel calls would only take more memory.
   private static final int MAX_THREADS = 500;
 
   private ConcurrentCalls() {}
@@ -94,8 +94,8 @@ public final class ConcurrentCalls {
   }
 
   /// Makes the same call several times: first once, then twice, then four times and so on, until
-  /// one fails. A call that always fails, for example for want of quota, is then not made hundreds
-  /// of times.
+  /// one fails. A call that always fails, for example because a quota is exhausted, is then not
+  /// made hundreds of times.
   public static Outcome slowStart(int count, Call<Integer> call) throws InterruptedException {
     int succeeded = 0;
     int batch = 1;

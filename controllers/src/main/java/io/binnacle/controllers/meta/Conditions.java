@@ -32,16 +32,19 @@ public final class Conditions {
         .isPresent();
   }
 
-  /// Returns the object with a condition. Its `lastTransitionTime` changes with its status alone.
+  /// Returns the object with a condition. Its `lastTransitionTime` changes only when its status
+  /// does.
   public static ObjectValue with(ObjectValue object, Condition condition, Instant now) {
     Optional<ObjectValue> before = find(object, condition.type());
     boolean hasChanged =
-        !before.flatMap(known -> known.text("status")).equals(Optional.of(condition.status()));
+        !before
+            .flatMap(previous -> previous.text("status"))
+            .equals(Optional.of(condition.status()));
     String transition =
         hasChanged
             ? Timestamps.seconds(now)
             : before
-                .flatMap(known -> known.text("lastTransitionTime"))
+                .flatMap(previous -> previous.text("lastTransitionTime"))
                 .orElseGet(() -> Timestamps.seconds(now));
     ObjectValue.Builder value =
         ObjectValue.builder().put("type", condition.type()).put("status", condition.status());
@@ -59,21 +62,22 @@ public final class Conditions {
     return find(object, type).isPresent() ? replace(object, type, Optional.empty()) : object;
   }
 
-  private static ObjectValue replace(ObjectValue object, String type, Optional<ObjectValue> by) {
+  private static ObjectValue replace(
+      ObjectValue object, String type, Optional<ObjectValue> replacement) {
     List<Value> conditions = new ArrayList<>();
     boolean isReplaced = false;
     for (Value item : object.items("status", "conditions")) {
       boolean isSame =
-          item instanceof ObjectValue known && known.text("type").equals(Optional.of(type));
+          item instanceof ObjectValue condition && condition.text("type").equals(Optional.of(type));
       if (!isSame) {
         conditions.add(item);
-      } else if (by.isPresent()) {
-        conditions.add(by.get());
+      } else if (replacement.isPresent()) {
+        conditions.add(replacement.get());
         isReplaced = true;
       }
     }
-    if (!isReplaced && by.isPresent()) {
-      conditions.add(by.get());
+    if (!isReplaced && replacement.isPresent()) {
+      conditions.add(replacement.get());
     }
     return object.withAt(new ListValue(conditions), "status", "conditions");
   }

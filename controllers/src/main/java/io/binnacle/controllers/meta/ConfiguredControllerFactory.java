@@ -13,7 +13,7 @@ import java.util.List;
 /// @param name upstream's name, e.g. `node-lifecycle-controller`
 /// @param aliases older names that `--controllers` also knows
 /// @param serviceAccount the account as which upstream's controller acts
-/// @param configType the settings
+/// @param configType the class of the settings
 public record ConfiguredControllerFactory<C extends Record>(
     String name,
     List<String> aliases,

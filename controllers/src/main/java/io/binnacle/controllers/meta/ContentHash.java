@@ -11,15 +11,15 @@ public final class ContentHash {
   private static final int OFFSET_BASIS = 0x811c9dc5;
   private static final int PRIME = 0x01000193;
 
-  /// Without vowels, so that no hash is a bad word.
+  /// There are no vowels, so that no hash is an offensive word.
   private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
   private ContentHash() {}
 
   /// Returns the hash of an object; the order of its members does not matter.
   ///
-  /// @param collisions how many names turned out to be taken by other content; each number gives
-  ///   another hash
+  /// @param collisions the `collisionCount` of the owner, which counts how often an object with
+  ///   other content had the name; each number gives another hash
   public static String of(ObjectValue content, OptionalLong collisions) {
     String suffix = collisions.isPresent() ? Long.toString(collisions.getAsLong()) : "";
     int hash = OFFSET_BASIS;

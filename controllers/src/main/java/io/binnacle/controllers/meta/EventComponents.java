@@ -2,7 +2,8 @@ package io.binnacle.controllers.meta;
 
 import java.util.Map;
 
-/// The components that upstream's Events name, where it is not the name of the controller.
+/// The component names in the Events of upstream's controllers, where they differ from the
+/// controller's name.
 final class EventComponents {
   private static final Map<String, String> BY_CONTROLLER =
       Map.ofEntries(

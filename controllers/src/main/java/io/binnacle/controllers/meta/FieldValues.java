@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads fields of the types that Kubernetes objects have.
+/// Reads fields of Kubernetes objects: lists, numbers and `IntOrString`.
 public final class FieldValues {
   private static final long MAX_NUMBER = Integer.MAX_VALUE;
 

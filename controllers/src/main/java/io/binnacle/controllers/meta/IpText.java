@@ -3,8 +3,8 @@ package io.binnacle.controllers.meta;
 import java.net.InetAddress;
 import java.util.StringJoiner;
 
-/// Writes IP addresses in their canonical form (RFC 5952), which newer kinds demand while older
-/// ones accept others.
+/// Writes IP addresses in their canonical form (RFC 5952), which newer kinds require. Older kinds
+/// accept other forms.
 public final class IpText {
   private static final int GROUPS = 8;
 

@@ -35,7 +35,7 @@ public final class LabelSelector {
   /// one selects everything.
   public static LabelSelector of(Optional<ObjectValue> selector) {
     if (selector.isEmpty()) {
-      return new LabelSelector(List.of(), true);
+      return new LabelSelector(List.of(), /* selectsNothing= */ true);
     }
     List<Requirement> requirements = new ArrayList<>();
     selector.get().object("matchLabels").ifPresent(labels -> addLabels(labels, requirements));
@@ -46,7 +46,7 @@ public final class LabelSelector {
               expression.text("operator").orElse(""),
               Set.copyOf(FieldValues.texts(expression, "values"))));
     }
-    return new LabelSelector(requirements, false);
+    return new LabelSelector(requirements, /* selectsNothing= */ false);
   }
 
   /// Returns the selector of a map of labels, which selects nothing if it is empty.

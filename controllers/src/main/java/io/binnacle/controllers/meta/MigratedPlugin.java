@@ -4,8 +4,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
-/// A volume plugin that was once part of Kubernetes and is now a CSI driver, which also handles the
-/// objects that still name the plugin.
+/// An in-tree volume plugin that a CSI driver has replaced. The driver also handles the objects
+/// that still name the plugin.
 ///
 /// @param name the plugin's name, e.g. in the `provisioner` of a StorageClass
 /// @param source the field for its volumes in the `spec` of a PersistentVolume

@@ -50,7 +50,8 @@ public final class ObjectMeta {
     return object.text(METADATA, "deletionTimestamp").isPresent();
   }
 
-  /// Returns the `DeleteOptions` that spare a later object with the same name.
+  /// Returns `DeleteOptions` with the object's uid as precondition, so that a later object with the
+  /// same name is not deleted.
   public static ObjectValue deleteOptions(ObjectValue object) {
     return ObjectValue.of("preconditions", ObjectValue.of("uid", Value.of(uid(object))));
   }

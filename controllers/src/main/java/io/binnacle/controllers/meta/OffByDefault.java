@@ -7,7 +7,7 @@ import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 
-/// A controller that runs only when `--controllers` names it.
+/// The factory of a controller that runs only when `--controllers` names it.
 public record OffByDefault<C extends Record>(ControllerFactory<C> factory)
     implements ControllerFactory<C> {
   @Override

@@ -14,7 +14,12 @@ public record OwnerReference(
 
   /// Returns the reference by which an object is controlled by `owner`.
   public static OwnerReference controller(GroupVersionKind kind, ObjectValue owner) {
-    return new OwnerReference(kind, ObjectMeta.name(owner), ObjectMeta.uid(owner), true, true);
+    return new OwnerReference(
+        kind,
+        ObjectMeta.name(owner),
+        ObjectMeta.uid(owner),
+        /* isController= */ true,
+        /* blocksDeletion= */ true);
   }
 
   public static List<OwnerReference> of(ObjectValue object) {

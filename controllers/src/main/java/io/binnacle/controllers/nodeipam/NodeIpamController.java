@@ -27,13 +27,13 @@ import org.slf4j.LoggerFactory;
 
 /// Gives each node a range of addresses for its pods.
 ///
-/// The ranges in use are known from the nodes themselves: all existing ones are received before the
-/// first node is reconciled.
+/// It learns the ranges in use from the nodes: it receives all existing nodes before it reconciles
+/// the first.
 final class NodeIpamController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(NodeIpamController.class);
   private static final int NOT_FOUND = 404;
 
-  /// The lowest code of failures that are not the fault of the request.
+  /// The lowest status code of errors that the server has caused.
   private static final int SERVER_ERROR = 500;
 
   private final Informer nodes;
@@ -54,11 +54,11 @@ final class NodeIpamController implements Controller {
   private Collection<ObjectKey> nodeChanged(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     if (after.isEmpty()) {
-      before.ifPresent(node -> mark(node, false));
+      before.ifPresent(node -> mark(node, /* isUsed= */ false));
       return List.of();
     }
     if (!before.map(NodeIpamController::ranges).equals(after.map(NodeIpamController::ranges))) {
-      mark(after.get(), true);
+      mark(after.get(), /* isUsed= */ true);
     }
     return before.isEmpty() && ranges(after.get()).isEmpty()
         ? List.of(ObjectMeta.key(after.get()))
@@ -72,11 +72,11 @@ final class NodeIpamController implements Controller {
   private void mark(ObjectValue node, boolean isUsed) {
     for (String text : ranges(node)) {
       Optional<Cidr> range = Cidr.parse(text);
-      boolean isKnown = false;
+      boolean isInPool = false;
       for (SubnetPool pool : pools) {
-        isKnown |= range.filter(known -> pool.mark(known, isUsed)).isPresent();
+        isInPool |= range.filter(cidr -> pool.mark(cidr, isUsed)).isPresent();
       }
-      if (!isKnown && isUsed) {
+      if (!isInPool && isUsed) {
         LOG.atWarn()
             .addKeyValue("node", ObjectMeta.name(node))
             .addKeyValue("range", text)
@@ -92,8 +92,8 @@ final class NodeIpamController implements Controller {
     Optional<ObjectValue> node =
         nodes
             .get(key)
-            .filter(known -> ranges(known).isEmpty())
-            .filter(known -> !ObjectMeta.isBeingDeleted(known));
+            .filter(candidate -> ranges(candidate).isEmpty())
+            .filter(candidate -> !ObjectMeta.isBeingDeleted(candidate));
     if (node.isPresent()) {
       assign(node.get(), take(node.get(), client), client);
     }
@@ -117,7 +117,7 @@ final class NodeIpamController implements Controller {
 
   private void giveBack(List<Cidr> ranges) {
     for (int i = 0; i < ranges.size(); i++) {
-      pools.get(i).mark(ranges.get(i), false);
+      pools.get(i).mark(ranges.get(i), /* isUsed= */ false);
     }
   }
 
@@ -134,7 +134,7 @@ final class NodeIpamController implements Controller {
           client.patch(
               Nodes.RESOURCE, ObjectMeta.key(node), "", Patch.merge(ObjectValue.of("spec", spec)));
     } catch (ApiFailure refusal) {
-      // After a failure of the server the node may have the ranges: they stay taken.
+      // After a server error the node may have been updated, so the ranges stay in use.
       if (refusal.status().code() < SERVER_ERROR) {
         giveBack(ranges);
       }

@@ -24,8 +24,9 @@ record NodeIpamSettings(
   private static final int DEFAULT_IPV4 = 24;
   private static final int DEFAULT_IPV6 = 64;
 
-  /// More subnets of one network would take too much memory.
-  private static final int MAX_DIFFERENCE = 16;
+  /// How many bits longer than the network's prefix that of its subnets may be. More subnets would
+  /// take too much memory.
+  private static final int MAX_SUBNET_BITS = 16;
 
   NodeIpamSettings {
     if (allocateNodeCidrs) {
@@ -66,14 +67,14 @@ record NodeIpamSettings(
       int prefix = prefix(network, size, ipv4, ipv6);
       if (prefix < network.prefix()
           || prefix > network.bits()
-          || prefix - network.prefix() > MAX_DIFFERENCE) {
+          || prefix - network.prefix() > MAX_SUBNET_BITS) {
         throw new IllegalArgumentException(
             "the network "
                 + network
                 + " cannot be divided into ranges with a prefix of "
                 + prefix
                 + " bits: it must be at least as long as that of the network, and at most "
-                + MAX_DIFFERENCE
+                + MAX_SUBNET_BITS
                 + " bits longer");
       }
     }
@@ -94,7 +95,7 @@ record NodeIpamSettings(
           new SubnetPool(
               network,
               prefix(network, nodeCidrMaskSize, nodeCidrMaskSizeIpv4, nodeCidrMaskSizeIpv6));
-      services.forEach(range -> pool.mark(range, true));
+      services.forEach(range -> pool.mark(range, /* isUsed= */ true));
       pools.add(pool);
     }
     return pools;

@@ -14,7 +14,7 @@ final class SubnetPool {
   private final ReentrantLock lock = new ReentrantLock();
   private final BitSet used = new BitSet();
 
-  /// Where the next search begins: a subnet that was given back is not used again immediately.
+  /// Where the next search begins, so that a released subnet is not used again immediately.
   private int next;
 
   /// @param prefix the length of the prefix of the subnets; at least that of the network
@@ -44,7 +44,7 @@ final class SubnetPool {
     }
   }
 
-  /// Marks all subnets that overlap a range.
+  /// Marks all subnets that overlap a range as used or free.
   ///
   /// @return false if none does
   boolean mark(Cidr range, boolean isUsed) {

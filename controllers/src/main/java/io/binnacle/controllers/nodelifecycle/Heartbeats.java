@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Knows which nodes have sent no heartbeat for too long. Thread-safe, except that one thread at a
-/// time calls [#check] and [#restart].
+/// Finds the nodes that have sent no heartbeat for too long. Thread-safe, except that one thread at
+/// a time calls [#check] and [#restart].
 ///
-/// It adds up how long a node has been silent while this server was running: a server that was
-/// suspended, or whose clock was changed, must not take all nodes for dead.
+/// A node's silence is measured only while this server is running. Otherwise all nodes would seem
+/// to have failed after the server was suspended or its clock was changed.
 final class Heartbeats {
   private final NodeLifecycleSettings settings;
 
-  /// Before it has passed, nothing else need be known of a node.
+  /// A node that has been silent for less than this has not failed, whichever grace period it has.
   private final Duration shortestGracePeriod;
 
   /// The nodes with a heartbeat since the last check.
-  private final Set<String> heard = ConcurrentHashMap.newKeySet();
+  private final Set<String> heardSinceCheck = ConcurrentHashMap.newKeySet();
 
   private final Map<String, Duration> silences = new ConcurrentHashMap<>();
   private final Set<String> silent = ConcurrentHashMap.newKeySet();
@@ -39,17 +39,17 @@ final class Heartbeats {
             List.of(settings.nodeMonitorGracePeriod(), settings.nodeStartupGracePeriod()));
   }
 
-  /// Notes a heartbeat of a node. That is all that a heartbeat costs.
+  /// Records a heartbeat of a node. This is cheap, since heartbeats are frequent.
   void note(String node) {
-    heard.add(node);
+    heardSinceCheck.add(node);
   }
 
   /// Whether a node has been silent for longer than its grace period.
   boolean isSilent(String node) {
-    return silent.contains(node) && !heard.contains(node);
+    return silent.contains(node) && !heardSinceCheck.contains(node);
   }
 
-  /// Brings the silence of nodes up to date.
+  /// Computes how long each node has been silent.
   ///
   /// @param nodes all nodes that exist
   void check(Collection<ObjectValue> nodes, Instant now) {
@@ -59,10 +59,11 @@ final class Heartbeats {
     for (ObjectValue node : nodes) {
       String name = ObjectMeta.name(node);
       existing.add(name);
-      if (heard.contains(name)) {
+      if (heardSinceCheck.contains(name)) {
         silences.put(name, Duration.ZERO);
         silent.remove(name);
-        heard.remove(name); // Last, so that the node is not silent in between.
+        heardSinceCheck.remove(
+            name); // This comes last, so that isSilent does not return true in between.
         continue;
       }
       Duration before = silences.get(name);
@@ -73,7 +74,7 @@ final class Heartbeats {
       }
     }
     // Leases can outlive their nodes.
-    heard.retainAll(existing);
+    heardSinceCheck.retainAll(existing);
     silences.keySet().retainAll(existing);
     silent.retainAll(existing);
   }
@@ -103,7 +104,7 @@ final class Heartbeats {
   }
 
   void forget(String node) {
-    heard.remove(node);
+    heardSinceCheck.remove(node);
     silences.remove(node);
     silent.remove(node);
   }

@@ -26,9 +26,8 @@ import java.util.Optional;
 
 /// Taints the nodes that have failed.
 ///
-/// A heartbeat is only noted. Every few seconds one pass over all nodes in memory finds those that
-/// have been silent for too long and those whose taints are out of date, and only they are
-/// reconciled.
+/// Heartbeats are only recorded. Every few seconds a pass over all nodes in memory finds those that
+/// have been silent for too long or whose taints are out of date, and only these are reconciled.
 final class NodeLifecycleController implements Controller {
   private static final GroupVersionResource LEASES =
       new GroupVersionResource("coordination.k8s.io", "v1", "leases");
@@ -90,7 +89,7 @@ final class NodeLifecycleController implements Controller {
   }
 
   private static Optional<String> renewal(Optional<ObjectValue> lease) {
-    return lease.flatMap(known -> known.text("spec", "renewTime"));
+    return lease.flatMap(object -> object.text("spec", "renewTime"));
   }
 
   private Collection<ObjectKey> nodeChanged(
@@ -104,10 +103,11 @@ final class NodeLifecycleController implements Controller {
       }
     }
     if (after.isEmpty()) {
-      // Here and not later, when there may be a new node of that name.
+      // This must not wait until the node is reconciled: by then there may be a new node of that
+      // name.
       before.map(ObjectMeta::name).ifPresent(heartbeats::forget);
     }
-    queue.ifPresent(known -> known.addAfter(ALL_NODES, SOON));
+    queue.ifPresent(keys -> keys.addAfter(ALL_NODES, SOON));
     return after.or(() -> before).map(ObjectMeta::key).stream().toList();
   }
 
@@ -135,7 +135,7 @@ final class NodeLifecycleController implements Controller {
   public Result reconcile(ObjectKey key, ControllerClient client)
       throws SpiException, InterruptedException {
     if (key.equals(ALL_NODES)) {
-      return checkAll();
+      return checkAllNodes();
     }
     if (!key.namespace().isEmpty()) {
       Optional<ObjectValue> pod = pods.get(key);
@@ -153,13 +153,13 @@ final class NodeLifecycleController implements Controller {
     return new Result.Done();
   }
 
-  /// Whether the node has said that it is not ready, or says nothing any more.
+  /// Whether the condition `Ready` of the node is `False` or `Unknown`.
   private static boolean hasFailed(ObjectValue node) {
     return Nodes.readiness(node).isPresent() && !Nodes.isReady(node);
   }
 
   /// Finds the nodes that must be reconciled.
-  private Result checkAll() {
+  private Result checkAllNodes() {
     Instant now = clock.instant();
     List<ObjectValue> all = nodes.list("");
     if (all.isEmpty()) {
@@ -175,9 +175,9 @@ final class NodeLifecycleController implements Controller {
     for (int i = 0; i < all.size(); i++) {
       ObjectValue node = all.get(i);
       // Most nodes are ready and have no taints: nothing can be out of date.
-      boolean isPlain = findings.get(i).isReady() && node.items("spec", "taints").isEmpty();
-      if (!isPlain && updates.isNeeded(node, now)) {
-        queue.ifPresent(known -> known.add(ObjectMeta.key(node)));
+      boolean isHealthy = findings.get(i).isReady() && node.items("spec", "taints").isEmpty();
+      if (!isHealthy && updates.isNeeded(node, now)) {
+        queue.ifPresent(keys -> keys.add(ObjectMeta.key(node)));
       }
     }
     return new Result.Again(
@@ -190,7 +190,8 @@ final class NodeLifecycleController implements Controller {
     boolean isSilent = heartbeats.isSilent(name);
     Optional<ObjectValue> ready = Conditions.find(node, "Ready");
     boolean isReady =
-        !isSilent && ready.flatMap(known -> known.text("status")).equals(Optional.of("True"));
+        !isSilent
+            && ready.flatMap(condition -> condition.text("status")).equals(Optional.of("True"));
     boolean isKnown = ready.isPresent() || isSilent;
     return new Finding(
         name,
@@ -198,6 +199,6 @@ final class NodeLifecycleController implements Controller {
         isReady,
         !ObjectMeta.labels(node).has(EXCLUDED),
         isKnown && !isReady && NodeTaints.failureTaints(node).isEmpty(),
-        ready.flatMap(known -> known.text("lastTransitionTime")).orElse(""));
+        ready.flatMap(condition -> condition.text("lastTransitionTime")).orElse(""));
   }
 }

@@ -12,7 +12,8 @@ import java.time.Duration;
 /// @param secondaryNodeEvictionRate the same in a large zone where many nodes have failed
 /// @param largeClusterSizeThreshold the number of nodes up to which a zone is small; a small zone
 ///   where many nodes have failed gets no `NoExecute` taints
-/// @param unhealthyZoneThreshold which part of a zone's nodes has failed when it counts as many
+/// @param unhealthyZoneThreshold the fraction of a zone's nodes that must have failed to count as
+///   many
 record NodeLifecycleSettings(
     @Default("5s") Duration nodeMonitorPeriod,
     @Default("50s") Duration nodeMonitorGracePeriod,

@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
-/// What the controller must know of a node: two states differ when more than a heartbeat has come.
+/// The parts of a node that the controller reacts to. A heartbeat changes none of them.
 record NodeState(
     List<String> conditions, List<Value> taints, boolean isUnschedulable, ObjectValue labels) {
 

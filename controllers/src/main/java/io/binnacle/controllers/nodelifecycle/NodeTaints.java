@@ -123,7 +123,8 @@ final class NodeTaints {
     if (readiness.isEmpty()) {
       return present; // Nothing is known of the node yet.
     }
-    // A node that has one of the taints gets the other immediately: its pods are being evicted.
+    // A node that has one of the taints gets the other immediately, since its pods are being
+    // evicted anyway.
     boolean mustHave =
         !readiness.get().equals("True")
             && (eviction == Eviction.ALLOWED

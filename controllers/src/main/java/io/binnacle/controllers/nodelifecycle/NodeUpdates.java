@@ -26,10 +26,10 @@ final class NodeUpdates {
   private final PodsByNode pods;
   private final Clock clock;
 
-  /// The references of the nodes that exist, by name.
+  /// The nodes that exist, by name, as Events refer to them.
   private final Map<String, ObjectValue> registered = new ConcurrentHashMap<>();
 
-  /// The failed nodes whose pods have not all been marked yet.
+  /// The failed nodes whose pods have not all been marked as not ready yet.
   private final Set<String> withReadyPods = ConcurrentHashMap.newKeySet();
 
   NodeUpdates(
@@ -53,7 +53,7 @@ final class NodeUpdates {
   }
 
   private List<Value> taints(ObjectValue node, Instant now) {
-    return NodeTaints.of(node, evictions.of(ObjectMeta.name(node)), now);
+    return NodeTaints.of(node, evictions.evictionOf(ObjectMeta.name(node)), now);
   }
 
   void update(ObjectValue node, ControllerClient client) throws SpiException, InterruptedException {
@@ -69,7 +69,8 @@ final class NodeUpdates {
     }
   }
 
-  /// Records that a node is new. Those that existed long before this server took over are not.
+  /// Records an Event for a new node, but not for nodes that are old when this server becomes the
+  /// leader.
   private void register(ObjectValue node, ControllerClient client) {
     String name = ObjectMeta.name(node);
     ObjectValue reference = Nodes.reference(node);
@@ -80,7 +81,7 @@ final class NodeUpdates {
     }
   }
 
-  /// Records that a node no longer exists.
+  /// Records an Event for a node that no longer exists.
   void forget(String name, ControllerClient client) {
     withReadyPods.remove(name);
     ObjectValue reference = registered.remove(name);
@@ -124,7 +125,7 @@ final class NodeUpdates {
     ObjectValue labels = NodeLabels.missing(node);
     ObjectValue change = ObjectValue.empty();
     if (!taints.equals(node.items("spec", "taints"))) {
-      // The list is replaced as a whole: nobody else may have changed it meanwhile.
+      // The patch replaces the whole list, so it must fail if the node has been changed meanwhile.
       change =
           change
               .withAt(new ListValue(taints), "spec", "taints")

@@ -15,7 +15,7 @@ import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.util.Collection;
 
-/// Takes the pods of failed nodes out of service: their kubelet cannot say that they are not ready.
+/// Marks the pods of failed nodes as not ready, which their kubelets cannot do.
 record PodReadiness(ControllerClient client, Clock clock) {
   private static final int NOT_FOUND = 404;
 

@@ -43,7 +43,7 @@ final class UnknownConditions {
   }
 
   private static String statusOf(Optional<ObjectValue> condition) {
-    return condition.flatMap(known -> known.text("status")).orElse("");
+    return condition.flatMap(object -> object.text("status")).orElse("");
   }
 
   private static ObjectValue stopped(ObjectValue condition, Instant now) {

@@ -14,14 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /// Decides when failed nodes get the taints that evict their pods: one after the other in each
-/// zone, more slowly where many have failed, and not at all when all have, since then the cause is
-/// probably the network of this server. Thread-safe, except that one thread at a time calls
-/// [#update].
+/// zone, more slowly in zones where many nodes have failed, and not at all when all nodes have
+/// failed, since the cause is then probably the network of this server. Thread-safe, except that
+/// one thread at a time calls [#update].
 final class ZoneEvictions {
   private static final double NANOS = 1e9;
 
   private final NodeLifecycleSettings settings;
-  private final Map<String, Pace> paces = new HashMap<>();
+  private final Map<String, RateLimit> rateLimits = new HashMap<>();
   private final Set<String> allowed = ConcurrentHashMap.newKeySet();
   private volatile boolean stopped;
 
@@ -31,18 +31,18 @@ final class ZoneEvictions {
 
   /// A node as the last check found it.
   ///
-  /// @param isCounted whether it matters for the state of its zone
+  /// @param isCounted whether it counts for the state of its zone
   /// @param waits whether it has failed and has no `NoExecute` taint
-  /// @param since when it failed; sorts as text
+  /// @param since when it failed, as a timestamp of the API
   record Finding(
       String node, String zone, boolean isReady, boolean isCounted, boolean waits, String since) {}
 
-  /// How fast a zone's nodes are tainted.
-  private static final class Pace {
+  /// Limits how many nodes of a zone are tainted per second.
+  private static final class RateLimit {
     private double rate;
     private Optional<Instant> last = Optional.empty();
 
-    /// Returns how long the next node must wait; empty if it waits until the rate changes.
+    /// Returns how long the next node must wait; empty if the rate is 0.
     Optional<Duration> delay(Instant now) {
       if (rate <= 0) {
         return Optional.empty();
@@ -58,14 +58,14 @@ final class ZoneEvictions {
     return stopped;
   }
 
-  Eviction of(String node) {
+  Eviction evictionOf(String node) {
     if (stopped) {
       return Eviction.STOPPED;
     }
     return allowed.contains(node) ? Eviction.ALLOWED : Eviction.POSTPONED;
   }
 
-  /// Brings the decisions up to date.
+  /// Decides again for all nodes.
   ///
   /// @return when the next node can be tainted; empty if none waits
   Optional<Duration> update(Collection<Finding> findings, Instant now) {
@@ -76,10 +76,10 @@ final class ZoneEvictions {
     stopped =
         !states.isEmpty()
             && states.values().stream().allMatch(state -> state == ZoneState.FULL_DISRUPTION);
-    paces.keySet().retainAll(zones.keySet());
+    rateLimits.keySet().retainAll(zones.keySet());
     zones.forEach(
         (zone, nodes) ->
-            paces.computeIfAbsent(zone, _ -> new Pace()).rate =
+            rateLimits.computeIfAbsent(zone, _ -> new RateLimit()).rate =
                 rate(states.getOrDefault(zone, ZoneState.NORMAL), nodes));
     List<Finding> waiting =
         findings.stream()
@@ -117,15 +117,15 @@ final class ZoneEvictions {
   private Optional<Duration> allow(List<Finding> waiting, Instant now) {
     Optional<Duration> next = Optional.empty();
     for (Finding node : waiting) {
-      Pace pace = paces.get(node.zone());
-      if (pace == null || allowed.contains(node.node())) {
+      RateLimit rateLimit = rateLimits.get(node.zone());
+      if (rateLimit == null || allowed.contains(node.node())) {
         continue;
       }
-      Optional<Duration> delay = pace.delay(now);
+      Optional<Duration> delay = rateLimit.delay(now);
       if (delay.filter(Duration::isPositive).isPresent()) {
-        next = next.filter(known -> known.compareTo(delay.get()) <= 0).or(() -> delay);
+        next = next.filter(earliest -> earliest.compareTo(delay.get()) <= 0).or(() -> delay);
       } else if (delay.isPresent()) {
-        pace.last = Optional.of(now);
+        rateLimit.last = Optional.of(now);
         allowed.add(node.node());
       }
     }

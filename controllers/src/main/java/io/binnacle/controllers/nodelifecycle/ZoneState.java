@@ -3,7 +3,7 @@ package io.binnacle.controllers.nodelifecycle;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 
-/// How many nodes of a zone have failed.
+/// The state of a zone, by how many of its nodes have failed.
 enum ZoneState {
   NORMAL,
   PARTIAL_DISRUPTION,
@@ -12,7 +12,7 @@ enum ZoneState {
   /// With fewer failed nodes than this, a zone is in order whatever its size.
   private static final int MIN_FAILED = 3;
 
-  /// @param threshold which part of the nodes has failed in a partial disruption
+  /// @param threshold the fraction of failed nodes from which on the disruption is partial
   static ZoneState of(int ready, int failed, double threshold) {
     if (ready == 0 && failed > 0) {
       return FULL_DISRUPTION;

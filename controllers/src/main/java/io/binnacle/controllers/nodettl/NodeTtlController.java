@@ -30,7 +30,7 @@ final class NodeTtlController implements Controller {
   private static final Duration SOON = Duration.ofMillis(100);
 
   private final Informer nodes;
-  private volatile KubeletCacheTtl time = KubeletCacheTtl.NONE;
+  private volatile KubeletCacheTtl ttl = KubeletCacheTtl.NONE;
   private Optional<ReconcileQueue> queue = Optional.empty();
 
   NodeTtlController(PluginContext context) {
@@ -50,33 +50,34 @@ final class NodeTtlController implements Controller {
   private Collection<ObjectKey> nodeChanged(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     if (before.isEmpty() || after.isEmpty()) {
-      queue.ifPresent(known -> known.addAfter(ALL_NODES, SOON));
+      queue.ifPresent(keys -> keys.addAfter(ALL_NODES, SOON));
       return List.of();
     }
-    return after.filter(node -> !isRight(node)).map(ObjectMeta::key).stream().toList();
+    return after.filter(node -> !isUpToDate(node)).map(ObjectMeta::key).stream().toList();
   }
 
-  private boolean isRight(ObjectValue node) {
-    return ObjectMeta.annotation(node, ANNOTATION).equals(Optional.of(text()));
+  private boolean isUpToDate(ObjectValue node) {
+    return ObjectMeta.annotation(node, ANNOTATION).equals(Optional.of(annotationValue()));
   }
 
-  private String text() {
-    return Integer.toString(time.seconds());
+  private String annotationValue() {
+    return Integer.toString(ttl.seconds());
   }
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
     if (key.equals(ALL_NODES)) {
       List<ObjectValue> all = nodes.list("");
-      time = time.next(all.size());
+      ttl = ttl.next(all.size());
       all.stream()
-          .filter(node -> !isRight(node))
-          .forEach(node -> queue.ifPresent(known -> known.add(ObjectMeta.key(node))));
+          .filter(node -> !isUpToDate(node))
+          .forEach(node -> queue.ifPresent(keys -> keys.add(ObjectMeta.key(node))));
       return new Result.Done();
     }
-    if (nodes.get(key).filter(node -> !isRight(node)).isPresent()) {
+    if (nodes.get(key).filter(node -> !isUpToDate(node)).isPresent()) {
       ObjectValue change =
-          ObjectValue.empty().withAt(Value.of(text()), "metadata", "annotations", ANNOTATION);
+          ObjectValue.empty()
+              .withAt(Value.of(annotationValue()), "metadata", "annotations", ANNOTATION);
       var _ = client.patch(Nodes.RESOURCE, key, "", Patch.merge(change));
     }
     return new Result.Done();

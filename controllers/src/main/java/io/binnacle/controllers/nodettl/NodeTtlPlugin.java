@@ -5,7 +5,7 @@ import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import java.util.List;
 
-/// Offers the controller of the nodes' cache times.
+/// Offers the controller that tells kubelets how long they may cache Secrets and ConfigMaps.
 public final class NodeTtlPlugin implements Plugin {
   @Override
   public List<ControllerFactory<?>> controllers() {

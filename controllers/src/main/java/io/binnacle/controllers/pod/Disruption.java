@@ -5,10 +5,8 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,15 +20,16 @@ public record Disruption(String reason, String message) {
   /// Gives a pod the condition, unless it has it already.
   public void mark(ObjectValue pod, ControllerClient client, Instant now) throws SpiException {
     if (!isMarked(pod)) {
-      patchStatus(pod, ObjectValue.of("conditions", ListValue.of(condition(pod, now))), client);
+      Pods.patchStatus(
+          pod, ObjectValue.of("conditions", ListValue.of(condition(pod, now))), client);
     }
   }
 
   private boolean isMarked(ObjectValue pod) {
     return Conditions.find(pod, TYPE)
-        .filter(known -> known.text("status").equals(Optional.of("True")))
-        .filter(known -> known.text("reason").equals(Optional.of(reason)))
-        .filter(known -> known.text("message").equals(Optional.of(message)))
+        .filter(condition -> condition.text("status").equals(Optional.of("True")))
+        .filter(condition -> condition.text("reason").equals(Optional.of(reason)))
+        .filter(condition -> condition.text("message").equals(Optional.of(message)))
         .isPresent();
   }
 
@@ -44,19 +43,5 @@ public record Disruption(String reason, String message) {
         .put("reason", reason)
         .put("message", message)
         .build();
-  }
-
-  /// Changes the status of exactly this pod, not of another that has its name now.
-  ///
-  /// @param status the fields to change; conditions are merged by their types
-  public static void patchStatus(ObjectValue pod, ObjectValue status, ControllerClient client)
-      throws SpiException {
-    ObjectValue change =
-        ObjectValue.builder()
-            .put("metadata", ObjectValue.of("uid", Value.of(ObjectMeta.uid(pod))))
-            .put("status", status)
-            .build();
-    var _ =
-        client.patch(Pods.RESOURCE, ObjectMeta.key(pod), "status", Patch.strategicMerge(change));
   }
 }

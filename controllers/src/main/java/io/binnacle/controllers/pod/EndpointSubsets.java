@@ -13,8 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Brings the `subsets` of Endpoints into their shortest form: each address and each port is listed
-/// as few times as possible. In the same order for the same contents, so that subsets can be
-/// compared.
+/// as few times as possible. Equal contents get the same order, so that subsets can be compared.
 public final class EndpointSubsets {
   private static final Comparator<ObjectValue> PORT_ORDER =
       Comparator.comparing((ObjectValue port) -> port.text("name").orElse(""))
@@ -25,7 +24,7 @@ public final class EndpointSubsets {
   /// Stands for the port of subsets that have none.
   private static final ObjectValue NO_PORT = ObjectValue.empty();
 
-  /// The addresses that have been found, each as it was found first.
+  /// The address objects by their keys; the first one if there are several.
   private final Map<AddressKey, ObjectValue> addresses = new HashMap<>();
 
   /// Which addresses have a port, and whether they are ready for it.
@@ -55,8 +54,8 @@ public final class EndpointSubsets {
     for (ObjectValue port : ports.isEmpty() ? List.of(NO_PORT) : ports) {
       Map<AddressKey, Boolean> readiness =
           readinessByPort.computeIfAbsent(port, _ -> new TreeMap<>());
-      addAll(FieldValues.objects(subset, "addresses"), true, readiness);
-      addAll(FieldValues.objects(subset, "notReadyAddresses"), false, readiness);
+      addAll(FieldValues.objects(subset, "addresses"), /* isReady= */ true, readiness);
+      addAll(FieldValues.objects(subset, "notReadyAddresses"), /* isReady= */ false, readiness);
     }
   }
 
@@ -88,11 +87,12 @@ public final class EndpointSubsets {
 
   private ObjectValue subset(Map<AddressKey, Boolean> readiness, List<ObjectValue> ports) {
     ObjectValue.Builder subset = ObjectValue.builder();
-    listOf(addresses(readiness, true)).ifPresent(ready -> subset.put("addresses", ready));
-    listOf(addresses(readiness, false))
+    listOf(addresses(readiness, /* isReady= */ true))
+        .ifPresent(ready -> subset.put("addresses", ready));
+    listOf(addresses(readiness, /* isReady= */ false))
         .ifPresent(notReady -> subset.put("notReadyAddresses", notReady));
     listOf(ports.stream().filter(port -> !port.equals(NO_PORT)).toList())
-        .ifPresent(known -> subset.put("ports", known));
+        .ifPresent(value -> subset.put("ports", value));
     return subset.build();
   }
 

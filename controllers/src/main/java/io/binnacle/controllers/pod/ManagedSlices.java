@@ -1,8 +1,8 @@
 package io.binnacle.controllers.pod;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -14,8 +14,8 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.function.Function;
 
-/// The EndpointSlices that one controller manages. Those of others have other names in their label
-/// `managed-by`, and are left alone. Thread-safe.
+/// The EndpointSlices that one controller manages. Other controllers have other names in the label
+/// `managed-by` of their slices, which are not changed. Thread-safe.
 public final class ManagedSlices {
   public static final GroupVersionResource RESOURCE =
       new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
@@ -38,7 +38,9 @@ public final class ManagedSlices {
     ObjectValue labels = ObjectMeta.labels(slice);
     return labels
         .text(MANAGED_BY)
-        .flatMap(by -> labels.text(SERVICE_NAME).map(name -> value(by, key(slice, name))))
+        .flatMap(
+            managedBy ->
+                labels.text(SERVICE_NAME).map(name -> indexValue(managedBy, key(slice, name))))
         .stream()
         .toList();
   }
@@ -47,13 +49,13 @@ public final class ManagedSlices {
     return new ObjectKey(ObjectMeta.namespace(slice), service);
   }
 
-  private static String value(String manager, ObjectKey service) {
+  private static String indexValue(String manager, ObjectKey service) {
     return manager + " " + service;
   }
 
   /// Returns the slices of a Service that are not being deleted.
   public List<ObjectValue> of(ObjectKey service) {
-    return byManagerAndService.get(value(manager, service)).stream()
+    return byManagerAndService.get(indexValue(manager, service)).stream()
         .filter(slice -> !ObjectMeta.isBeingDeleted(slice))
         .toList();
   }
@@ -68,7 +70,7 @@ public final class ManagedSlices {
         .toList();
   }
 
-  /// Returns labels with those by which the slices of a Service are found.
+  /// Returns `labels` and the two by which the slices of a Service are found.
   public static ObjectValue label(ObjectValue labels, String manager, String service) {
     return labels.with(SERVICE_NAME, Value.of(service)).with(MANAGED_BY, Value.of(manager));
   }
@@ -83,7 +85,7 @@ public final class ManagedSlices {
     try {
       var _ = client.create(RESOURCE, ObjectMeta.namespace(slice), slice);
     } catch (ApiFailure e) {
-      if (!Refusals.isNamespaceTerminating(e)) {
+      if (!ApiFailures.isNamespaceTerminating(e)) {
         throw e;
       }
     }
@@ -107,7 +109,7 @@ public final class ManagedSlices {
     try {
       client.delete(RESOURCE, ObjectMeta.key(slice), ObjectValue.empty());
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
     }

@@ -7,7 +7,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// The states of nodes.
+/// Reads the state of nodes.
 public final class Nodes {
   public static final GroupVersionResource RESOURCE = GroupVersionResource.core("nodes");
 
@@ -27,7 +27,7 @@ public final class Nodes {
     return Conditions.isTrue(node, "Ready");
   }
 
-  /// Returns what Events need to know of a node.
+  /// Returns a node with only the fields that Events about it need.
   public static ObjectValue reference(ObjectValue node) {
     return ObjectValue.builder()
         .put("apiVersion", "v1")

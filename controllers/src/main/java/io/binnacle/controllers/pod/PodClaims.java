@@ -29,7 +29,7 @@ public final class PodClaims {
     return of(pod).stream().map(ObjectKey::toString).toList();
   }
 
-  /// Returns the claims of a pod's volumes, also those that are made for its ephemeral volumes.
+  /// Returns the claims of a pod's volumes, also those that are created for its ephemeral volumes.
   public static List<ObjectKey> of(ObjectValue pod) {
     List<ObjectKey> claims = new ArrayList<>();
     for (ObjectValue volume : FieldValues.objects(pod, "spec", "volumes")) {
@@ -46,14 +46,14 @@ public final class PodClaims {
         : volume.text("persistentVolumeClaim", "claimName");
   }
 
-  /// Returns the name of the claim that is made for an ephemeral volume of a pod.
+  /// Returns the name of the claim that is created for an ephemeral volume of a pod.
   public static String ephemeralClaimName(ObjectValue pod, ObjectValue volume) {
     return ObjectMeta.name(pod) + "-" + volume.text("name").orElse("");
   }
 
-  /// Whether a claim was made for an ephemeral volume of this pod: another one may have the name by
-  /// chance.
-  public static boolean wasMadeFor(ObjectValue pod, ObjectValue claim) {
+  /// Whether a claim was created for this pod. A user may have created another claim with the same
+  /// name.
+  public static boolean wasCreatedFor(ObjectValue pod, ObjectValue claim) {
     return OwnerReference.controllerOf(claim)
         .filter(owner -> owner.uid().equals(ObjectMeta.uid(pod)))
         .isPresent();

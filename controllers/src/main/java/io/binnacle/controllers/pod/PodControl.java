@@ -1,7 +1,7 @@
 package io.binnacle.controllers.pod;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -20,7 +20,7 @@ public record PodControl(ControllerClient client, ObjectValue owner) {
       client.recordEvent(
           owner, EventType.NORMAL, "SuccessfulCreate", "Created pod: " + ObjectMeta.name(created));
     } catch (ApiFailure e) {
-      if (Refusals.isNamespaceTerminating(e)) {
+      if (ApiFailures.isNamespaceTerminating(e)) {
         return;
       }
       client.recordEvent(
@@ -36,7 +36,7 @@ public record PodControl(ControllerClient client, ObjectValue owner) {
       client.recordEvent(
           owner, EventType.NORMAL, "SuccessfulDelete", "Deleted pod: " + ObjectMeta.name(pod));
     } catch (ApiFailure e) {
-      if (Refusals.isNotFound(e) || e.kind() == ErrorKind.CONFLICT) {
+      if (ApiFailures.isNotFound(e) || e.kind() == ErrorKind.CONFLICT) {
         return; // After a conflict another pod has the name.
       }
       client.recordEvent(

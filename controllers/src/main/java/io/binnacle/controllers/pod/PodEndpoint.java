@@ -27,7 +27,7 @@ public record PodEndpoint(ObjectValue service, ObjectValue pod) {
         .filter(_ -> pod.text("spec", "subdomain").equals(Optional.of(ObjectMeta.name(service))));
   }
 
-  /// Returns the port of the pod to which a port of the Service leads.
+  /// Returns the port of the pod to which a port of the Service forwards.
   ///
   /// @return empty if no container has a port with the name that the Service refers to
   public Optional<Long> targetPort(ObjectValue servicePort) {
@@ -39,7 +39,7 @@ public record PodEndpoint(ObjectValue service, ObjectValue pod) {
   }
 
   private Optional<Long> namedPort(String name, Optional<String> protocol) {
-    return Pods.lastingContainers(pod).stream()
+    return Pods.containersAndSidecars(pod).stream()
         .flatMap(container -> FieldValues.objects(container, "ports").stream())
         .filter(port -> port.text("name").equals(Optional.of(name)))
         .filter(port -> port.text("protocol").equals(protocol))

@@ -4,15 +4,19 @@ import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The states of pods, by upstream's definitions.
+/// Reads the state of pods, with upstream's definitions.
 public final class Pods {
   public static final GroupVersionResource RESOURCE = GroupVersionResource.core("pods");
   public static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Pod");
@@ -40,7 +44,7 @@ public final class Pods {
 
   /// Returns the containers that run as long as the pod: also the sidecars among its init
   /// containers.
-  public static List<ObjectValue> lastingContainers(ObjectValue pod) {
+  public static List<ObjectValue> containersAndSidecars(ObjectValue pod) {
     List<ObjectValue> containers = new ArrayList<>(FieldValues.objects(pod, "spec", "containers"));
     FieldValues.objects(pod, "spec", "initContainers").stream()
         .filter(init -> init.text("restartPolicy").equals(Optional.of("Always")))
@@ -67,5 +71,18 @@ public final class Pods {
             || readySince(pod)
                 .filter(since -> !since.plusSeconds(minReadySeconds).isAfter(now))
                 .isPresent());
+  }
+
+  /// Changes the status of a pod; fails if another pod has its name now.
+  ///
+  /// @param status the fields to change; conditions are merged by their types
+  public static void patchStatus(ObjectValue pod, ObjectValue status, ControllerClient client)
+      throws SpiException {
+    ObjectValue change =
+        ObjectValue.builder()
+            .put("metadata", ObjectValue.of("uid", Value.of(ObjectMeta.uid(pod))))
+            .put("status", status)
+            .build();
+    var _ = client.patch(RESOURCE, ObjectMeta.key(pod), "status", Patch.strategicMerge(change));
   }
 }

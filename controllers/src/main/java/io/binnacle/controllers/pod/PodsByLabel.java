@@ -21,11 +21,12 @@ public final class PodsByLabel {
   }
 
   private static List<String> labelsOf(ObjectValue pod) {
-    return textsOf(ObjectMeta.namespace(pod), ObjectMeta.labels(pod));
+    return indexValues(ObjectMeta.namespace(pod), ObjectMeta.labels(pod));
   }
 
-  /// Returns a text for each label, by which a namespace's objects with the label are found.
-  static List<String> textsOf(String namespace, ObjectValue labels) {
+  /// Returns an index value for each label, by which the objects of a namespace with this label are
+  /// found.
+  static List<String> indexValues(String namespace, ObjectValue labels) {
     List<String> texts = new ArrayList<>();
     for (String name : labels.names()) {
       labels.text(name).ifPresent(value -> texts.add(namespace + "/" + name + "=" + value));
@@ -37,7 +38,7 @@ public final class PodsByLabel {
   ///
   /// @param labels some labels that all these pods have; may be empty
   public List<ObjectValue> select(String namespace, ObjectValue labels, LabelSelector selector) {
-    List<String> texts = textsOf(namespace, labels);
+    List<String> texts = indexValues(namespace, labels);
     List<ObjectValue> candidates =
         texts.isEmpty() ? pods.list(namespace) : byLabel.get(texts.getFirst());
     return candidates.stream().filter(selector::selects).toList();

@@ -32,7 +32,7 @@ public final class ServicePods {
   }
 
   private static List<String> firstSelectedLabel(ObjectValue service) {
-    return PodsByLabel.textsOf(ObjectMeta.namespace(service), selector(service)).stream()
+    return PodsByLabel.indexValues(ObjectMeta.namespace(service), selector(service)).stream()
         .limit(1)
         .toList();
   }
@@ -41,14 +41,15 @@ public final class ServicePods {
     return service.object("spec", "selector").orElse(ObjectValue.empty());
   }
 
-  /// Whether a Service gets its endpoints from pods. Those of others are made by their users.
+  /// Whether a Service gets its endpoints from pods. Users create the endpoints of other Services
+  /// themselves.
   public static boolean selectsPods(ObjectValue service) {
     return !selector(service).isEmpty()
         && !service.text("spec", "type").equals(Optional.of("ExternalName"));
   }
 
-  /// Returns labels with one that tells whether a Service has no address of its own, so that
-  /// kube-proxy can leave its endpoints out.
+  /// Adds a label to the endpoints of a headless Service, so that kube-proxy can ignore them, and
+  /// removes it from others.
   public static ObjectValue labelHeadless(ObjectValue labels, ObjectValue service) {
     boolean isHeadless =
         service
@@ -80,14 +81,15 @@ public final class ServicePods {
 
   /// Returns the Services that select a pod.
   public List<ObjectKey> servicesOf(ObjectValue pod) {
-    return PodsByLabel.textsOf(ObjectMeta.namespace(pod), ObjectMeta.labels(pod)).stream()
+    return PodsByLabel.indexValues(ObjectMeta.namespace(pod), ObjectMeta.labels(pod)).stream()
         .flatMap(label -> servicesByLabel.get(label).stream())
         .filter(service -> LabelSelector.ofLabels(selector(service)).selects(pod))
         .map(ObjectMeta::key)
         .toList();
   }
 
-  /// What the endpoints of Services depend on. Kubelets update pods much more often.
+  /// The parts of a pod that the endpoints of Services depend on. Kubelets often update other
+  /// parts.
   private record EndpointState(
       String uid,
       ObjectValue labels,

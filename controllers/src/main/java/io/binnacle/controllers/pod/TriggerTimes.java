@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Remembers when pods became ready or unready, to tell since when the endpoints of a Service have
-/// been out of date. By this time kube-proxy measures how long it takes until traffic follows.
-/// Thread-safe; one thread at a time for each Service.
+/// Records when pods became ready or unready, to find the time since which the endpoints of a
+/// Service have been out of date. kube-proxy computes from this time how long it took to apply a
+/// change. Thread-safe; one thread at a time for each Service.
 public final class TriggerTimes {
   /// The annotation of the endpoints that has this time.
   public static final String ANNOTATION = "endpoints.kubernetes.io/last-change-trigger-time";

@@ -1,4 +1,4 @@
-/// The states of pods, and pods from templates.
+/// What several controllers need of pods, nodes, and the endpoints of Services.
 @NullMarked
 package io.binnacle.controllers.pod;
 

@@ -15,7 +15,7 @@ final class EndedPods {
   private static final String ENDED = "ended";
   private static final Function<ObjectValue, List<String>> STATE = EndedPods::stateOf;
 
-  /// Pods that a kubelet has evicted come first: they are replaced, and of no use to anybody.
+  /// Pods that a kubelet has evicted come first, since their workloads have replaced them.
   private static final Comparator<ObjectValue> ORDER =
       Comparator.comparing((ObjectValue pod) -> !isEvicted(pod))
           .thenComparing(pod -> ObjectMeta.created(pod).orElse(Instant.EPOCH))

@@ -16,17 +16,17 @@ import java.util.Optional;
 record ForcedDeletion(ControllerClient client, Clock clock) {
   private static final int NOT_FOUND = 404;
 
-  /// Deletes a pod, unless it is gone. One that has not ended fails before: nobody else will say
-  /// so, and its workload must replace it.
+  /// Deletes a pod, if it still exists. If it has not ended, its phase is first set to `Failed`,
+  /// since no kubelet will do this and its workload must replace it.
   ///
   /// @param disruption why it is deleted, if the cause lies outside of the pod
   void delete(ObjectValue pod, Optional<Disruption> disruption) throws SpiException {
-    if (isDeleted(pod)) {
+    if (waitsForFinalizers(pod)) {
       return;
     }
     try {
       if (!Pods.hasEnded(pod)) {
-        Disruption.patchStatus(pod, failure(pod, disruption), client);
+        Pods.patchStatus(pod, failure(pod, disruption), client);
       }
       client.delete(
           Pods.RESOURCE,
@@ -42,8 +42,9 @@ record ForcedDeletion(ControllerClient client, Clock clock) {
     }
   }
 
-  /// Whether only finalizers keep the pod, so that another deletion would change nothing.
-  private static boolean isDeleted(ObjectValue pod) {
+  /// Whether the pod has been deleted and exists only because of its finalizers, so that another
+  /// deletion would change nothing.
+  private static boolean waitsForFinalizers(ObjectValue pod) {
     return Pods.hasEnded(pod)
         && pod.integer("metadata", "deletionGracePeriodSeconds").equals(Optional.of(0L));
   }

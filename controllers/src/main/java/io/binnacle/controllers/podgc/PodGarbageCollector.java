@@ -27,12 +27,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes pods that no kubelet will ever delete: those of nodes that no longer exist or are out of
-/// service, those that were deleted before they had a node, and the oldest of too many ended ones.
+/// service, those that were deleted before they had a node, and the oldest ended pods when there
+/// are too many.
 final class PodGarbageCollector implements Controller {
   /// The key under which the ended pods are counted. No node can have this name.
   private static final ObjectKey ENDED_PODS = new ObjectKey("", "(ended pods)");
 
-  /// How soon they are counted after another one has ended. Many endings cause one count.
+  /// How long after the end of a pod they are counted, so that many of them are counted together.
   private static final Duration SOON = Duration.ofSeconds(1);
 
   private static final int MAX_CALLS = 500;
@@ -83,7 +84,7 @@ final class PodGarbageCollector implements Controller {
     return matters ? after.or(() -> before).map(ObjectMeta::key).stream().toList() : List.of();
   }
 
-  /// Whether an administrator has declared the node dead, and it does not prove the contrary.
+  /// Whether an administrator has tainted the node as out of service, and it is not ready.
   private static boolean isOutOfService(ObjectValue node) {
     return Taint.of(node).stream().anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE))
         && !Nodes.isReady(node);
@@ -99,7 +100,7 @@ final class PodGarbageCollector implements Controller {
     if (Pods.hasEnded(pod)
         && before.filter(Pods::hasEnded).isEmpty()
         && settings.terminatedPodGcThreshold() > 0) {
-      queue.ifPresent(known -> known.addAfter(ENDED_PODS, SOON));
+      queue.ifPresent(keys -> keys.addAfter(ENDED_PODS, SOON));
     }
     boolean isNewOnNode = !before.map(Pods::node).equals(Optional.of(Pods.node(pod)));
     return ObjectMeta.isBeingDeleted(pod) || (isNewOnNode && isOrphan(pod))
@@ -123,9 +124,12 @@ final class PodGarbageCollector implements Controller {
     } else if (key.namespace().isEmpty()) {
       podsByNode
           .on(key.name())
-          .forEach(pod -> queue.ifPresent(known -> known.add(ObjectMeta.key(pod))));
-    } else if (pods.get(key).isPresent()) {
-      return collect(pods.get(key).get(), client);
+          .forEach(pod -> queue.ifPresent(keys -> keys.add(ObjectMeta.key(pod))));
+    } else {
+      Optional<ObjectValue> pod = pods.get(key);
+      if (pod.isPresent()) {
+        return collect(pod.get(), client);
+      }
     }
     return new Result.Done();
   }

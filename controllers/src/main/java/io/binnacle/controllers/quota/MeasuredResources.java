@@ -1,5 +1,7 @@
 package io.binnacle.controllers.quota;
 
+import io.binnacle.admission.quota.Evaluator;
+import io.binnacle.admission.quota.EvaluatorRegistry;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -11,78 +13,73 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/// The resources that quotas limit. Those whose objects are only counted can be of any kind, so
-/// they are followed when the first quota names them. Thread-safe.
+/// The resources that quotas limit. Most are only counted and can be of any kind: they are watched
+/// from the time when a quota first names them. Thread-safe.
 final class MeasuredResources implements AutoCloseable {
   private static final Set<String> NEEDED_VERBS = Set.of("create", "delete", "list", "watch");
 
-  /// There are many Events, and they delete themselves.
-  private static final Set<String> IGNORED = Set.of("events", "events.events.k8s.io");
+  /// The resources of which more is measured than the number of objects.
+  private static final List<GroupVersionResource> IN_DETAIL =
+      List.of(
+          GroupVersionResource.core("pods"),
+          GroupVersionResource.core("services"),
+          GroupVersionResource.core("persistentvolumeclaims"),
+          new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims"));
 
   private final PluginContext context;
-  private final List<Measured> inDetail;
-  private final BiConsumer<String, Usage> deletions;
+  private final EvaluatorRegistry evaluators;
+  private final BiConsumer<String, Evaluator> deletions;
   private final Map<GroupVersionResource, ObjectReader.Following> followed = new HashMap<>();
 
   /// A resource and what is measured of its objects.
-  record Measured(GroupVersionResource resource, Usage usage) {}
+  record Measured(GroupVersionResource resource, Evaluator evaluator) {}
 
-  /// @param deletions called with the namespace and the usage of each deleted object that is only
-  ///   counted
-  MeasuredResources(PluginContext context, BiConsumer<String, Usage> deletions) {
+  /// @param deletions called with the namespace and the evaluator of each deleted object that is
+  ///   only counted
+  MeasuredResources(PluginContext context, BiConsumer<String, Evaluator> deletions) {
     this.context = context;
+    this.evaluators = new EvaluatorRegistry(context.clock());
     this.deletions = deletions;
-    this.inDetail =
-        List.of(
-            new Measured(GroupVersionResource.core("pods"), new PodUsage(context.clock())),
-            new Measured(GroupVersionResource.core("services"), new ServiceUsage()),
-            new Measured(
-                GroupVersionResource.core("persistentvolumeclaims"), new VolumeClaimUsage()),
-            new Measured(
-                new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims"),
-                new DeviceClaimUsage()));
   }
 
   /// Returns the resources of which more is measured than the number of objects.
   List<Measured> inDetail() {
-    return inDetail;
+    return IN_DETAIL.stream()
+        .map(resource -> new Measured(resource, evaluators.find(resource).orElseThrow()))
+        .toList();
   }
 
   /// Returns the resources that a quota limits.
   List<Measured> limitedBy(Quota quota) throws SpiException {
-    List<Measured> found = new ArrayList<>();
-    for (Measured measured : inDetail) {
-      if (!measured.usage().matchingResources(quota.limited()).isEmpty()) {
-        found.add(measured);
+    List<Measured> limited = new ArrayList<>();
+    for (Measured measured : inDetail()) {
+      if (quota.limits(measured.evaluator())) {
+        limited.add(measured);
       }
     }
     for (ApiResource resource : context.apiResources()) {
-      Usage count = ObjectCount.of(resource.address().qualifiedResource());
-      if (isCountable(resource) && !count.matchingResources(quota.limited()).isEmpty()) {
-        follow(resource.address(), count);
-        found.add(new Measured(resource.address(), count));
+      Optional<Evaluator> count =
+          isOnlyCounted(resource) ? evaluators.find(resource.address()) : Optional.empty();
+      if (count.filter(quota::limits).isPresent()) {
+        follow(resource.address(), count.get());
+        limited.add(new Measured(resource.address(), count.get()));
       }
     }
-    return found;
+    return limited;
   }
 
-  private boolean isCountable(ApiResource resource) {
+  private boolean isOnlyCounted(ApiResource resource) {
     return resource.namespaced()
         && resource.verbs().containsAll(NEEDED_VERBS)
-        && !IGNORED.contains(resource.address().qualifiedResource())
-        && inDetail.stream()
-            .noneMatch(
-                measured ->
-                    measured
-                        .resource()
-                        .qualifiedResource()
-                        .equals(resource.address().qualifiedResource()));
+        && !evaluators.canUpdateChangeUsage(resource.address());
   }
 
-  private synchronized void follow(GroupVersionResource resource, Usage count) throws SpiException {
+  private synchronized void follow(GroupVersionResource resource, Evaluator count)
+      throws SpiException {
     if (!followed.containsKey(resource)) {
       followed.put(resource, context.objects().follow(resource, new Observer(count)));
     }
@@ -90,9 +87,9 @@ final class MeasuredResources implements AutoCloseable {
 
   /// Reports deletions. New objects have been counted when they were admitted.
   private final class Observer implements ObjectReader.Observer {
-    private final Usage count;
+    private final Evaluator count;
 
-    Observer(Usage count) {
+    Observer(Evaluator count) {
       this.count = count;
     }
 

@@ -1,11 +1,9 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.admission.ResourceList;
+import io.binnacle.admission.quota.Evaluator;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 
 /// A ResourceQuota.
@@ -16,8 +14,13 @@ record Quota(ObjectValue stored) {
   }
 
   /// Returns the names of the limited resources.
-  Set<String> limited() {
+  Set<String> limitedNames() {
     return Set.copyOf(hard().names());
+  }
+
+  /// Whether the quota limits something that an evaluator measures.
+  boolean limits(Evaluator evaluator) {
+    return !evaluator.matchingResources(limitedNames()).isEmpty();
   }
 
   private ObjectValue hard() {
@@ -31,28 +34,19 @@ record Quota(ObjectValue stored) {
   }
 
   /// Returns what an object uses of this quota.
-  ResourceList usedBy(ObjectValue object, Usage usage) {
-    return scopes().stream().allMatch(scope -> usage.matchesScope(scope, object))
-        ? usage.of(object).only(limited())
+  ResourceList usedBy(ObjectValue object, Evaluator evaluator) {
+    return evaluator.matchesScopes(stored, object)
+        ? evaluator.usage(object).only(limitedNames())
         : ResourceList.none();
-  }
-
-  private List<QuotaScope> scopes() {
-    List<QuotaScope> scopes = new ArrayList<>();
-    for (Value name : stored.items("spec", "scopes")) {
-      scopes.add(QuotaScope.named(name));
-    }
-    FieldValues.objects(stored, "spec", "scopeSelector", "matchExpressions")
-        .forEach(expression -> scopes.add(QuotaScope.of(expression)));
-    return scopes;
   }
 
   /// Returns the ResourceQuota with its new usage; the same object if nothing has changed.
   ///
-  /// @param measured the usage of the resources that could be measured; the others keep theirs
+  /// @param measured the usage of the resources that could be measured; that of others stays as it
+  ///   is
   ObjectValue withUsage(ResourceList measured) {
     ResourceList before = ResourceList.at(stored, "status", "used");
-    ResourceList used = before.only(limited());
+    ResourceList used = before.only(limitedNames());
     for (String name : measured.names()) {
       used = used.with(name, measured.quantity(name));
     }

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.quota;
 
+import io.binnacle.admission.ResourceList;
+import io.binnacle.admission.quota.Evaluator;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.quota.MeasuredResources.Measured;
 import io.binnacle.spi.Lifecycle;
@@ -25,13 +27,16 @@ import java.util.Optional;
 final class ResourceQuotaController implements Controller, Lifecycle {
   private static final GroupVersionResource QUOTAS = GroupVersionResource.core("resourcequotas");
 
-  /// Objects are often deleted in numbers; their quota is then computed once for many of them.
+  /// Many objects are often deleted at once: after this delay the usage is computed once for all of
+  /// them.
   private static final Duration REPLENISHMENT_DELAY = Duration.ofMillis(100);
 
-  /// A changed usage is checked soon: objects that were being created have not been counted.
+  /// After a change the usage is computed again soon, since objects may have been created
+  /// meanwhile.
   private static final Duration CHECK_AFTER_CHANGE = Duration.ofSeconds(1);
 
-  /// Admission also adds what objects would use that are not created in the end.
+  /// Admission also adds the usage of objects whose creation fails later, so it is computed again
+  /// regularly.
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
 
   private final Informer quotas;
@@ -44,8 +49,8 @@ final class ResourceQuotaController implements Controller, Lifecycle {
   }
 
   @Override
-  public void setQueue(ReconcileQueue own) {
-    queue = Optional.of(own);
+  public void setQueue(ReconcileQueue queue) {
+    this.queue = Optional.of(queue);
   }
 
   @Override
@@ -70,36 +75,36 @@ final class ResourceQuotaController implements Controller, Lifecycle {
           new ChangeTrigger(
               measured.resource(),
               (before, after) -> {
-                before.ifPresent(object -> replenish(object, after, measured.usage()));
+                before.ifPresent(object -> replenish(object, after, measured.evaluator()));
                 return List.of();
               }));
     }
     return triggers;
   }
 
-  /// Queues the quotas of which an object now uses another amount.
-  private void replenish(ObjectValue before, Optional<ObjectValue> after, Usage usage) {
+  /// Queues the quotas of which a changed object uses more or less than before.
+  private void replenish(ObjectValue before, Optional<ObjectValue> after, Evaluator evaluator) {
     for (ObjectValue stored : quotas.list(ObjectMeta.namespace(before))) {
       Quota quota = new Quota(stored);
-      ResourceList used = quota.usedBy(before, usage);
-      ResourceList uses =
-          after.map(object -> quota.usedBy(object, usage)).orElse(ResourceList.none());
-      if (!used.hasEqualQuantities(uses)) {
+      ResourceList usageBefore = quota.usedBy(before, evaluator);
+      ResourceList usageAfter =
+          after.map(object -> quota.usedBy(object, evaluator)).orElse(ResourceList.none());
+      if (!usageBefore.hasEqualQuantities(usageAfter)) {
         computeSoon(stored);
       }
     }
   }
 
-  private void replenish(String namespace, Usage usage) {
+  private void replenish(String namespace, Evaluator evaluator) {
     for (ObjectValue quota : quotas.list(namespace)) {
-      if (!usage.matchingResources(new Quota(quota).limited()).isEmpty()) {
+      if (new Quota(quota).limits(evaluator)) {
         computeSoon(quota);
       }
     }
   }
 
   private void computeSoon(ObjectValue quota) {
-    queue.ifPresent(own -> own.addAfter(ObjectMeta.key(quota), REPLENISHMENT_DELAY));
+    queue.ifPresent(keys -> keys.addAfter(ObjectMeta.key(quota), REPLENISHMENT_DELAY));
   }
 
   @Override
@@ -122,7 +127,7 @@ final class ResourceQuotaController implements Controller, Lifecycle {
 
   /// Returns the usage of all resources that can be read.
   ///
-  /// @param failures receives the reasons why others cannot
+  /// @param failures receives the errors of the others
   private ResourceList measure(Quota quota, ControllerClient client, List<SpiException> failures)
       throws SpiException {
     ResourceList sum = ResourceList.none();
@@ -139,11 +144,11 @@ final class ResourceQuotaController implements Controller, Lifecycle {
   private static ResourceList measure(Quota quota, Measured measured, ControllerClient client)
       throws SpiException {
     ResourceList sum = ResourceList.none();
-    for (String name : measured.usage().matchingResources(quota.limited())) {
+    for (String name : measured.evaluator().matchingResources(quota.limitedNames())) {
       sum = sum.with(name, Quantity.ZERO);
     }
     for (ObjectValue object : client.list(measured.resource(), quota.namespace())) {
-      sum = sum.plus(quota.usedBy(object, measured.usage()));
+      sum = sum.plus(quota.usedBy(object, measured.evaluator()));
     }
     return sum;
   }

@@ -5,7 +5,7 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 
-/// A kind that keeps a number of equal pods.
+/// A kind whose objects keep a number of identical pods: ReplicaSet or ReplicationController.
 ///
 /// @param alias an older name of its controller
 /// @param serviceAccount the account as which upstream's controller acts

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.replicaset;
 
 import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.controllers.meta.ObjectClaims;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodControl;
@@ -26,21 +26,22 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the number of pods that a ReplicaSet or ReplicationController asks for.
+/// Creates and deletes pods, so that each ReplicaSet or ReplicationController has as many as its
+/// `spec.replicas` says.
 final class ReplicaSetController implements Controller {
   /// The maximum number of pods that one reconciliation creates or deletes.
   private static final int MAX_CHANGES = 500;
 
   private final ReplicaKind kind;
   private final Informer owners;
-  private final ObjectClaims claims;
+  private final ControllerRefManager refManager;
   private final Clock clock;
 
   ReplicaSetController(ReplicaKind kind, PluginContext context) {
     this.kind = kind;
     this.owners = context.informer(kind.resource());
-    this.claims =
-        new ObjectClaims(
+    this.refManager =
+        new ControllerRefManager(
             kind.resource(), kind.kind(), Pods.RESOURCE, context.informer(Pods.RESOURCE));
     this.clock = context.clock();
   }
@@ -48,21 +49,22 @@ final class ReplicaSetController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        ChangeTrigger.of(Trigger.self(kind.resource())), claims.trigger(owners, kind::selectorOf));
+        ChangeTrigger.of(Trigger.self(kind.resource())),
+        refManager.trigger(owners, kind::selectorOf));
   }
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client)
       throws SpiException, InterruptedException {
-    Optional<ObjectValue> found = owners.get(key);
-    if (found.isEmpty()) {
+    Optional<ObjectValue> stored = owners.get(key);
+    if (stored.isEmpty()) {
       return new Result.Done();
     }
-    ObjectValue owner = found.get();
+    ObjectValue owner = stored.get();
     LabelSelector selector = kind.selectorOf(owner);
     // Pods that have ended or are being deleted keep the owner that they have, or none.
     List<ObjectValue> claimed =
-        claims.claim(
+        refManager.claim(
             owner,
             pod ->
                 Pods.isActive(pod)
@@ -136,7 +138,7 @@ final class ReplicaSetController implements Controller {
                         && OwnerReference.controllerOf(other)
                             .map(OwnerReference::uid)
                             .equals(deployment)))
-        .flatMap(related -> claims.controlledBy(related).stream())
+        .flatMap(related -> refManager.controlledBy(related).stream())
         .toList();
   }
 }

@@ -22,7 +22,7 @@ record ReplicaStatus(ObjectValue owner, List<ObjectValue> active, Instant now) {
   /// @param terminating how many of its pods are being deleted
   /// @param failure why pods could not be created or deleted
   ObjectValue update(ReplicaKind kind, int terminating, Optional<SpiException> failure) {
-    LabelSelector template =
+    LabelSelector templateLabels =
         LabelSelector.of(
             Optional.of(
                 ObjectValue.of(
@@ -32,7 +32,7 @@ record ReplicaStatus(ObjectValue owner, List<ObjectValue> active, Instant now) {
                         .orElse(ObjectValue.empty()))));
     ObjectValue.Builder status = ObjectValue.builder();
     status.put("replicas", active.size());
-    put(status, "fullyLabeledReplicas", active.stream().filter(template::selects).count());
+    put(status, "fullyLabeledReplicas", active.stream().filter(templateLabels::selects).count());
     put(status, "readyReplicas", active.stream().filter(Pods::isReady).count());
     put(
         status,

@@ -8,7 +8,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
-/// A ResourceClaim that is made from a template for one pod.
+/// A ResourceClaim that is created from a template for one pod.
 final class GeneratedClaim {
   /// The annotation that names the entry in `spec.resourceClaims` of the pod.
   private static final String ENTRY = "resource.kubernetes.io/pod-claim-name";
@@ -18,7 +18,7 @@ final class GeneratedClaim {
 
   private GeneratedClaim() {}
 
-  /// Returns the name of the pod's entry for which a claim was made; empty for other claims.
+  /// Returns the name of the pod's entry for which a claim was created; empty for other claims.
   static Optional<String> entryOf(ObjectValue claim) {
     return ObjectMeta.annotation(claim, ENTRY);
   }
@@ -30,7 +30,12 @@ final class GeneratedClaim {
             .orElse(ObjectValue.empty())
             .with(ENTRY, Value.of(entry));
     OwnerReference owner =
-        new OwnerReference(Pods.KIND, ObjectMeta.name(pod), ObjectMeta.uid(pod), true, false);
+        new OwnerReference(
+            Pods.KIND,
+            ObjectMeta.name(pod),
+            ObjectMeta.uid(pod),
+            /* isController= */ true,
+            /* blocksDeletion= */ false);
     ObjectValue.Builder metadata =
         ObjectValue.builder()
             .put("generateName", namePrefix(ObjectMeta.name(pod), entry))
@@ -46,7 +51,7 @@ final class GeneratedClaim {
   }
 
   /// Returns the beginning of the claim's name. Both parts of a long one are shortened, so that
-  /// people still recognize them.
+  /// users still recognize them.
   static String namePrefix(String pod, String entry) {
     String prefix = pod + "-" + entry + "-";
     int length = prefix.length();

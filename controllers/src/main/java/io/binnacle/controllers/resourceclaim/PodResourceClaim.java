@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// An entry of a pod's `spec.resourceClaims`, with what the pod's status says about it.
+/// An entry of a pod's `spec.resourceClaims`, together with its entry in the pod's status.
 ///
 /// @param name the name of the entry
-/// @param template the template from which the ResourceClaim is made; empty if a user creates it
-/// @param claim the name of the ResourceClaim, as far as it is known
-/// @param isUnneeded whether the status says that the pod needs no ResourceClaim after all
+/// @param template the template from which the ResourceClaim is created; empty if a user creates it
+/// @param claim the name of the ResourceClaim; empty if there is none yet
+/// @param isUnneeded whether the status says that no ResourceClaim is needed for the entry
 record PodResourceClaim(
     String name, Optional<String> template, Optional<String> claim, boolean isUnneeded) {
 
@@ -28,18 +28,19 @@ record PodResourceClaim(
     String name = entry.text("name").orElse("");
     Optional<String> template = entry.text("resourceClaimTemplateName");
     if (template.isEmpty()) {
-      return new PodResourceClaim(name, template, entry.text("resourceClaimName"), false);
+      return new PodResourceClaim(
+          name, template, entry.text("resourceClaimName"), /* isUnneeded= */ false);
     }
     Optional<ObjectValue> status =
         FieldValues.objects(pod, "status", "resourceClaimStatuses").stream()
-            .filter(known -> known.text("name").equals(Optional.of(name)))
+            .filter(created -> created.text("name").equals(Optional.of(name)))
             .findFirst();
-    Optional<String> claim = status.flatMap(known -> known.text("resourceClaimName"));
+    Optional<String> claim = status.flatMap(created -> created.text("resourceClaimName"));
     return new PodResourceClaim(name, template, claim, status.isPresent() && claim.isEmpty());
   }
 
-  /// Returns the keys of all ResourceClaims of a pod that are known, also of the one that the
-  /// scheduler has made for extended resources.
+  /// Returns the keys of the ResourceClaims of a pod, including the one that the scheduler has
+  /// created for extended resources.
   static List<ObjectKey> keysOf(ObjectValue pod) {
     List<String> names = new ArrayList<>();
     of(pod).forEach(entry -> entry.claim().ifPresent(names::add));

@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Gives pods their ResourceClaims, and takes them away when the pods have ended.
+/// Creates the ResourceClaims of pods from templates, and releases the claims of pods that have
+/// ended.
 ///
-/// Its keys are those of ResourceClaims, and those of pods with a prefix that no name can have.
+/// It reconciles ResourceClaims and pods. The keys of pods have a prefix that no name can have.
 final class ResourceClaimController implements Controller {
   static final GroupVersionResource CLAIMS =
       new GroupVersionResource("resource.k8s.io", "v1", "resourceclaims");
@@ -37,7 +38,7 @@ final class ResourceClaimController implements Controller {
   private final Informer claims;
   private final Informer.Index podsByClaim;
   private final Informer.Index podsByTemplate;
-  private final PodClaimCreation creation;
+  private final ResourceClaimCreation creation;
   private final ResourceClaimRelease release;
 
   ResourceClaimController(PluginContext context) {
@@ -45,7 +46,7 @@ final class ResourceClaimController implements Controller {
     claims = context.informer(CLAIMS);
     podsByClaim = pods.index(CLAIMS_OF_POD);
     podsByTemplate = pods.index(TEMPLATES_OF_POD);
-    creation = new PodClaimCreation(claims, context.informer(TEMPLATES));
+    creation = new ResourceClaimCreation(claims, context.informer(TEMPLATES));
     release = new ResourceClaimRelease(pods);
   }
 
@@ -64,13 +65,14 @@ final class ResourceClaimController implements Controller {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        new ChangeTrigger(Pods.RESOURCE, ResourceClaimController::podAndClaims),
+        new ChangeTrigger(Pods.RESOURCE, ResourceClaimController::podOrClaims),
         ChangeTrigger.of(new Trigger(CLAIMS, this::claimAndPods)),
         ChangeTrigger.of(new Trigger(TEMPLATES, template -> podKeys(podsByTemplate, template))));
   }
 
-  /// Returns a pod that uses ResourceClaims; when it no longer needs them, the claims as well.
-  private static Collection<ObjectKey> podAndClaims(
+  /// Returns the key of a pod that uses ResourceClaims, or those of the claims if the pod no longer
+  /// needs them.
+  private static Collection<ObjectKey> podOrClaims(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     ObjectValue pod = after.or(() -> before).orElseThrow();
     List<ObjectKey> keys = new ArrayList<>();

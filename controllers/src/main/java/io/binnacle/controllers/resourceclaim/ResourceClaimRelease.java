@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// Removes the reservations of pods that have ended from ResourceClaims, frees the devices after
-/// the last one, and deletes claims that were made for such a pod.
+/// the last one, and deletes claims that were created for such a pod.
 final class ResourceClaimRelease {
   private static final GroupVersionResource CLAIMS = ResourceClaimController.CLAIMS;
 
-  /// The scheduler sets it before it allocates devices.
+  /// The scheduler sets this finalizer before it allocates devices.
   private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
   private final Informer pods;
@@ -41,14 +41,14 @@ final class ResourceClaimRelease {
     }
     boolean isFreed = remaining.size() < reservations.size();
     if (isFreed || (remaining.isEmpty() && ObjectMeta.isBeingDeleted(claim))) {
-      free(claim, remaining, client);
+      saveReservations(claim, remaining, client);
     }
     if (remaining.isEmpty() && !ObjectMeta.isBeingDeleted(claim) && isForEndedPod(claim)) {
       client.delete(CLAIMS, ObjectMeta.key(claim), ObjectValue.empty());
     }
   }
 
-  /// Whether a consumer still needs a claim. Only those that are pods are known here.
+  /// Whether a consumer still needs a claim. This is assumed of consumers that are not pods.
   private boolean isNeeded(String namespace, ObjectValue reservation, ControllerClient client)
       throws SpiException {
     if (!reservation.text("apiGroup").orElse("").isEmpty()
@@ -57,18 +57,18 @@ final class ResourceClaimRelease {
     }
     ObjectKey key = new ObjectKey(namespace, reservation.text("name").orElse(""));
     Optional<String> uid = reservation.text("uid");
-    Optional<ObjectValue> known =
+    Optional<ObjectValue> cached =
         pods.get(key).filter(pod -> uid.equals(Optional.of(ObjectMeta.uid(pod))));
     // A new pod may not have reached the informer yet, which may still have one of the same name.
-    Optional<ObjectValue> pod = known.isPresent() ? known : client.fetch(Pods.RESOURCE, key, "");
+    Optional<ObjectValue> pod = cached.isPresent() ? cached : client.fetch(Pods.RESOURCE, key, "");
     return pod.filter(found -> uid.equals(Optional.of(ObjectMeta.uid(found))))
         .filter(found -> !PodResourceClaim.isDone(found))
         .isPresent();
   }
 
-  /// Saves the remaining reservations. Without any, the devices are available to other claims.
-  private static void free(ObjectValue claim, List<Value> remaining, ControllerClient client)
-      throws SpiException {
+  /// Saves the remaining reservations. If there are none, the devices are freed for other claims.
+  private static void saveReservations(
+      ObjectValue claim, List<Value> remaining, ControllerClient client) throws SpiException {
     boolean isProtected = Finalizers.has(claim, FINALIZER);
     ObjectValue changed =
         remaining.isEmpty()
@@ -83,8 +83,8 @@ final class ResourceClaimRelease {
     }
   }
 
-  /// Whether a claim was made for a pod that will never need it again. The garbage collector
-  /// deletes the claims of deleted pods.
+  /// Whether a claim was created for a pod that has ended. The garbage collector deletes the claims
+  /// of deleted pods.
   private boolean isForEndedPod(ObjectValue claim) {
     Optional<OwnerReference> owner =
         OwnerReference.controllerOf(claim).filter(found -> found.kind().equals(Pods.KIND));

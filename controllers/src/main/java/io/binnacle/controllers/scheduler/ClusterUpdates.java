@@ -26,11 +26,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Brings what the scheduler knows up to date with the changes of objects, and retries the pods
-/// that they could help. Not thread-safe.
+/// Applies changes of objects to the [Cluster] and the [SchedulingQueue], and retries the pods that
+/// may be schedulable after them. Not thread-safe.
 ///
-/// @param binding the pods whose assignment is being written, by their uids
-/// @param wakeUps gets the keys of the pods for which a worker is needed
+/// @param binding the pods whose binding to a node is being written, by their uids
+/// @param wakeUps receives the keys of pods, each of which wakes a worker
 record ClusterUpdates(
     Map<String, Profile> profiles,
     Cluster cluster,
@@ -71,7 +71,7 @@ record ClusterUpdates(
         .map(ObjectMeta::uid)
         .filter(replaced -> !replaced.equals(uid))
         .ifPresent(this::removePod);
-    Optional<ObjectValue> current = change.after().filter(pod -> !isOver(pod));
+    Optional<ObjectValue> current = change.after().filter(pod -> !needsNoNode(pod));
     if (current.isEmpty()) {
       removePod(uid);
     } else if (Pods.node(current.get()).isEmpty()) {
@@ -82,8 +82,8 @@ record ClusterUpdates(
     }
   }
 
-  /// Whether a pod has ended, or is being deleted and can get no node any more.
-  private static boolean isOver(ObjectValue pod) {
+  /// Whether a pod has ended, or is being deleted before it has a node.
+  private static boolean needsNoNode(ObjectValue pod) {
     return Pods.hasEnded(pod) || (ObjectMeta.isBeingDeleted(pod) && Pods.node(pod).isEmpty());
   }
 
@@ -94,7 +94,8 @@ record ClusterUpdates(
     unassign(uid);
   }
 
-  /// Takes back the promise of a node, if the pod has one: others may have room there now.
+  /// Clears the nominated node of a pod, if it has one, and retries the pods that may fit there
+  /// now.
   void endNomination(String uid) {
     Optional<PodInfo> nominated = cluster.nominations().remove(uid);
     if (nominated.isPresent()) {
@@ -117,13 +118,13 @@ record ClusterUpdates(
     binding.remove(pod.uid());
     var _ = cluster.nominations().remove(pod.uid());
     cluster.put(pod);
-    if (before.isEmpty() || differ(before.get(), pod)) {
+    if (before.isEmpty() || affectsOthers(before.get(), pod)) {
       retry(new ClusterChange.OfPod(before, Optional.of(pod)));
     }
   }
 
-  /// Whether something has changed that matters to other pods.
-  private static boolean differ(PodInfo before, PodInfo after) {
+  /// Whether a pod has changed in a way that matters to other pods.
+  private static boolean affectsOthers(PodInfo before, PodInfo after) {
     return !before.labels().equals(after.labels())
         || !before.requests().equals(after.requests())
         || before.isBeingDeleted() != after.isBeingDeleted();
@@ -151,51 +152,52 @@ record ClusterUpdates(
       }
     } else {
       queue.update(pod);
-      if (isReconsidered(before.get(), pod)) {
+      if (mayBeSchedulable(before.get(), pod)) {
         retry(new ClusterChange.OfPod(before, Optional.of(pod)));
       }
     }
   }
 
-  /// Whether something has changed that matters to the waiting pod itself.
-  private static boolean isReconsidered(PodInfo before, PodInfo after) {
-    return differ(before, after)
+  /// Whether a waiting pod has changed so that it may be schedulable now.
+  private static boolean mayBeSchedulable(PodInfo before, PodInfo after) {
+    return affectsOthers(before, after)
         || !before.tolerations().equals(after.tolerations())
-        || !madeClaims(before).equals(madeClaims(after));
+        || !createdClaims(before).equals(createdClaims(after));
   }
 
-  /// Returns the names of the ResourceClaims that were made for a pod.
-  private static List<Value> madeClaims(PodInfo pod) {
+  /// Returns the ResourceClaims that were created for a pod from templates.
+  private static List<Value> createdClaims(PodInfo pod) {
     return pod.object().items("status", "resourceClaimStatuses");
   }
 
-  /// Gives back what was reserved for a pod that does not get its node, and has the pods tried
-  /// again that could not have it.
+  /// Releases what plugins have reserved for a pod that does not get its node, and retries the pods
+  /// that these plugins have rejected.
   void release(List<PreBind> work) {
     work.forEach(PreBind::release);
     Set<String> plugins = work.stream().map(PreBind::plugin).collect(Collectors.toSet());
     retryIf(queued -> !Collections.disjoint(queued.rejectedBy(), plugins));
   }
 
-  /// Retries the pods that a change could help.
+  /// Retries the pods that may be schedulable after a change.
   private void retry(ClusterChange change) {
-    retryIf(queued -> isHelped(queued, change));
+    retryIf(queued -> mayBeSchedulableAfter(change, queued));
   }
 
-  private void retryIf(Predicate<QueuedPod> isHelped) {
+  private void retryIf(Predicate<QueuedPod> condition) {
     if (queue.hasUnschedulable()) {
-      queue.retry(isHelped, clock.instant()).forEach(queued -> wakeUps.add(queued.pod().key()));
+      queue.retry(condition, clock.instant()).forEach(queued -> wakeUps.add(queued.pod().key()));
     }
   }
 
-  private boolean isHelped(QueuedPod queued, ClusterChange change) {
+  private boolean mayBeSchedulableAfter(ClusterChange change, QueuedPod queued) {
     Set<String> rejectedBy = queued.rejectedBy();
     if (rejectedBy.isEmpty()) {
       return true;
     }
     Profile profile = Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
     for (SchedulingPlugin plugin : profile.filters()) {
-      if (rejectedBy.contains(plugin.name()) && plugin.mayHelp(queued.pod(), change)) {
+      if (rejectedBy.contains(plugin.name())
+          && plugin.mayBeSchedulableAfter(queued.pod(), change)) {
         return true;
       }
     }

@@ -11,14 +11,15 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
-/// Evicts pods that are less important than one that waits.
+/// Evicts the victims of preemption: pods with a lower priority than one that waits.
 record Evictions(PodStatusWriter statuses, ControllerClient client) {
   private static final int NOT_FOUND = 404;
 
   /// Another pod has the name by now.
   private static final int CONFLICT = 409;
 
-  /// Ends the victims gracefully, and breaks the promises made to less important pods.
+  /// Deletes the victims gracefully, and clears the nominated node of other pods with a lower
+  /// priority.
   void run(Step.Preempt step) throws SpiException, InterruptedException {
     for (PodInfo displaced : step.displaced()) {
       statuses.nominate(displaced, "", client);

@@ -16,7 +16,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes to the status of pods what was decided about them.
+/// Writes the results of scheduling to the status of pods.
 record PodStatusWriter(Clock clock) {
   private static final int NOT_FOUND = 404;
 
@@ -26,11 +26,11 @@ record PodStatusWriter(Clock clock) {
   private static final String SCHEDULED = "PodScheduled";
   private static final String NOMINATED_NODE = "nominatedNodeName";
 
-  /// Writes why a pod has no node. Does nothing if its status says so already.
+  /// Sets the condition `PodScheduled` to `False`. Does nothing if the status is the same already.
   ///
   /// @param reason `Unschedulable` or `SchedulerError`
-  /// @param nominatedNode the node that the pod is promised, empty for none
-  void explain(
+  /// @param nominatedNode the nominated node; empty for none
+  void markUnscheduled(
       PodInfo pod, String reason, String message, String nominatedNode, ControllerClient client)
       throws ApiFailure {
     ObjectValue change = change(pod, new Conditions.Condition(SCHEDULED, "False", reason, message));
@@ -40,7 +40,7 @@ record PodStatusWriter(Clock clock) {
     patch(pod, change, client);
   }
 
-  /// Writes which node a pod is promised.
+  /// Writes the nominated node of a pod.
   ///
   /// @param node empty for none
   void nominate(PodInfo pod, String node, ControllerClient client) throws ApiFailure {
@@ -53,7 +53,7 @@ record PodStatusWriter(Clock clock) {
     return node.isEmpty() ? NullValue.NULL : Value.of(node);
   }
 
-  /// Writes that a pod must make room for a more important one.
+  /// Writes that a pod is evicted for one with a higher priority.
   void markPreempted(PodInfo victim, String schedulerName, ControllerClient client)
       throws ApiFailure {
     patch(
@@ -73,8 +73,8 @@ record PodStatusWriter(Clock clock) {
     Optional<ObjectValue> before = Conditions.find(pod.object(), condition.type());
     String transition =
         before
-            .filter(known -> known.text("status").equals(Optional.of(condition.status())))
-            .flatMap(known -> known.text("lastTransitionTime"))
+            .filter(previous -> previous.text("status").equals(Optional.of(condition.status())))
+            .flatMap(previous -> previous.text("lastTransitionTime"))
             .orElseGet(() -> Timestamps.seconds(clock.instant()));
     ObjectValue after =
         ObjectValue.builder()

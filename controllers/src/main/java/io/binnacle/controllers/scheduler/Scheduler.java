@@ -25,15 +25,16 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
-/// Decides in memory which pod gets which node. Thread-safe: one decision is made at a time.
+/// Decides in memory which pod gets which node. Thread-safe: it schedules one pod at a time.
 ///
-/// Changes of objects are only noted when they happen, and applied before the next decision.
+/// Changes of objects are only queued when they happen, and applied before the next pod is
+/// scheduled.
 final class Scheduler {
   private final Map<String, Profile> profiles;
   private final Clock clock;
   private final ReconcileQueue wakeUps;
 
-  private final NotedChanges changes = new NotedChanges();
+  private final PendingChanges changes = new PendingChanges();
   private volatile boolean waitsForChanges;
 
   /// Guards everything below.
@@ -43,14 +44,14 @@ final class Scheduler {
   private final SchedulingQueue queue = new SchedulingQueue();
   private final NodeSearch search;
 
-  /// The pods whose assignment is being written, by their uids. The cluster has them already.
+  /// The pods whose binding is being written, by their uids. The cluster contains them already.
   private final Map<String, QueuedPod> binding = new HashMap<>();
 
   private final SuspendedSteps suspended = new SuspendedSteps();
   private final ClusterUpdates updates;
 
   /// @param profiles by their `schedulerName`
-  /// @param wakeUps gets the keys of the pods for which a worker is needed
+  /// @param wakeUps receives the keys of pods, each of which wakes a worker
   Scheduler(
       Map<String, Profile> profiles, Clock clock, RandomGenerator random, ReconcileQueue wakeUps) {
     this.profiles = Map.copyOf(profiles);
@@ -60,15 +61,15 @@ final class Scheduler {
     this.updates = new ClusterUpdates(this.profiles, cluster, queue, binding, wakeUps, clock);
   }
 
-  /// Notes a change. Never blocks.
+  /// Queues a change. Never blocks.
   ///
-  /// @return whether a worker must apply it soon, because it could help a pod, or because there are
-  ///   too many
-  boolean note(ObjectChange change) {
+  /// @return whether a worker must apply the changes soon, because they may make a pod schedulable,
+  ///   or because there are too many
+  boolean addChange(ObjectChange change) {
     return !changes.add(change) || waitsForChanges;
   }
 
-  /// Looks for a node for the most important pod that waits.
+  /// Looks for a node for the waiting pod with the highest priority.
   ///
   /// @return empty if no pod waits
   Optional<Step> next() throws InterruptedException {
@@ -77,32 +78,32 @@ final class Scheduler {
       changes.drainTo(updates::apply);
       Optional<Step> resumed =
           suspended.resume(
-              changes.countOfOthers(), clock.instant(), binding.keySet(), updates::release);
-      return resumed.isPresent() ? resumed : queue.poll(clock.instant()).map(this::decide);
+              changes.dependencyChanges(), clock.instant(), binding.keySet(), updates::release);
+      return resumed.isPresent() ? resumed : queue.poll(clock.instant()).map(this::schedule);
     } finally {
-      updateWaiting();
+      updateWaitsForChanges();
       lock.unlock();
     }
   }
 
-  private void updateWaiting() {
+  private void updateWaitsForChanges() {
     waitsForChanges = queue.hasUnschedulable() || !suspended.isEmpty();
   }
 
-  private Step decide(QueuedPod queued) {
+  private Step schedule(QueuedPod queued) {
     boolean isDecided = false;
     try {
       Profile profile = Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
       Step step =
           switch (search.search(queued.pod(), profile)) {
             case Decision.Fits(String node) -> assign(queued, node, profile);
-            case Decision.Unschedulable failure -> help(queued, failure, profile);
+            case Decision.Unschedulable failure -> runPostFilters(queued, failure, profile);
           };
       isDecided = true;
       return step;
     } finally {
       if (!isDecided) {
-        tryLater(queued);
+        retryLater(queued);
       }
     }
   }
@@ -119,23 +120,23 @@ final class Scheduler {
     } else {
       updates.endNomination(pod.uid());
     }
-    cluster.put(pod.on(node));
+    cluster.put(pod.assignedTo(node));
     binding.put(pod.uid(), queued);
-    return new Step.Bind(queued, node, List.copyOf(work), false);
+    return new Step.Bind(queued, node, List.copyOf(work), /* isResumed= */ false);
   }
 
-  private Step help(QueuedPod queued, Decision.Unschedulable failure, Profile profile) {
+  private Step runPostFilters(QueuedPod queued, Decision.Unschedulable failure, Profile profile) {
     String message = failure.diagnosis().message();
-    List<String> objections = new ArrayList<>();
+    List<String> reasons = new ArrayList<>();
     boolean endsNomination = cluster.size() == 0;
     if (cluster.size() > 0) {
-      for (PostFilter postFilter : profile.postFilters()) {
-        switch (postFilter.help(queued.pod(), failure, cluster)) {
+      for (PostFilter plugin : profile.postFilters()) {
+        switch (plugin.postFilter(queued.pod(), failure, cluster)) {
           case PostFilter.Result.Preempts(Victims victims) -> {
             return preempt(queued, failure, victims);
           }
-          case PostFilter.Result.Fails(String why, boolean ends) -> {
-            objections.add(why);
+          case PostFilter.Result.Fails(String reason, boolean ends) -> {
+            reasons.add(reason);
             endsNomination |= ends;
           }
         }
@@ -146,29 +147,31 @@ final class Scheduler {
       updates.endNomination(pod.uid());
     }
     queue.addUnschedulable(
-        endsNomination ? queued.with(pod.nominatedTo("")) : queued, failure.diagnosis().plugins());
-    return new Step.Explain(
+        endsNomination ? queued.with(pod.withNominatedNode("")) : queued,
+        failure.diagnosis().plugins());
+    return new Step.ReportUnschedulable(
         queued,
-        objections.isEmpty() ? message : message + " " + String.join(", ", objections),
+        reasons.isEmpty() ? message : message + " " + String.join(", ", reasons),
         endsNomination);
   }
 
   private Step preempt(QueuedPod queued, Decision.Unschedulable failure, Victims victims) {
-    PodInfo pod = queued.pod().nominatedTo(victims.node());
+    PodInfo pod = queued.pod().withNominatedNode(victims.node());
     List<PodInfo> displaced =
         new ArrayList<>(
             cluster.nominations().on(victims.node()).stream()
-                .filter(other -> other.priority() < pod.priority())
+                .filter(nominated -> nominated.priority() < pod.priority())
                 .toList());
     cluster.nominations().put(pod, victims.node());
     queue.addUnschedulable(queued.with(pod), failure.diagnosis().plugins());
-    queue.hold(pod.uid()); // Until all victims are on their way, it would look for more of them.
+    // If the pod was tried before all victims are being deleted, it would preempt more pods.
+    queue.hold(pod.uid());
     List<PodInfo> evicted = new ArrayList<>();
     for (PodInfo victim : victims.pods()) {
       Optional<Step.Bind> step = suspended.remove(victim.uid());
-      if (step.isPresent()) { // It has not started yet: it can look for another node.
-        var _ = giveUp(step.get());
-        displaced.add(victim.nominatedTo(victims.node()));
+      if (step.isPresent()) { // Its binding is not written yet: it can get another node.
+        var _ = releaseAndRetry(step.get());
+        displaced.add(victim.withNominatedNode(victims.node()));
       } else {
         evicted.add(victim);
       }
@@ -177,12 +180,12 @@ final class Scheduler {
         queued, failure.diagnosis().message(), victims.node(), evicted, List.copyOf(displaced));
   }
 
-  private void tryLater(QueuedPod queued) {
+  private void retryLater(QueuedPod queued) {
     wakeAt(queue.addFailed(queued), queued.pod());
   }
 
-  /// Wakes a worker at a time, or rather a little later: a clock that is being corrected can be
-  /// slow.
+  /// Wakes a worker at a time, plus a small margin for a clock that is slowed down while it is
+  /// corrected.
   private void wakeAt(Instant time, PodInfo pod) {
     Duration delay = Duration.between(clock.instant(), time);
     wakeUps.addAfter(pod.key(), delay.plus(delay.dividedBy(100)).plusMillis(1));
@@ -193,23 +196,23 @@ final class Scheduler {
     lock.lockInterruptibly();
     try {
       return queue.hasNext()
-          || suspended.hasNext(changes.countOfOthers())
+          || suspended.hasNext(changes.dependencyChanges())
           || (waitsForChanges && !changes.isEmpty());
     } finally {
       lock.unlock();
     }
   }
 
-  /// The number of changes of other objects than pods and nodes.
-  long objectChanges() {
-    return changes.countOfOthers();
+  /// See [PendingChanges#dependencyChanges].
+  long dependencyChanges() {
+    return changes.dependencyChanges();
   }
 
-  /// Suspends a step until others have changed something.
+  /// Suspends a step until objects change that it depends on. [#next] then returns the step again.
   ///
-  /// @param seen the number of changes before the step looked at the objects
-  /// @return false if it has waited for too long
-  boolean suspend(Step.Bind step, long seen) {
+  /// @param seen the value of [#dependencyChanges] before the step read the objects
+  /// @return false if the time limit of the binding has passed; the step is not suspended then
+  boolean suspendUnlessTimedOut(Step.Bind step, long seen) {
     lock.lock();
     try {
       Instant deadline = SuspendedSteps.deadline(step);
@@ -217,7 +220,7 @@ final class Scheduler {
         return false;
       }
       suspended.add(step, seen);
-      updateWaiting();
+      updateWaitsForChanges();
       wakeAt(deadline, step.queued().pod());
       return true;
     } finally {
@@ -225,8 +228,8 @@ final class Scheduler {
     }
   }
 
-  /// Reports that a pod was assigned to its node.
-  void bound(Step.Bind step) {
+  /// Must be called when a pod has been bound to its node.
+  void finishBinding(Step.Bind step) {
     lock.lock();
     try {
       step.work().forEach(PreBind::release);
@@ -236,19 +239,19 @@ final class Scheduler {
     }
   }
 
-  /// Reports that a pod could not be assigned to its node, and queues it again.
+  /// Must be called when a pod could not be bound to its node. Queues the pod again.
   ///
-  /// @return false if the pod does not wait any more
-  boolean notBound(Step.Bind step) {
+  /// @return false if the pod was deleted or assigned to a node in the meantime, and is not queued
+  boolean requeueAfterFailedBinding(Step.Bind step) {
     lock.lock();
     try {
-      return giveUp(step);
+      return releaseAndRetry(step);
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean giveUp(Step.Bind step) {
+  private boolean releaseAndRetry(Step.Bind step) {
     updates.release(step.work());
     String uid = step.queued().pod().uid();
     QueuedPod current = binding.remove(uid);
@@ -256,20 +259,20 @@ final class Scheduler {
       return false;
     }
     updates.unassign(uid);
-    tryLater(current.with(current.pod().nominatedTo("")));
+    retryLater(current.with(current.pod().withNominatedNode("")));
     return true;
   }
 
-  /// Reports that the victims of a pod are on their way.
+  /// Must be called when the victims of a pod are being deleted.
   ///
   /// @param isComplete false if some could not be evicted
-  void preempted(QueuedPod queued, boolean isComplete) {
+  void finishPreemption(QueuedPod queued, boolean isComplete) {
     lock.lock();
     try {
       String uid = queued.pod().uid();
       if (!isComplete) {
-        // What refuses the evictions, for example a webhook, may go on to do so.
-        queue.takeUnschedulable(uid).ifPresent(this::tryLater);
+        // Whatever has refused the evictions, for example a webhook, may refuse them again.
+        queue.takeUnschedulable(uid).ifPresent(this::retryLater);
       } else if (queue.release(uid, clock.instant())) {
         wakeUps.add(queued.pod().key());
       }

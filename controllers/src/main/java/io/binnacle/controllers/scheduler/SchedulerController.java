@@ -26,12 +26,12 @@ import java.util.random.RandomGenerator;
 
 /// Assigns pods to nodes.
 ///
-/// A key only wakes a worker, which then takes care of the most important pod. The workers decide
-/// one after the other, and write their decisions at the same time.
+/// A key only wakes a worker, which then schedules the waiting pod with the highest priority. The
+/// workers choose nodes one after the other, and write the bindings in parallel.
 final class SchedulerController implements Controller {
   private static final int WORKERS = 32;
 
-  /// Stands for changes that may help pods which wait.
+  /// The key for changes after which waiting pods may be schedulable.
   private static final ObjectKey CHANGES = new ObjectKey("", "changes");
 
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
@@ -88,7 +88,7 @@ final class SchedulerController implements Controller {
 
   private List<ObjectKey> changed(
       GroupVersionResource resource, Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    return scheduler().note(new ObjectChange(resource, before, after))
+    return scheduler().addChange(new ObjectChange(resource, before, after))
         ? List.of(CHANGES)
         : List.of();
   }

@@ -5,31 +5,32 @@ import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import java.util.List;
 
-/// What must be written after a decision about a pod.
+/// What must be written after a pod was scheduled or found unschedulable.
 sealed interface Step {
-  /// The pod as it was when it was decided about.
+  /// The pod as it was when the scheduler looked for a node.
   QueuedPod queued();
 
-  /// Assign the pod to a node.
+  /// Bind the pod to a node.
   ///
-  /// @param work what must be done before
+  /// @param work the work of `PreBind` plugins, which must be done before
   /// @param isResumed whether the work has begun already
   record Bind(QueuedPod queued, String node, List<PreBind> work, boolean isResumed)
       implements Step {
     Bind resumed() {
-      return new Bind(queued, node, work, true);
+      return new Bind(queued, node, work, /* isResumed= */ true);
     }
   }
 
-  /// Tell why no node was found.
+  /// Report why no node was found.
   ///
-  /// @param endsNomination whether the pod can no longer count on the node that it was promised
-  record Explain(QueuedPod queued, String message, boolean endsNomination) implements Step {}
+  /// @param endsNomination whether to clear the pod's nominated node
+  record ReportUnschedulable(QueuedPod queued, String message, boolean endsNomination)
+      implements Step {}
 
   /// Evict other pods, so that the pod gets their node.
   ///
   /// @param victims the pods to evict
-  /// @param displaced less important pods that had been promised the node
+  /// @param displaced pods with a lower priority that had the same nominated node
   record Preempt(
       QueuedPod queued, String message, String node, List<PodInfo> victims, List<PodInfo> displaced)
       implements Step {}

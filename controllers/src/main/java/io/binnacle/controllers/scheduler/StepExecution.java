@@ -11,7 +11,7 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 
-/// Writes decisions of the [Scheduler].
+/// Carries out the steps that the [Scheduler] returns: writes bindings, statuses and Events.
 record StepExecution(PodStatusWriter statuses) {
   /// The longest message that an Event may have.
   private static final int MAX_NOTE_LENGTH = 1024;
@@ -20,8 +20,8 @@ record StepExecution(PodStatusWriter statuses) {
       throws SpiException, InterruptedException {
     switch (step) {
       case Step.Bind bind -> bind(bind, scheduler, client);
-      case Step.Explain(QueuedPod queued, String message, boolean endsNomination) ->
-          explain(
+      case Step.ReportUnschedulable(QueuedPod queued, String message, boolean endsNomination) ->
+          reportFailure(
               queued.pod(),
               "Unschedulable",
               message,
@@ -34,12 +34,12 @@ record StepExecution(PodStatusWriter statuses) {
   private void bind(Step.Bind step, Scheduler scheduler, ControllerClient client)
       throws SpiException {
     PodInfo pod = step.queued().pod();
-    long seen = scheduler.objectChanges();
+    long seenChanges = scheduler.dependencyChanges();
     Progress progress = new Progress.Failed("the scheduler failed");
     try {
-      progress = prepare(step, client);
+      progress = runPreBind(step, client);
       if (progress instanceof Progress.Waiting) {
-        if (scheduler.suspend(step, seen)) {
+        if (scheduler.suspendUnlessTimedOut(step, seenChanges)) {
           return;
         }
         progress = new Progress.Failed("binding volumes: context deadline exceeded");
@@ -49,11 +49,12 @@ record StepExecution(PodStatusWriter statuses) {
       }
     } finally {
       if (progress instanceof Progress.Done) {
-        scheduler.bound(step);
-      } else if (progress instanceof Progress.Failed(String message) && scheduler.notBound(step)) {
-        // While its volumes and devices were prepared, its status named the node.
-        PodInfo nominated = step.work().isEmpty() ? pod : pod.nominatedTo(step.node());
-        explain(nominated, "SchedulerError", message, "", client);
+        scheduler.finishBinding(step);
+      } else if (progress instanceof Progress.Failed(String message)
+          && scheduler.requeueAfterFailedBinding(step)) {
+        // Before the work of PreBind plugins, the node was written to `nominatedNodeName`.
+        PodInfo nominated = step.work().isEmpty() ? pod : pod.withNominatedNode(step.node());
+        reportFailure(nominated, "SchedulerError", message, "", client);
       }
     }
     if (progress instanceof Progress.Done) {
@@ -65,8 +66,8 @@ record StepExecution(PodStatusWriter statuses) {
     }
   }
 
-  /// Does the work that comes before the assignment.
-  private Progress prepare(Step.Bind step, ControllerClient client) throws SpiException {
+  /// Does the work of `PreBind` plugins.
+  private Progress runPreBind(Step.Bind step, ControllerClient client) throws SpiException {
     if (!step.work().isEmpty() && !step.isResumed()) {
       statuses.nominate(step.queued().pod(), step.node(), client);
     }
@@ -111,13 +112,13 @@ record StepExecution(PodStatusWriter statuses) {
         .build();
   }
 
-  /// Tells why a pod has no node.
-  private void explain(
+  /// Records why a pod has no node, as an Event and in its status.
+  private void reportFailure(
       PodInfo pod, String reason, String message, String nominatedNode, ControllerClient client)
       throws SpiException {
     client.recordEvent(
         pod.objectWithType(), EventType.WARNING, "FailedScheduling", truncated(message));
-    statuses.explain(pod, reason, message, nominatedNode, client);
+    statuses.markUnscheduled(pod, reason, message, nominatedNode, client);
   }
 
   private static String truncated(String message) {
@@ -130,11 +131,11 @@ record StepExecution(PodStatusWriter statuses) {
       throws SpiException, InterruptedException {
     boolean isComplete = false;
     try {
-      explain(step.queued().pod(), "Unschedulable", step.message(), step.node(), client);
+      reportFailure(step.queued().pod(), "Unschedulable", step.message(), step.node(), client);
       new Evictions(statuses, client).run(step);
       isComplete = true;
     } finally {
-      scheduler.preempted(step.queued(), isComplete);
+      scheduler.finishPreemption(step.queued(), isComplete);
     }
   }
 }

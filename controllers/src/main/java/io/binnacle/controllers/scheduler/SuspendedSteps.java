@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The pods that have a node but wait for others, for example for a volume that is being created.
-/// Not thread-safe.
+/// The steps that bind pods but must wait for other components, for example until a volume is
+/// created. Not thread-safe.
 ///
-/// Changes are counted, so that a step that looked at the objects just before they changed is not
-/// forgotten.
+/// Changes are counted, so that a step is also resumed when the objects changed just after it had
+/// read them.
 final class SuspendedSteps {
-  /// After this time a pod gives its node up.
+  /// After this time a pod loses its node and is scheduled again.
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final List<Suspended> steps = new ArrayList<>();
 
-  /// @param seen the number of changes that the step has seen
+  /// @param seen the number of changes up to which the step has seen the objects
   private record Suspended(Step.Bind step, long seen) {
     boolean isOf(String uid) {
       return step.queued().pod().uid().equals(uid);
@@ -43,38 +43,38 @@ final class SuspendedSteps {
 
   /// Removes the step of a pod.
   Optional<Step.Bind> remove(String uid) {
-    Optional<Step.Bind> found =
+    Optional<Step.Bind> removed =
         steps.stream().filter(next -> next.isOf(uid)).map(Suspended::step).findFirst();
     steps.removeIf(next -> next.isOf(uid));
-    return found;
+    return removed;
   }
 
   boolean isEmpty() {
     return steps.isEmpty();
   }
 
-  /// Whether a step has not seen all changes.
+  /// Whether there were changes that a step has not seen.
   boolean hasNext(long changes) {
     return steps.stream().anyMatch(suspended -> suspended.seen() != changes);
   }
 
-  /// Removes a step that may have something to do.
+  /// Removes a step that may be able to continue.
   ///
   /// @param binding the uids of the pods that still exist; the steps of others end
-  /// @param release gets the work of the steps that end
+  /// @param release receives the work of the steps that end
   Optional<Step> resume(
       long changes, Instant now, Set<String> binding, Consumer<List<PreBind>> release) {
-    ListIterator<Suspended> all = steps.listIterator();
-    while (all.hasNext()) {
-      Suspended next = all.next();
+    ListIterator<Suspended> iterator = steps.listIterator();
+    while (iterator.hasNext()) {
+      Suspended next = iterator.next();
       if (!binding.contains(next.step().queued().pod().uid())) {
-        all.remove();
+        iterator.remove();
         release.accept(next.step().work());
       } else if ((next.seen() != changes && next.isDue()) || !deadline(next.step()).isAfter(now)) {
-        all.remove();
+        iterator.remove();
         return Optional.of(next.step());
       } else if (next.seen() != changes) {
-        all.set(new Suspended(next.step(), changes));
+        iterator.set(new Suspended(next.step(), changes));
       }
     }
     return Optional.empty();

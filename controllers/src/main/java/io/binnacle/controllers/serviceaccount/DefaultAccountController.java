@@ -1,7 +1,7 @@
 package io.binnacle.controllers.serviceaccount;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -18,7 +18,8 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the service account `default` in each namespace, which pods get that name no other.
+/// Creates the service account `default` in each namespace, which pods use unless they name
+/// another.
 final class DefaultAccountController implements Controller {
   static final GroupVersionResource ACCOUNTS = GroupVersionResource.core("serviceaccounts");
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
@@ -56,7 +57,7 @@ final class DefaultAccountController implements Controller {
       try {
         var _ = client.create(ACCOUNTS, namespace.name(), account);
       } catch (ApiFailure e) {
-        if (e.kind() != ErrorKind.CONFLICT && !Refusals.isNamespaceTerminating(e)) {
+        if (e.kind() != ErrorKind.CONFLICT && !ApiFailures.isNamespaceTerminating(e)) {
           throw e;
         }
       }
@@ -67,7 +68,7 @@ final class DefaultAccountController implements Controller {
   private boolean isActive(ObjectKey namespace) {
     return namespaces
         .get(namespace)
-        .flatMap(found -> found.text("status", "phase"))
+        .flatMap(object -> object.text("status", "phase"))
         .equals(Optional.of("Active"));
   }
 }

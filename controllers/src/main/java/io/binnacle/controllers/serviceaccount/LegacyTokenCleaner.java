@@ -1,8 +1,8 @@
 package io.binnacle.controllers.serviceaccount;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
@@ -27,13 +27,13 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
 
-/// Once a day, invalidates and later deletes the tokens that older releases of Kubernetes have made
-/// for each service account, if nobody has used them for long.
+/// Invalidates and later deletes the tokens that older releases of Kubernetes have created for each
+/// service account, if they have not been used for a long time. Runs once a day.
 final class LegacyTokenCleaner implements Controller {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
 
-  /// The ConfigMap that says since when the use of tokens is noted.
+  /// The ConfigMap with the date since which the use of legacy tokens has been recorded.
   private static final ObjectKey TRACKING =
       new ObjectKey("kube-system", "kube-apiserver-legacy-service-account-token-tracking");
 
@@ -93,7 +93,7 @@ final class LegacyTokenCleaner implements Controller {
 
   private void clean(ObjectValue secret, LegacyTokenUse use, ControllerClient client)
       throws SpiException {
-    LegacyTokenUse.Verdict verdict = use.of(secret);
+    LegacyTokenUse.Verdict verdict = use.verdictOn(secret);
     if (verdict == LegacyTokenUse.Verdict.KEEP || !isGenerated(secret) || isUsedByPod(secret)) {
       return;
     }
@@ -122,13 +122,14 @@ final class LegacyTokenCleaner implements Controller {
                 Patch.merge(ObjectValue.of("metadata", metadata)));
       }
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e) && e.kind() != ErrorKind.CONFLICT) {
+      if (!ApiFailures.isNotFound(e) && e.kind() != ErrorKind.CONFLICT) {
         throw e;
       }
     }
   }
 
-  /// Whether Kubernetes itself has made the token: then its account lists the Secret.
+  /// Whether Kubernetes itself has created the token: in this case the service account lists the
+  /// Secret.
   private boolean isGenerated(ObjectValue secret) {
     String name = ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_NAME).orElse("");
     String uid = ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_UID).orElse("");
@@ -149,7 +150,7 @@ final class LegacyTokenCleaner implements Controller {
 
   private static boolean contains(Value value, String text) {
     return switch (value) {
-      case TextValue found -> found.text().equals(text);
+      case TextValue string -> string.text().equals(text);
       case ListValue list -> list.stream().anyMatch(item -> contains(item, text));
       case ObjectValue object ->
           object.names().stream()

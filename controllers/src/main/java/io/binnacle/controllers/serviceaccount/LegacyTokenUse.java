@@ -11,7 +11,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.Optional;
 
-/// Tells which tokens of older releases nobody has used for long.
+/// Decides by the last use of a legacy token whether it is kept, invalidated or deleted.
 ///
 /// @param period how long a token must be unused
 record LegacyTokenUse(Instant now, Duration period) {
@@ -26,8 +26,8 @@ record LegacyTokenUse(Instant now, Duration period) {
     DELETE
   }
 
-  /// @param secret the Secret of a token that Kubernetes itself has made
-  Verdict of(ObjectValue secret) {
+  /// @param secret the Secret of a token that Kubernetes itself has created
+  Verdict verdictOn(ObjectValue secret) {
     String oldest = date(now.minus(period));
     boolean isOld =
         ObjectMeta.created(secret)
@@ -46,8 +46,8 @@ record LegacyTokenUse(Instant now, Duration period) {
     return invalidSince.get().compareTo(oldest) < 0 ? Verdict.DELETE : Verdict.KEEP;
   }
 
-  /// Whether kube-controller-manager has made the token. The server does not note when the tokens
-  /// are used that it accepts, so these are never taken for unused.
+  /// Whether kube-controller-manager has created the token. This server does not record the use of
+  /// the tokens that it creates itself, so these never count as unused.
   private static boolean isLegacy(ObjectValue secret) {
     try {
       byte[] token = Base64.getDecoder().decode(secret.text("data", TokenSecret.TOKEN).orElse(""));

@@ -2,20 +2,18 @@ package io.binnacle.controllers.serviceaccount;
 
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.SortedJson;
+import io.binnacle.controllers.meta.crypto.PrivateKeyFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.interfaces.ECPrivateKey;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
 import java.util.Base64;
-import java.util.Optional;
 
 /// Signs the tokens in Secrets: JSON Web Tokens that do not expire, but are valid only as long as
 /// their Secret exists. Thread-safe.
@@ -53,38 +51,10 @@ final class SecretTokenSigner {
     this.clock = clock;
   }
 
-  /// @param pem an ECDSA or RSA key in PKCS #8
-  static SecretTokenSigner of(byte[] pem, String issuer, Clock clock) throws SpiException {
-    PrivateKey key = parse(new String(pem, StandardCharsets.US_ASCII));
+  /// @param keyFile a file with an ECDSA or RSA key
+  static SecretTokenSigner read(Path keyFile, String issuer, Clock clock) throws SpiException {
+    PrivateKey key = PrivateKeyFile.read(keyFile);
     return new SecretTokenSigner(key, Algorithm.of(key), issuer, clock);
-  }
-
-  private static PrivateKey parse(String pem) throws SpiException {
-    String begin = "-----BEGIN PRIVATE KEY-----";
-    int start = pem.indexOf(begin);
-    int end = pem.indexOf("-----END PRIVATE KEY-----");
-    if (start >= 0 && end > start) {
-      byte[] encoded = Base64.getMimeDecoder().decode(pem.substring(start + begin.length(), end));
-      Optional<PrivateKey> key = decode("EC", encoded).or(() -> decode("RSA", encoded));
-      if (key.isPresent()) {
-        return key.get();
-      }
-    }
-    throw SpiException.misconfigured(
-        "service-account-private-key-file: no ECDSA or RSA key in PKCS #8; openssl pkcs8 -topk8"
-            + " -nocrypt converts other formats");
-  }
-
-  /// @return empty if it is a key of another type
-  private static Optional<PrivateKey> decode(String type, byte[] encoded) {
-    try {
-      return Optional.of(
-          KeyFactory.getInstance(type).generatePrivate(new PKCS8EncodedKeySpec(encoded)));
-    } catch (InvalidKeySpecException otherType) {
-      return Optional.empty();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has " + type, e);
-    }
   }
 
   /// Returns a token of a service account that is bound to a Secret.

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.serviceaccount;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -20,9 +20,10 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/// Fills the Secrets that users create for the tokens of service accounts, and deletes them with
-/// their account.
+/// Adds a token to each Secret that a user creates for a service account, and deletes the Secret
+/// together with the account.
 final class TokenController implements Controller {
   static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
   private static final GroupVersionResource ACCOUNTS = DefaultAccountController.ACCOUNTS;
@@ -33,9 +34,9 @@ final class TokenController implements Controller {
   private final Informer secrets;
   private final Informer accounts;
   private final Informer.Index secretsByAccount;
-  private final TokenSecret content;
+  private final Supplier<TokenSecret> content;
 
-  TokenController(PluginContext context, TokenSecret content) {
+  TokenController(PluginContext context, Supplier<TokenSecret> content) {
     this.secrets = context.informer(SECRETS);
     this.accounts = context.informer(ACCOUNTS);
     this.secretsByAccount = secrets.index(ACCOUNT);
@@ -76,7 +77,7 @@ final class TokenController implements Controller {
       if (account.isEmpty()) {
         delete(secret.get(), client);
       } else {
-        ObjectValue completed = content.complete(secret.get(), account.get());
+        ObjectValue completed = content.get().complete(secret.get(), account.get());
         if (!completed.equals(secret.get())) {
           var _ = client.update(SECRETS, "", completed);
         }
@@ -85,17 +86,19 @@ final class TokenController implements Controller {
     return new Result.Done();
   }
 
-  /// Returns the account that a Secret names, unless it is another one of the same name.
+  /// Returns the account that a Secret names; empty if the account was replaced by another with the
+  /// same name.
   private Optional<ObjectValue> findAccount(ObjectValue secret, ControllerClient client)
       throws SpiException {
     ObjectKey key = accountKey(secret);
-    Optional<ObjectValue> known = accounts.get(key).filter(account -> isMeant(secret, account));
-    return known.isPresent()
-        ? known
-        : client.fetch(ACCOUNTS, key, "").filter(account -> isMeant(secret, account));
+    Optional<ObjectValue> cached =
+        accounts.get(key).filter(account -> isAccountOf(secret, account));
+    return cached.isPresent()
+        ? cached
+        : client.fetch(ACCOUNTS, key, "").filter(account -> isAccountOf(secret, account));
   }
 
-  private static boolean isMeant(ObjectValue secret, ObjectValue account) {
+  private static boolean isAccountOf(ObjectValue secret, ObjectValue account) {
     String uid = ObjectMeta.annotation(secret, TokenSecret.ACCOUNT_UID).orElse("");
     return uid.isEmpty() || uid.equals(ObjectMeta.uid(account));
   }
@@ -105,7 +108,7 @@ final class TokenController implements Controller {
     try {
       client.delete(SECRETS, ObjectMeta.key(secret), ObjectValue.of("preconditions", sameObject));
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e) && e.kind() != ErrorKind.CONFLICT) {
+      if (!ApiFailures.isNotFound(e) && e.kind() != ErrorKind.CONFLICT) {
         throw e;
       }
     }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Creates the controller of tokens. It acts as kube-controller-manager itself, as upstream's does.
 final class TokenControllerFactory implements ControllerFactory<TokenSettings> {
@@ -39,23 +40,30 @@ final class TokenControllerFactory implements ControllerFactory<TokenSettings> {
         context.tokenTrust().map(TokenTrust::issuers).orElse(List.of()).stream()
             .findFirst()
             .orElse(LEGACY_ISSUER);
-    Optional<byte[]> authority =
-        settings.rootCaFile().isPresent()
-            ? Optional.of(read(settings.rootCaFile().get(), "root-ca-file"))
-            : Optional.empty();
-    SecretTokenSigner signer =
-        SecretTokenSigner.of(
-            read(settings.serviceAccountPrivateKeyFile(), "service-account-private-key-file"),
-            issuer,
-            context.clock());
-    return new TokenController(context, new TokenSecret(authority, signer));
+    Optional<Path> serverKeys = context.serverKeys();
+    Path key =
+        settings
+            .serviceAccountPrivateKeyFile()
+            .or(() -> serverKeys.map(keys -> keys.resolve("sa.key")))
+            .orElseThrow(
+                () -> SpiException.misconfigured("service-account-private-key-file: is required"));
+    Optional<Path> authority =
+        settings.rootCaFile().or(() -> serverKeys.map(keys -> keys.resolve("ca.crt")));
+    return new TokenController(
+        context,
+        context.watchFiles(
+            Stream.concat(Stream.of(key), authority.stream()).toList(),
+            () ->
+                new TokenSecret(
+                    authority.isPresent() ? Optional.of(read(authority.get())) : Optional.empty(),
+                    SecretTokenSigner.read(key, issuer, context.clock()))));
   }
 
-  private static byte[] read(Path file, String setting) throws SpiException {
+  private static byte[] read(Path file) throws SpiException {
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw SpiException.misconfigured(setting + ": cannot read " + file + ": " + e.getMessage());
+      throw SpiException.misconfigured("root-ca-file: cannot read " + file + ": " + e.getMessage());
     }
   }
 

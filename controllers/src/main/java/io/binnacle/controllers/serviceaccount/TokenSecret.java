@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// The content of a Secret of the type `kubernetes.io/service-account-token`. Thread-safe.
 ///
-/// @param authority the certificates that clients with the token trust
+/// @param authority the certificates by which clients with the token verify the API server
 record TokenSecret(Optional<byte[]> authority, SecretTokenSigner signer) {
   static final String ACCOUNT_NAME = "kubernetes.io/service-account.name";
   static final String ACCOUNT_UID = "kubernetes.io/service-account.uid";

@@ -20,20 +20,22 @@ record ClaimOwners(StatefulSetSpec spec, ObjectValue pod, int ordinal) {
 
   /// Returns a claim with its owners; the claim itself if it has them.
   ObjectValue applyTo(ObjectValue claim) {
-    List<OwnerReference> known = OwnerReference.of(claim);
-    // An earlier object with the same name owns it: garbage collection will decide.
-    if (isStale(known, StatefulSetController.KIND, spec.set()) || isStale(known, Pods.KIND, pod)) {
+    List<OwnerReference> existing = OwnerReference.of(claim);
+    // An earlier object with the same name owns the claim: garbage collection decides what happens
+    // to it.
+    if (isStale(existing, StatefulSetController.KIND, spec.set())
+        || isStale(existing, Pods.KIND, pod)) {
       return claim;
     }
     List<OwnerReference> owners = hasOtherController(claim) ? List.of() : owners();
-    Set<OwnerReference> wanted = new HashSet<>(owners);
-    known.stream().filter(owner -> !isOurs(owner)).forEach(wanted::add);
-    if (wanted.equals(Set.copyOf(known))) {
+    Set<OwnerReference> expected = new HashSet<>(owners);
+    existing.stream().filter(owner -> !isSetOrPod(owner)).forEach(expected::add);
+    if (expected.equals(Set.copyOf(existing))) {
       return claim;
     }
     List<Value> references = new ArrayList<>();
     FieldValues.objects(claim, "metadata", "ownerReferences").stream()
-        .filter(reference -> !isOurs(reference.text("uid").orElse("")))
+        .filter(reference -> !isSetOrPod(reference.text("uid").orElse("")))
         .forEach(references::add);
     owners.forEach(owner -> references.add(owner.toValue()));
     return claim.withAt(new ListValue(references), "metadata", "ownerReferences");
@@ -44,22 +46,22 @@ record ClaimOwners(StatefulSetSpec spec, ObjectValue pod, int ordinal) {
     if (isSurplus && spec.deletesClaimsOfSurplusPods()) {
       return List.of(OwnerReference.controller(Pods.KIND, pod));
     }
-    return spec.deletesClaimsAtTheEnd()
+    return spec.deletesClaimsWithSet()
         ? List.of(OwnerReference.controller(StatefulSetController.KIND, spec.set()))
         : List.of();
   }
 
   /// Whether something else controls a claim that the StatefulSet should delete.
   boolean hasOtherController(ObjectValue claim) {
-    return (spec.deletesClaimsAtTheEnd() || spec.deletesClaimsOfSurplusPods())
-        && OwnerReference.controllerOf(claim).filter(owner -> !isOurs(owner)).isPresent();
+    return (spec.deletesClaimsWithSet() || spec.deletesClaimsOfSurplusPods())
+        && OwnerReference.controllerOf(claim).filter(owner -> !isSetOrPod(owner)).isPresent();
   }
 
-  private boolean isOurs(OwnerReference owner) {
-    return isOurs(owner.uid());
+  private boolean isSetOrPod(OwnerReference owner) {
+    return isSetOrPod(owner.uid());
   }
 
-  private boolean isOurs(String uid) {
+  private boolean isSetOrPod(String uid) {
     return uid.equals(ObjectMeta.uid(spec.set())) || uid.equals(ObjectMeta.uid(pod));
   }
 

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.statefulset;
 
 import io.binnacle.controllers.history.Revision;
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -11,14 +11,14 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 
-/// Creates, corrects and deletes the pods of a StatefulSet with their claims, and records Events
-/// about it.
+/// Creates, updates and deletes single pods of a StatefulSet with their claims, and records Events
+/// about this.
 record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims claims) {
 
   /// Creates a pod after its claims. Does nothing while an earlier claim of the same name still has
   /// to be deleted.
   void create(int ordinal, Revision revision) throws SpiException {
-    ObjectValue pod = new Identity(spec, ordinal).podOf(revision.template(), revision.name());
+    ObjectValue pod = new PodIdentity(spec, ordinal).podOf(revision.template(), revision.name());
     if (claims.waitForDeletion(ordinal, ObjectMeta.name(pod))) {
       return;
     }
@@ -32,18 +32,18 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
     recordSuccess("Create", pod);
   }
 
-  /// Gives a pod the labels, volumes and claims that it must have.
-  void correct(ObjectValue pod, int ordinal) throws SpiException {
-    ObjectValue corrected = new Identity(spec, ordinal).applyTo(pod);
+  /// Restores the labels, volumes and claims of a pod if they are not as they must be.
+  void restore(ObjectValue pod, int ordinal) throws SpiException {
+    ObjectValue updated = new PodIdentity(spec, ordinal).applyTo(pod);
     try {
-      if (Pods.phase(pod).equals("Pending") || !corrected.equals(pod)) {
+      if (Pods.phase(pod).equals("Pending") || !updated.equals(pod)) {
         claims.create(pod, ordinal);
       }
-      claims.assign(pod, ordinal);
-      if (corrected.equals(pod)) {
+      claims.setOwners(pod, ordinal);
+      if (updated.equals(pod)) {
         return;
       }
-      var _ = client.update(Pods.RESOURCE, "", corrected);
+      var _ = client.update(Pods.RESOURCE, "", updated);
     } catch (ApiFailure e) {
       recordFailure("Update", pod, e);
       throw e;
@@ -51,7 +51,7 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
     recordSuccess("Update", pod);
   }
 
-  /// Deletes a pod, unless that has begun.
+  /// Deletes a pod, unless it is being deleted already.
   void delete(ObjectValue pod) throws SpiException {
     if (ObjectMeta.isBeingDeleted(pod)) {
       return;
@@ -59,7 +59,7 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
     try {
       client.delete(Pods.RESOURCE, ObjectMeta.key(pod), ObjectMeta.deleteOptions(pod));
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         recordFailure("Delete", pod, e);
         throw e;
       }
@@ -78,7 +78,7 @@ record StatefulPods(ControllerClient client, StatefulSetSpec spec, VolumeClaims 
 
   private void recordFailure(String action, ObjectValue pod, ApiFailure failure) {
     // A conflict is not worth an Event: the next attempt sees the other change.
-    if (failure.kind() == ErrorKind.CONFLICT || Refusals.isNamespaceTerminating(failure)) {
+    if (failure.kind() == ErrorKind.CONFLICT || ApiFailures.isNamespaceTerminating(failure)) {
       return;
     }
     client.recordEvent(

@@ -2,10 +2,10 @@ package io.binnacle.controllers.statefulset;
 
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
+import io.binnacle.controllers.meta.ApiFailures;
+import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.controllers.meta.ObjectClaims;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -30,7 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Keeps the pods of StatefulSets, which have numbers and volumes of their own.
+/// Creates, replaces and deletes the pods of StatefulSets, each of which has an ordinal and volumes
+/// of its own.
 final class StatefulSetController implements Controller {
   static final GroupVersionResource RESOURCE =
       new GroupVersionResource("apps", "v1", "statefulsets");
@@ -40,14 +41,15 @@ final class StatefulSetController implements Controller {
 
   private final Informer sets;
   private final Informer volumeClaims;
-  private final ObjectClaims claims;
+  private final ControllerRefManager refManager;
   private final RevisionHistory history;
   private final Clock clock;
 
   StatefulSetController(PluginContext context) {
     this.sets = context.informer(RESOURCE);
     this.volumeClaims = context.informer(VolumeClaims.RESOURCE);
-    this.claims = new ObjectClaims(RESOURCE, KIND, Pods.RESOURCE, context.informer(Pods.RESOURCE));
+    this.refManager =
+        new ControllerRefManager(RESOURCE, KIND, Pods.RESOURCE, context.informer(Pods.RESOURCE));
     this.history =
         new RevisionHistory(RESOURCE, KIND, HASH_LABEL, context.informer(RevisionHistory.RESOURCE));
     this.clock = context.clock();
@@ -57,7 +59,7 @@ final class StatefulSetController implements Controller {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         ChangeTrigger.of(Trigger.self(RESOURCE)),
-        claims.trigger(sets, StatefulSetController::selectorOf),
+        refManager.trigger(sets, StatefulSetController::selectorOf),
         // A new pod may wait until an old claim is gone.
         new ChangeTrigger(
             VolumeClaims.RESOURCE,
@@ -79,19 +81,19 @@ final class StatefulSetController implements Controller {
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client)
       throws SpiException, InterruptedException {
-    Optional<ObjectValue> found = sets.get(key);
-    if (found.isEmpty()) {
+    Optional<ObjectValue> stored = sets.get(key);
+    if (stored.isEmpty()) {
       return new Result.Done();
     }
     ObjectValue set =
-        found
+        stored
             .get()
             .with("apiVersion", Value.of(KIND.apiVersion()))
             .with("kind", Value.of(KIND.kind()));
     try {
       return reconcile(set, client);
     } catch (ControllerClient.ApiFailure e) {
-      if (Refusals.isNamespaceTerminating(e)) {
+      if (ApiFailures.isNamespaceTerminating(e)) {
         return new Result.Done();
       }
       throw e;
@@ -104,13 +106,14 @@ final class StatefulSetController implements Controller {
     Map<Integer, ObjectValue> pods = podsOf(set, client);
     List<Revision> revisions = history.claim(set, selectorOf(set), client);
     if (ObjectMeta.isBeingDeleted(set) && revisions.isEmpty()) {
-      return new Result.Done(); // Garbage collection has deleted them; do not create them again.
+      // Garbage collection has deleted the revisions; do not create them again.
+      return new Result.Done();
     }
     RevisionHistory.Current update = history.current(set, revisions, client);
-    Optional<String> known = set.text("status", "currentRevision");
+    Optional<String> currentName = set.text("status", "currentRevision");
     Revision current =
         revisions.stream()
-            .filter(revision -> known.equals(Optional.of(revision.name())))
+            .filter(revision -> currentName.equals(Optional.of(revision.name())))
             .findFirst()
             .orElse(update.revision());
 
@@ -123,7 +126,7 @@ final class StatefulSetController implements Controller {
     if (!ObjectMeta.isBeingDeleted(set)) {
       StatefulPods control =
           new StatefulPods(client, spec, new VolumeClaims(client, spec, volumeClaims));
-      new PodSequence(spec, pods, current, update.revision(), control, now).advance();
+      new PodReconciliation(spec, pods, current, update.revision(), control, now).advance();
     }
     deleteUnused(spec, revisions, List.of(current, update.revision()), pods, client);
     return status
@@ -132,17 +135,17 @@ final class StatefulSetController implements Controller {
         .orElseGet(Result.Done::new);
   }
 
-  /// Returns the pods by their numbers.
+  /// Returns the pods by their ordinals.
   private Map<Integer, ObjectValue> podsOf(ObjectValue set, ControllerClient client)
       throws SpiException {
     LabelSelector selector = selectorOf(set);
     Map<Integer, ObjectValue> pods = new TreeMap<>();
     for (ObjectValue pod :
-        claims.claim(
+        refManager.claim(
             set,
-            pod -> selector.selects(pod) && Identity.ordinalOf(pod, set).isPresent(),
+            pod -> selector.selects(pod) && PodIdentity.ordinalOf(pod, set).isPresent(),
             client)) {
-      Identity.ordinalOf(pod, set).ifPresent(ordinal -> pods.put(ordinal, pod));
+      PodIdentity.ordinalOf(pod, set).ifPresent(ordinal -> pods.put(ordinal, pod));
     }
     return pods;
   }
@@ -156,7 +159,7 @@ final class StatefulSetController implements Controller {
       throws SpiException {
     Set<String> used = new HashSet<>();
     inUse.forEach(revision -> used.add(revision.name()));
-    pods.values().forEach(pod -> used.add(Identity.revisionOf(pod)));
+    pods.values().forEach(pod -> used.add(PodIdentity.revisionOf(pod)));
     List<Revision> unused =
         revisions.stream().filter(revision -> !used.contains(revision.name())).toList();
     RevisionHistory.deleteOldest(unused.size() - spec.historyLimit(), unused, client);

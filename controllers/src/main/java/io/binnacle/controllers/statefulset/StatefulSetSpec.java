@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.AbstractList;
 import java.util.List;
 
-/// What the `spec` of a StatefulSet asks for.
+/// Reads the `spec` of a StatefulSet.
 record StatefulSetSpec(ObjectValue set) {
 
   int replicas() {
@@ -17,8 +17,8 @@ record StatefulSetSpec(ObjectValue set) {
     return FieldValues.number(set, "spec", "ordinals", "start");
   }
 
-  /// Returns the numbers of the pods that shall exist, in ascending order. They are computed when
-  /// they are read: there can be as many as a user likes.
+  /// Returns the ordinals of the pods that must exist, in ascending order. The list computes its
+  /// items on access, since there can be billions.
   List<Integer> ordinals() {
     int first = firstOrdinal();
     int size = Math.min(replicas(), Integer.MAX_VALUE - first);
@@ -44,7 +44,7 @@ record StatefulSetSpec(ObjectValue set) {
     return !set.text("spec", "podManagementPolicy").orElse("").equals("Parallel");
   }
 
-  /// Whether pods with an old template are replaced; otherwise people delete them.
+  /// Whether pods with an old template are replaced; otherwise users delete them (`OnDelete`).
   boolean isRollingUpdate() {
     return set.text("spec", "updateStrategy", "type").orElse("").equals("RollingUpdate");
   }
@@ -84,7 +84,7 @@ record StatefulSetSpec(ObjectValue set) {
   }
 
   /// Whether the claims are deleted with the StatefulSet.
-  boolean deletesClaimsAtTheEnd() {
+  boolean deletesClaimsWithSet() {
     return deletesClaims("whenDeleted");
   }
 

@@ -54,7 +54,7 @@ record StatefulSetStatus(StatefulSetSpec spec, Collection<ObjectValue> pods, Ins
 
   private long countOf(String revision) {
     return count(
-        pod -> Identity.revisionOf(pod).equals(revision) && !ObjectMeta.isBeingDeleted(pod));
+        pod -> PodIdentity.revisionOf(pod).equals(revision) && !ObjectMeta.isBeingDeleted(pod));
   }
 
   private static boolean isReady(ObjectValue pod) {

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -14,14 +14,14 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
-/// The PersistentVolumeClaims that a StatefulSet makes for its pods.
+/// The PersistentVolumeClaims of a StatefulSet's pods, created from its `volumeClaimTemplates`.
 ///
-/// @param known the informer of claims
-record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer known) {
+/// @param informer the informer of claims
+record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer informer) {
   static final GroupVersionResource RESOURCE = GroupVersionResource.core("persistentvolumeclaims");
 
   private Optional<ObjectValue> find(ObjectValue template, int ordinal) {
-    return known.get(
+    return informer.get(
         new ObjectKey(ObjectMeta.namespace(spec.set()), spec.claimName(template, ordinal)));
   }
 
@@ -47,7 +47,7 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer know
     return false;
   }
 
-  /// Creates the missing claims of a pod, which may be a new one.
+  /// Creates the missing claims of a pod, which may not exist yet itself.
   void create(ObjectValue pod, int ordinal) throws SpiException {
     ClaimOwners owners = new ClaimOwners(spec, pod, ordinal);
     for (ObjectValue template : spec.claimTemplates()) {
@@ -82,7 +82,7 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer know
           "SuccessfulCreate",
           "Create Claim %s Pod %s in StatefulSet %s success".formatted(name, podName, set));
     } catch (ApiFailure e) {
-      if (e.kind() != ErrorKind.CONFLICT && !Refusals.isNamespaceTerminating(e)) {
+      if (e.kind() != ErrorKind.CONFLICT && !ApiFailures.isNamespaceTerminating(e)) {
         client.recordEvent(
             spec.set(),
             EventType.WARNING,
@@ -94,8 +94,8 @@ record VolumeClaims(ControllerClient client, StatefulSetSpec spec, Informer know
     }
   }
 
-  /// Gives the claims of a pod the owners that they must have.
-  void assign(ObjectValue pod, int ordinal) throws SpiException {
+  /// Sets the owners of the claims of a pod.
+  void setOwners(ObjectValue pod, int ordinal) throws SpiException {
     ClaimOwners owners = new ClaimOwners(spec, pod, ordinal);
     for (ObjectValue template : spec.claimTemplates()) {
       Optional<ObjectValue> claim = find(template, ordinal);

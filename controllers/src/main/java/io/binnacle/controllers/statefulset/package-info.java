@@ -1,4 +1,4 @@
-/// Keeps the numbered pods of StatefulSets and their volumes.
+/// The controller of StatefulSets.
 @NullMarked
 package io.binnacle.controllers.statefulset;
 

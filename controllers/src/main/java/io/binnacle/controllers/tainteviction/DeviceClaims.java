@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Finds which pods use which devices. Thread-safe.
+/// Finds the ResourceClaims of pods, and the pods that use devices by them. Thread-safe.
 final class DeviceClaims {
   private static final Function<ObjectValue, List<String>> POOLS = DeviceClaims::poolsOf;
 
@@ -52,7 +52,7 @@ final class DeviceClaims {
   }
 
   /// Returns the claims that a pod uses.
-  List<ObjectValue> usedBy(ObjectValue pod) {
+  List<ObjectValue> claimsOf(ObjectValue pod) {
     return FieldValues.objects(pod, "spec", "resourceClaims").stream()
         .flatMap(reference -> claimOf(pod, reference).stream())
         .filter(claim -> isReservedFor(pod, claim))
@@ -78,7 +78,7 @@ final class DeviceClaims {
   }
 
   private Optional<ObjectValue> find(ObjectValue pod, Optional<String> name) {
-    return name.flatMap(known -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), known)));
+    return name.flatMap(text -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), text)));
   }
 
   private static boolean isReservedFor(ObjectValue pod, ObjectValue claim) {

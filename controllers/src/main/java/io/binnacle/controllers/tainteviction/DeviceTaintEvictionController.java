@@ -82,7 +82,7 @@ final class DeviceTaintEvictionController implements Controller {
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> pod = pods.get(key).filter(known -> !ObjectMeta.isBeingDeleted(known));
+    Optional<ObjectValue> pod = pods.get(key).filter(found -> !ObjectMeta.isBeingDeleted(found));
     if (pod.isEmpty()) {
       planned.remove(key);
       return new Result.Done();
@@ -90,7 +90,7 @@ final class DeviceTaintEvictionController implements Controller {
     Optional<Instant> due =
         Pods.node(pod.get()).isEmpty()
             ? Optional.empty()
-            : claims.usedBy(pod.get()).stream()
+            : claims.claimsOf(pod.get()).stream()
                 .flatMap(claim -> taints.evictionOf(claim).stream())
                 .min(Instant::compareTo);
     if (due.isEmpty()) {

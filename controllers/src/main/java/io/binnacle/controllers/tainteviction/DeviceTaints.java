@@ -32,13 +32,13 @@ final class DeviceTaints {
     return DeviceClaims.pool(slice.text("spec", "driver"), slice.text("spec", "pool", "name"));
   }
 
-  /// Returns what pods must be checked again for when it changes: the generation of a pool and the
-  /// taints that evict.
+  /// Returns the parts of a ResourceSlice after whose change pods must be checked again: the
+  /// generation of its pool and the devices with `NoExecute` taints.
   static List<Object> stateOf(ObjectValue slice) {
     return List.of(
         generation(slice),
         FieldValues.objects(slice, "spec", "devices").stream()
-            .filter(device -> evicting(device).findAny().isPresent())
+            .filter(device -> noExecuteTaints(device).findAny().isPresent())
             .toList());
   }
 
@@ -46,7 +46,7 @@ final class DeviceTaints {
     return slice.integer("spec", "pool", "generation").orElse(0L);
   }
 
-  private static Stream<ObjectValue> evicting(ObjectValue device) {
+  private static Stream<ObjectValue> noExecuteTaints(ObjectValue device) {
     return FieldValues.objects(device, "taints").stream()
         .filter(taint -> taint.text("effect").equals(Optional.of(Taint.NO_EXECUTE)));
   }
@@ -75,11 +75,11 @@ final class DeviceTaints {
         .flatMap(slice -> FieldValues.objects(slice, "spec", "devices").stream())
         .filter(device -> device.text("name").equals(allocated.text("device")))
         .limit(1)
-        .flatMap(DeviceTaints::evicting);
+        .flatMap(DeviceTaints::noExecuteTaints);
   }
 
-  /// Returns when a taint evicts; empty if it is tolerated for ever. The time begins when the taint
-  /// was added.
+  /// Returns when a taint evicts pods; empty if it is tolerated for ever. A limited toleration
+  /// begins when the taint was added.
   static Optional<Instant> evictionOf(ObjectValue taint, List<Toleration> tolerations) {
     List<Toleration> matching =
         tolerations.stream()

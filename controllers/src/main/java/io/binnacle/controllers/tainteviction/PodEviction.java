@@ -18,7 +18,7 @@ import java.time.Instant;
 record PodEviction(Disruption disruption, String eventReason) {
   private static final int NOT_FOUND = 404;
 
-  /// Deletes a pod, unless it is gone.
+  /// Deletes a pod, if it still exists.
   ///
   /// @param message the message of the Event
   void evict(ObjectValue pod, String message, ControllerClient client, Instant now)
@@ -38,7 +38,7 @@ record PodEviction(Disruption disruption, String eventReason) {
     record(ObjectMeta.key(pod), ObjectMeta.uid(pod), message, client);
   }
 
-  /// Records an Event about a pod, which may be gone.
+  /// Records an Event about a pod, which may no longer exist.
   void record(ObjectKey pod, String uid, String message, ControllerClient client) {
     ObjectValue metadata =
         ObjectValue.builder()

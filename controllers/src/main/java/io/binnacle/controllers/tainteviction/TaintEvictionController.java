@@ -42,7 +42,7 @@ final class TaintEvictionController implements Controller {
   private final Map<ObjectKey, Planned> planned = new ConcurrentHashMap<>();
   private Optional<ReconcileQueue> queue = Optional.empty();
 
-  /// A pod that tolerates its node's taints for some time yet.
+  /// A pod that tolerates the taints of its node only until a certain time.
   private record Planned(String uid, Instant due) {}
 
   TaintEvictionController(PluginContext context) {
@@ -79,7 +79,7 @@ final class TaintEvictionController implements Controller {
   }
 
   private static List<Taint> taints(Optional<ObjectValue> node) {
-    return node.map(known -> Taint.of(known, Taint.NO_EXECUTE)).orElse(List.of());
+    return node.map(object -> Taint.of(object, Taint.NO_EXECUTE)).orElse(List.of());
   }
 
   private Collection<ObjectKey> podChanged(
@@ -107,7 +107,7 @@ final class TaintEvictionController implements Controller {
     if (key.namespace().isEmpty()) {
       podsByNode
           .on(key.name())
-          .forEach(pod -> queue.ifPresent(known -> known.add(ObjectMeta.key(pod))));
+          .forEach(pod -> queue.ifPresent(keys -> keys.add(ObjectMeta.key(pod))));
       return new Result.Done();
     }
     Optional<ObjectValue> pod = pods.get(key);
@@ -135,8 +135,8 @@ final class TaintEvictionController implements Controller {
     return new Result.Done();
   }
 
-  /// Returns when a pod must be deleted; empty if it may stay. Time that has begun to run goes on
-  /// when one taint replaces another.
+  /// Returns when a pod must be deleted; empty if it may stay. If one taint replaces another, the
+  /// time does not begin anew.
   private Optional<Instant> due(ObjectValue pod, Optional<Planned> plan, Instant now) {
     if (nodes.get(Nodes.key(Pods.node(pod))).isEmpty()) {
       return plan.map(Planned::due);
@@ -147,7 +147,7 @@ final class TaintEvictionController implements Controller {
                 duration.isZero() ? now : plan.map(Planned::due).orElse(now.plus(duration)));
   }
 
-  /// Returns how long the taints are tolerated together; empty for ever.
+  /// Returns how long all taints are tolerated; empty if for ever.
   static Optional<Duration> tolerated(List<Taint> taints, List<Toleration> tolerations) {
     Optional<List<Toleration>> used = Toleration.matching(taints, tolerations);
     if (used.isEmpty()) {

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.ttlafterfinished;
 
+import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Refusals;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Deletes Jobs with `spec.ttlSecondsAfterFinished`, and what they own, so long after their end.
+/// Deletes a Job and its dependents `spec.ttlSecondsAfterFinished` seconds after its end.
 final class TtlAfterFinishedController implements Controller {
   static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
 
@@ -55,13 +55,13 @@ final class TtlAfterFinishedController implements Controller {
         .filter(type -> Conditions.isTrue(job, type))
         .findFirst()
         .flatMap(type -> Conditions.find(job, type))
-        .flatMap(ending -> Timestamps.parse(ending.text("lastTransitionTime")));
+        .flatMap(condition -> Timestamps.parse(condition.text("lastTransitionTime")));
   }
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<ObjectValue> known = jobs.get(key);
-    Optional<Duration> remaining = known.flatMap(this::remaining);
+    Optional<ObjectValue> cached = jobs.get(key);
+    Optional<Duration> remaining = cached.flatMap(this::remaining);
     if (remaining.isPresent() && !remaining.get().isPositive()) {
       // The user may have prolonged the time a moment ago.
       Optional<ObjectValue> current = client.fetch(JOBS, key, "");
@@ -85,7 +85,7 @@ final class TtlAfterFinishedController implements Controller {
           ObjectMeta.key(job),
           ObjectMeta.deleteOptions(job).with("propagationPolicy", Value.of("Foreground")));
     } catch (ApiFailure e) {
-      if (!Refusals.isNotFound(e)) {
+      if (!ApiFailures.isNotFound(e)) {
         throw e;
       }
     }

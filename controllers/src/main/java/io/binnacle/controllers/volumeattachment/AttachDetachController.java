@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Creates and deletes the VolumeAttachments of nodes, and tells the kubelets which volumes are
-/// attached. Its keys are nodes.
+/// Creates and deletes the VolumeAttachments of nodes, and writes to the status of nodes which
+/// volumes are attached. It reconciles nodes.
 final class AttachDetachController implements Controller {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final Function<ObjectValue, List<String>> NODE_OF_ATTACHMENT =
@@ -40,8 +40,8 @@ final class AttachDetachController implements Controller {
   private final Informer.Index attachmentsByNode;
   private final Informer.Index attachmentsByVolume;
   private final WantedVolumes wantedVolumes;
-  private final DetachRequests requests;
-  private final AttachmentEvents reports = new AttachmentEvents();
+  private final DetachPolicy detachPolicy;
+  private final AttachmentEvents events = new AttachmentEvents();
 
   AttachDetachController(AttachDetachPlugin.Settings settings, PluginContext context) {
     nodes = context.informer(NODES);
@@ -49,7 +49,7 @@ final class AttachDetachController implements Controller {
     attachmentsByNode = attachments.index(NODE_OF_ATTACHMENT);
     attachmentsByVolume = attachments.index(VOLUME_OF_ATTACHMENT);
     wantedVolumes = new WantedVolumes(context);
-    requests = new DetachRequests(context.clock(), !settings.disableForceDetachOnTimeout());
+    detachPolicy = new DetachPolicy(context.clock(), !settings.disableForceDetachOnTimeout());
   }
 
   private static List<String> nodeOfAttachment(ObjectValue attachment) {
@@ -60,7 +60,7 @@ final class AttachDetachController implements Controller {
     return attachment.text("spec", "source", "persistentVolumeName").stream().toList();
   }
 
-  /// One worker at a time: two nodes must not get the same volume.
+  /// One worker, so that no volume is attached to two nodes at the same time.
   @Override
   public int workers() {
     return 1;
@@ -93,12 +93,12 @@ final class AttachDetachController implements Controller {
   /// Returns the node of a pod when the pod begins or ceases to use volumes there.
   private static Collection<ObjectKey> nodesOfPod(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    List<String> used = before.map(WantedVolumes::nodeOfUser).orElse(List.of());
-    List<String> uses = after.map(WantedVolumes::nodeOfUser).orElse(List.of());
+    List<String> namesBefore = before.map(WantedVolumes::nodeOfUser).orElse(List.of());
+    List<String> namesAfter = after.map(WantedVolumes::nodeOfUser).orElse(List.of());
     boolean isReplaced = !before.map(ObjectMeta::uid).equals(after.map(ObjectMeta::uid));
-    Set<String> nodes = new LinkedHashSet<>(used);
-    nodes.addAll(uses);
-    return isReplaced || !used.equals(uses) ? keysOf(nodes) : List.of();
+    Set<String> nodes = new LinkedHashSet<>(namesBefore);
+    nodes.addAll(namesAfter);
+    return isReplaced || !namesBefore.equals(namesAfter) ? keysOf(nodes) : List.of();
   }
 
   private Collection<ObjectKey> nodesOfClaim(
@@ -109,8 +109,8 @@ final class AttachDetachController implements Controller {
         : List.of();
   }
 
-  /// Returns the nodes that use a volume when it gets its claim, which may be known as bound
-  /// before.
+  /// Returns the nodes that use a volume when it is bound to its claim. The change of the claim may
+  /// have been received before.
   private Collection<ObjectKey> nodesOfClaimedVolume(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     return before.filter(WantedVolumes::hasClaim).isEmpty()
@@ -140,14 +140,14 @@ final class AttachDetachController implements Controller {
     }
     Map<String, Wanted> wanted =
         node.isManaged() ? wantedVolumes.on(node.name()) : Map.<String, Wanted>of();
-    reports.keepOnly(node.name(), wanted.keySet());
+    events.keepOnly(node.name(), wanted.keySet());
     Map<String, ObjectValue> existing =
         attachmentsByNode.get(node.name()).stream()
-            .filter(Attachment::isOwn)
+            .filter(Attachment::isManaged)
             .collect(Collectors.toMap(ObjectMeta::name, attachment -> attachment));
     List<String> surplus =
         existing.keySet().stream().filter(name -> !wanted.containsKey(name)).sorted().toList();
-    List<String> detachable = requests.detachable(node, surplus);
+    List<String> detachable = detachPolicy.detachable(node, surplus);
     Set<String> attached =
         existing.values().stream()
             .filter(AttachDetachController::isAttached)
@@ -157,14 +157,17 @@ final class AttachDetachController implements Controller {
     reportAttached(node, wanted, attached, client);
     detach(node, detachable.stream().map(existing::get).toList(), client);
     attach(wanted, existing, client);
-    return requests.nextTimeout(node).<Result>map(Result.Again::new).orElseGet(Result.Done::new);
+    return detachPolicy
+        .nextTimeout(node)
+        .<Result>map(Result.Again::new)
+        .orElseGet(Result.Done::new);
   }
 
   private static boolean isAttached(ObjectValue attachment) {
     return attachment.flag("status", "attached") && !ObjectMeta.isBeingDeleted(attachment);
   }
 
-  /// Tells the kubelet which volumes are attached and will stay so.
+  /// Writes to the status of the node which volumes are attached and are not about to be detached.
   ///
   /// @param attached the names of their VolumeAttachments
   private void reportAttached(
@@ -189,7 +192,7 @@ final class AttachDetachController implements Controller {
           new ListValue(reported.stream().map(NodeAttachedVolumes::attachedVolume).toList());
       Value change = ObjectValue.of("status", ObjectValue.of("volumesAttached", volumes));
       var _ = client.patch(NODES, new ObjectKey("", node.name()), "status", Patch.merge(change));
-      added.forEach(volume -> reports.succeeded(volume, client));
+      added.forEach(volume -> events.succeeded(volume, client));
     }
   }
 
@@ -199,7 +202,7 @@ final class AttachDetachController implements Controller {
       NodeAttachedVolumes node, List<ObjectValue> detachable, ControllerClient client)
       throws SpiException, InterruptedException {
     List<ObjectValue> remaining =
-        detachable.stream().filter(found -> !ObjectMeta.isBeingDeleted(found)).toList();
+        detachable.stream().filter(attachment -> !ObjectMeta.isBeingDeleted(attachment)).toList();
     if (remaining.isEmpty()) {
       return;
     }
@@ -211,7 +214,7 @@ final class AttachDetachController implements Controller {
                 .filter(
                     attachment ->
                         !current.uses(ObjectMeta.name(attachment))
-                            || requests.isForced(node, ObjectMeta.name(attachment)))
+                            || detachPolicy.isForced(node, ObjectMeta.name(attachment)))
                 .toList(),
             attachment ->
                 client.delete(Attachment.RESOURCE, ObjectMeta.key(attachment), ObjectValue.empty()))
@@ -221,21 +224,21 @@ final class AttachDetachController implements Controller {
   private void attach(
       Map<String, Wanted> wanted, Map<String, ObjectValue> existing, ControllerClient client)
       throws SpiException, InterruptedException {
-    List<Wanted> free = new ArrayList<>();
+    List<Wanted> attachable = new ArrayList<>();
     wanted.forEach(
         (name, volume) -> {
           if (existing.containsKey(name)) {
             Optional.ofNullable(existing.get(name))
-                .flatMap(found -> found.text("status", "attachError", "message"))
-                .ifPresent(why -> reports.failed(volume, why, client));
+                .flatMap(attachment -> attachment.text("status", "attachError", "message"))
+                .ifPresent(error -> events.failed(volume, error, client));
           } else if (isBlocked(volume)) {
-            reports.blocked(volume, wantedVolumes.usersElsewhere(volume), client);
+            events.blocked(volume, wantedVolumes.usersElsewhere(volume), client);
           } else {
-            free.add(volume);
+            attachable.add(volume);
           }
         });
     ConcurrentCalls.forEach(
-            free,
+            attachable,
             volume ->
                 client.create(
                     Attachment.RESOURCE,
@@ -244,7 +247,7 @@ final class AttachDetachController implements Controller {
         .check();
   }
 
-  /// Whether a volume that only one node can have is attached to another one.
+  /// Whether a volume that can be attached to only one node is attached to another one.
   private boolean isBlocked(Wanted wanted) {
     return !Attachment.canBeShared(wanted.volume())
         && !attachmentsByVolume.get(ObjectMeta.name(wanted.volume())).isEmpty();

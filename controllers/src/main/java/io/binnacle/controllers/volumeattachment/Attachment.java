@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A CSI volume on a node, which the driver's attacher attaches when there is a VolumeAttachment.
+/// The attachment of a CSI volume to a node, for which there is a VolumeAttachment while pods need
+/// it.
 ///
 /// @param handle the driver's name for the volume
 record Attachment(String driver, String handle, String node) {
@@ -36,8 +37,8 @@ record Attachment(String driver, String handle, String node) {
                     node));
   }
 
-  /// Returns the attachment that the status of a node names as [#statusName] does; empty for
-  /// volumes that are not CSI volumes.
+  /// Returns the attachment for a name in the status of a node (see [#statusName]); empty if it is
+  /// not a CSI volume.
   static Optional<Attachment> ofStatusName(String name, String node) {
     int separator = name.indexOf(SEPARATOR);
     return name.startsWith(NODE_STATUS_PREFIX) && separator > 0
@@ -49,8 +50,8 @@ record Attachment(String driver, String handle, String node) {
         : Optional.empty();
   }
 
-  /// Whether a VolumeAttachment has a name that this controller gives.
-  static boolean isOwn(ObjectValue attachment) {
+  /// Whether this controller has created a VolumeAttachment, judging by its name.
+  static boolean isManaged(ObjectValue attachment) {
     return NAME.matcher(ObjectMeta.name(attachment)).matches();
   }
 
@@ -87,7 +88,8 @@ record Attachment(String driver, String handle, String node) {
         .build();
   }
 
-  /// Whether a volume may be attached to several nodes. Without access modes the driver decides.
+  /// Whether a volume may be attached to several nodes. Without access modes this is left to the
+  /// driver.
   static boolean canBeShared(ObjectValue volume) {
     List<String> modes = FieldValues.texts(volume, "spec", "accessModes");
     return modes.isEmpty() || modes.contains("ReadWriteMany") || modes.contains("ReadOnlyMany");

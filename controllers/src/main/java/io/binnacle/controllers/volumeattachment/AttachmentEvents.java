@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Records Events for the pods that wait for a volume: what is wrong, once each, and when the
-/// volume is attached. Not thread-safe.
+/// Records Events for the pods that wait for a volume: each problem once, and when the volume is
+/// attached. Not thread-safe.
 final class AttachmentEvents {
   /// The last problem of each VolumeAttachment that pods wait for, by its node and its name.
   private final Map<String, Map<String, String>> problems = new HashMap<>();
@@ -24,9 +24,9 @@ final class AttachmentEvents {
   void keepOnly(String node, Set<String> wanted) {
     problems.computeIfPresent(
         node,
-        (_, known) -> {
-          known.keySet().retainAll(wanted);
-          return known.isEmpty() ? null : known;
+        (_, byName) -> {
+          byName.keySet().retainAll(wanted);
+          return byName.isEmpty() ? null : byName;
         });
   }
 
@@ -43,7 +43,7 @@ final class AttachmentEvents {
     reportProblem(wanted, "AttachVolume.Attach failed", ": " + why, client);
   }
 
-  /// Reports that another node has the volume, which only one can have.
+  /// Reports that a volume which can be attached to only one node is attached to another.
   ///
   /// @param users the pods that use the volume there
   void blocked(Wanted wanted, List<ObjectValue> users, ControllerClient client) {

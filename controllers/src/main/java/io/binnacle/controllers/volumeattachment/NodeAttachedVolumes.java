@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What a node says about the volumes that are attached to it.
+/// The fields of a Node that matter for attaching and detaching its volumes.
 ///
 /// @param node empty if the node no longer exists
 record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   private static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
   private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
-  /// Whether the kubelet leaves it to this controller to attach volumes.
+  /// Whether this controller, and not the kubelet, attaches volumes to the node.
   boolean isManaged() {
     return node.flatMap(found -> ObjectMeta.annotation(found, MANAGED)).isPresent();
   }
@@ -34,8 +34,8 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
         .anyMatch(taint -> taint.text("key").equals(Optional.of(OUT_OF_SERVICE)));
   }
 
-  /// Whether the kubelet has a volume mounted or is about to mount it. Nobody knows that of a node
-  /// that no longer exists: its machine may still run.
+  /// Whether the kubelet has a volume mounted or is about to mount it. True for a node that no
+  /// longer exists, since its machine may still run.
   ///
   /// @param attachmentName the name of the VolumeAttachment
   boolean uses(String attachmentName) {
@@ -67,7 +67,8 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
     return ObjectValue.builder().put("name", name).put("devicePath", "").build();
   }
 
-  /// Returns all that matters for attaching and detaching, to notice changes of it alone.
+  /// Returns all fields that matter for attaching and detaching. Other changes of the node are
+  /// ignored.
   List<Object> relevantState() {
     return List.of(
         node.isPresent(),

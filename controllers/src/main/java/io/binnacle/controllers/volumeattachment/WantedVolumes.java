@@ -76,7 +76,7 @@ final class WantedVolumes {
     for (ObjectValue podVolume : FieldValues.objects(pod, "spec", "volumes")) {
       PodClaims.claimName(pod, podVolume)
           .flatMap(name -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), name)))
-          .filter(claim -> !podVolume.has("ephemeral") || PodClaims.wasMadeFor(pod, claim))
+          .filter(claim -> !podVolume.has("ephemeral") || PodClaims.wasCreatedFor(pod, claim))
           .flatMap(this::volumeOf)
           .ifPresent(found::add);
     }
@@ -101,7 +101,8 @@ final class WantedVolumes {
     return volume.text("spec", "claimRef", "uid").isPresent();
   }
 
-  /// Drivers of shared file systems, for example, attach nothing.
+  /// Whether volumes of a driver must be attached. Those of shared file systems, for example, need
+  /// not be.
   private boolean mustBeAttached(String driver) {
     return drivers
         .get(new ObjectKey("", driver))

@@ -7,9 +7,10 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/// What a binding changes in a claim and its volume.
+/// Computes how claims and volumes change when they are bound to each other, or when a binding
+/// ends.
 final class Binding {
-  /// The size that the file system of a volume still has while the volume has grown already.
+  /// The size of the file system on a volume that has been enlarged while the file system has not.
   private static final String PRE_RESIZE_CAPACITY =
       "volume.alpha.kubernetes.io/pre-resize-capacity";
 
@@ -23,7 +24,7 @@ final class Binding {
         StorageFields.claimUidOf(volume).equals(ObjectMeta.uid(claim))
             ? volume
             : volume.withAt(referenceTo(claim), "spec", "claimRef");
-    return StorageFields.isFor(volume, claim)
+    return StorageFields.refersTo(volume, claim)
         ? bound
         : StorageFields.marked(bound, StorageFields.BOUND_BY_CONTROLLER);
   }
@@ -76,8 +77,8 @@ final class Binding {
     return changed;
   }
 
-  /// Returns a claim with the status that it has with a volume. Once a claim is bound, its capacity
-  /// and its VolumeAttributesClass are up to those who change the volume.
+  /// Returns a claim with the status that it has with a volume. The capacity and
+  /// VolumeAttributesClass of a bound claim are updated by the controllers that change the volume.
   static ObjectValue withVolume(ObjectValue claim, ObjectValue volume) {
     ObjectValue changed = copy(volume, "accessModes", claim, "accessModes");
     String phase = StorageFields.phase(claim);

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// Gives claims their volumes.
+/// Binds claims to volumes, or requests new volumes for them.
 final class ClaimBinder {
   private final StorageObjects objects;
   private final VolumeProvisioner provisioner;
@@ -65,13 +65,13 @@ final class ClaimBinder {
     }
   }
 
-  /// Returns the volume of a bound claim. A new volume may not have reached the informer yet, so no
-  /// claim is lost before the API has been asked.
+  /// Returns the volume of a bound claim. A new volume may not have reached the informer yet, so
+  /// the API is asked before a claim is marked as lost.
   private Optional<ObjectValue> boundVolume(String name, ObjectValue claim, StorageWrites writes)
       throws SpiException {
-    Optional<ObjectValue> known = objects.volume(name);
-    return known.isPresent() || StorageFields.phase(claim).equals("Lost")
-        ? known
+    Optional<ObjectValue> cached = objects.volume(name);
+    return cached.isPresent() || StorageFields.phase(claim).equals("Lost")
+        ? cached
         : writes.client().fetch(StorageFields.VOLUMES, new ObjectKey("", name), "");
   }
 
@@ -102,7 +102,7 @@ final class ClaimBinder {
           EventType.WARNING,
           "VolumeMismatch",
           "Cannot bind to requested volume \"%s\": %s".formatted(name, mismatch.get()));
-    } else if (StorageFields.isFor(volume, claim)) {
+    } else if (StorageFields.refersTo(volume, claim)) {
       writes.bind(volume, claim);
       return;
     } else {
@@ -127,16 +127,16 @@ final class ClaimBinder {
       return;
     }
     String className = StorageFields.classOfClaim(claim);
-    boolean isUpToScheduler =
+    boolean waitsForFirstConsumer =
         objects
             .storageClass(className)
             .flatMap(storageClass -> storageClass.text("volumeBindingMode"))
             .equals(Optional.of("WaitForFirstConsumer"));
-    if ((!isUpToScheduler && bindToAvailableVolume(claim, writes))
+    if ((!waitsForFirstConsumer && bindToAvailableVolume(claim, writes))
         || assignDefaultClass(claim, writes)) {
       return;
     }
-    if (isUpToScheduler && !StorageFields.hasAnnotation(claim, StorageFields.SELECTED_NODE)) {
+    if (waitsForFirstConsumer && !StorageFields.hasAnnotation(claim, StorageFields.SELECTED_NODE)) {
       reportMissingConsumer(claim, writes);
     } else if (className.isEmpty()) {
       writes.report(
@@ -151,7 +151,7 @@ final class ClaimBinder {
     keepPending(claim, writes);
   }
 
-  /// Binds the best volume that nobody has claimed and that no other worker is binding.
+  /// Binds the best volume that is available and that no other worker is binding.
   ///
   /// @return whether there was one
   private boolean bindToAvailableVolume(ObjectValue claim, StorageWrites writes)
@@ -179,7 +179,8 @@ final class ClaimBinder {
     }
   }
 
-  /// Gives a claim that names no class the default one, which may have been created later.
+  /// Sets the default class of a claim that names none. The class may have been created after the
+  /// claim.
   ///
   /// @return whether there is one
   private boolean assignDefaultClass(ObjectValue claim, StorageWrites writes) throws SpiException {

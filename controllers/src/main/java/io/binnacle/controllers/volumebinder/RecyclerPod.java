@@ -23,7 +23,8 @@ final class RecyclerPod {
 
   private RecyclerPod() {}
 
-  /// Whether a pod can delete the files: other kinds of volumes had no recycler.
+  /// Whether a pod can delete the files on a volume. Upstream supports this for the same kinds of
+  /// volumes only.
   static boolean canRecycle(ObjectValue volume) {
     return volume.at("spec", "hostPath").isPresent() || volume.at("spec", "nfs").isPresent();
   }

@@ -8,26 +8,27 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
-/// The resources of storage, and the fields and annotations that their controllers share.
+/// Reads and sets fields and annotations of PersistentVolumes and PersistentVolumeClaims.
 final class StorageFields {
   static final GroupVersionResource CLAIMS = GroupVersionResource.core("persistentvolumeclaims");
   static final GroupVersionResource VOLUMES = GroupVersionResource.core("persistentvolumes");
   static final GroupVersionResource CLASSES =
       new GroupVersionResource("storage.k8s.io", "v1", "storageclasses");
 
-  /// Whether a claim has been bound to a volume, even if that is gone by now.
+  /// Set on a claim that has been bound to a volume, even if the volume no longer exists.
   static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
 
-  /// Whether this controller chose the other side, and not a user.
+  /// Set on a claim whose volume, or a volume whose claim, was chosen by this controller and not by
+  /// a user.
   static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 
-  /// The CSI driver that has taken over a volume from a plugin.
+  /// Names the CSI driver that has replaced the in-tree plugin of a volume.
   static final String MIGRATED_TO = "pv.kubernetes.io/migrated-to";
 
-  /// The node that the scheduler has chosen for the first pod of a claim.
+  /// Names the node that the scheduler has chosen for the first pod of a claim.
   static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
-  /// The provisioner that must make a volume for a claim.
+  /// Names the provisioner that must create a volume for a claim.
   static final String STORAGE_PROVISIONER = "volume.kubernetes.io/storage-provisioner";
 
   static final String BETA_STORAGE_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner";
@@ -40,7 +41,7 @@ final class StorageFields {
     return ObjectMeta.annotation(object, name).isPresent();
   }
 
-  /// Returns the object with an annotation that only needs to be there.
+  /// Returns the object with an annotation whose value does not matter.
   static ObjectValue marked(ObjectValue object, String annotation) {
     return hasAnnotation(object, annotation) ? object : annotated(object, annotation, YES);
   }
@@ -49,14 +50,15 @@ final class StorageFields {
     return object.withAt(Value.of(value), "metadata", "annotations", annotation);
   }
 
-  /// Returns the StorageClass that a claim asks for; empty if it asks for none.
+  /// Returns the name of the StorageClass that a claim requests; empty if it requests none.
   static String classOfClaim(ObjectValue claim) {
     return ObjectMeta.annotation(claim, BETA_CLASS)
         .or(() -> claim.text("spec", "storageClassName"))
         .orElse("");
   }
 
-  /// Whether a claim names a StorageClass, be it the empty one. Others get the default class.
+  /// Whether a claim names a StorageClass, even if the name is empty. Other claims get the default
+  /// class.
   static boolean namesClass(ObjectValue claim) {
     return hasAnnotation(claim, BETA_CLASS) || claim.text("spec", "storageClassName").isPresent();
   }
@@ -79,7 +81,7 @@ final class StorageFields {
     return text.flatMap(Quantity::parse).orElse(Quantity.ZERO);
   }
 
-  /// Returns the name of the volume that a claim is bound to or asks for.
+  /// Returns the name of the volume that a claim is bound to or requests.
   static String volumeNameOf(ObjectValue claim) {
     return claim.text("spec", "volumeName").orElse("");
   }
@@ -100,7 +102,7 @@ final class StorageFields {
   }
 
   /// Whether a volume is bound to a claim or reserved for it.
-  static boolean isFor(ObjectValue volume, ObjectValue claim) {
+  static boolean refersTo(ObjectValue volume, ObjectValue claim) {
     String uid = claimUidOf(volume);
     return claimOf(volume).equals(Optional.of(ObjectMeta.key(claim)))
         && (uid.isEmpty() || uid.equals(ObjectMeta.uid(claim)));

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The objects that the binding of volumes depends on, found by their relations.
+/// Finds claims, volumes, StorageClasses, pods and nodes, also by their relations to each other.
 final class StorageObjects {
   private static final Function<ObjectValue, List<String>> VOLUME_OF_CLAIM =
       StorageObjects::volumeOfClaim;
@@ -109,7 +109,7 @@ final class StorageObjects {
     return volumesByClaim.get(claim.toString());
   }
 
-  /// Returns the volumes of a class that nobody has claimed.
+  /// Returns the volumes of a class that are available.
   List<ObjectValue> availableVolumes(String storageClass) {
     return availableVolumesByClass.get(storageClass);
   }

@@ -8,7 +8,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 
-/// Saves claims and volumes that have changed, and reports what they wait for.
+/// Writes changes of claims and volumes, and records Events about them.
 record StorageWrites(ControllerClient client, WaitReports reports) {
 
   /// Saves an object unless nothing has changed.
@@ -67,7 +67,7 @@ record StorageWrites(ControllerClient client, WaitReports reports) {
     reports.forget(ObjectMeta.key(claim));
   }
 
-  /// Takes a volume away from its claim.
+  /// Unbinds a volume from its claim, so that it is available again.
   void unbind(ObjectValue volume) throws SpiException {
     var _ = setPhase(saveVolume(volume, Binding.unbound(volume)), "Available", "");
   }

@@ -17,8 +17,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Binds claims and volumes to each other. Its keys are those of claims, which have a namespace,
-/// and of volumes, which have none.
+/// Binds claims and volumes to each other. It reconciles claims, whose keys have a namespace, and
+/// volumes, whose keys have none.
 final class VolumeBinder implements Controller {
   private final StorageObjects objects;
   private final ClaimBinder binder;
@@ -49,8 +49,8 @@ final class VolumeBinder implements Controller {
     return keys;
   }
 
-  /// Returns a volume and the claims that are bound to it or might be: all that wait for such a
-  /// volume when it becomes available.
+  /// Returns a volume and the claims that refer to it; when it becomes available, also the claims
+  /// that it could be bound to.
   private Collection<ObjectKey> volumeAndClaims(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     ObjectValue volume = after.or(() -> before).orElseThrow();
@@ -60,7 +60,7 @@ final class VolumeBinder implements Controller {
     if (after.filter(VolumeBinder::isAvailable).isPresent()
         && before.filter(VolumeBinder::isAvailable).isEmpty()) {
       objects.unboundClaims(StorageFields.classOfVolume(volume)).stream()
-          .filter(claim -> VolumeMatch.isOpenTo(volume, claim))
+          .filter(claim -> VolumeMatch.isAvailableTo(volume, claim))
           .map(ObjectMeta::key)
           .forEach(keys::add);
     }

@@ -9,9 +9,11 @@ import java.util.List;
 /// Offers the controller that binds claims to volumes.
 public final class VolumeBinderPlugin implements Plugin {
 
-  /// @param enableDynamicProvisioning whether volumes are made for claims that find none
-  /// @param simulatedVolumes whether volumes without storage are made for claims whose StorageClass
-  ///   has the provisioner `binnacle.io/simulated`, as clusters of simulated nodes need them
+  /// @param enableDynamicProvisioning whether volumes are provisioned for claims without a matching
+  ///   volume
+  /// @param simulatedVolumes whether volumes without storage are created for claims whose
+  ///   StorageClass has the provisioner `binnacle.io/simulated`; they are for pods on simulated
+  ///   nodes
   record Settings(
       @Default("true") boolean enableDynamicProvisioning,
       @Default("true") boolean simulatedVolumes) {}

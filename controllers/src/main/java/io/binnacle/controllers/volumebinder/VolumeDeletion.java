@@ -6,21 +6,21 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Who deletes a volume that nobody needs any more.
+/// How a released volume with the reclaim policy `Delete` is deleted.
 sealed interface VolumeDeletion {
-  /// The provisioner that made the volume deletes the storage and the object.
+  /// The provisioner of the volume deletes the storage and the object.
   record ByProvisioner() implements VolumeDeletion {}
 
   /// There is no storage to delete, only the object.
   record OfObject() implements VolumeDeletion {}
 
-  /// Nobody can delete the volume.
-  record Impossible(String why) implements VolumeDeletion {}
+  /// There is no provisioner or plugin that can delete the volume.
+  record Impossible(String reason) implements VolumeDeletion {}
 
-  /// Directories of nodes are deleted below this one alone.
+  /// The only `hostPath` directories that upstream deletes.
   Pattern DELETABLE_DIRECTORY = Pattern.compile("/tmp/.+");
 
-  /// @param simulatedVolumes whether this controller makes simulated volumes
+  /// @param simulatedVolumes whether this controller creates simulated volumes
   static VolumeDeletion of(ObjectValue volume, boolean simulatedVolumes) {
     Optional<String> provisioner =
         ObjectMeta.annotation(volume, SimulatedVolumes.PROVISIONED_BY)

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Finds volumes that satisfy a claim.
 final class VolumeMatch {
-  /// The volume that offers least beyond what is asked for comes first.
+  /// The volume that exceeds the request least comes first.
   private static final Comparator<ObjectValue> BY_SURPLUS =
       Comparator.<ObjectValue>comparingInt(
               volume -> FieldValues.texts(volume, "spec", "accessModes").size())
@@ -19,7 +19,7 @@ final class VolumeMatch {
 
   private VolumeMatch() {}
 
-  /// Returns why a volume cannot be bound to a claim that asks for it by name; empty if it can.
+  /// Returns why a volume cannot be bound to a claim that requests it by name; empty if it can.
   static Optional<String> mismatch(ObjectValue volume, ObjectValue claim) {
     if (ObjectMeta.isBeingDeleted(volume)) {
       return Optional.of(
@@ -46,17 +46,17 @@ final class VolumeMatch {
   /// labels do not matter.
   static Optional<ObjectValue> reserved(ObjectValue claim, Collection<ObjectValue> volumes) {
     return volumes.stream()
-        .filter(volume -> StorageFields.isFor(volume, claim) && satisfies(volume, claim))
+        .filter(volume -> StorageFields.refersTo(volume, claim) && satisfies(volume, claim))
         .min(BY_SURPLUS);
   }
 
-  /// Returns the best volume for a claim among those that nobody has claimed.
+  /// Returns the best volume for a claim among those that are available.
   static Optional<ObjectValue> best(ObjectValue claim, Collection<ObjectValue> volumes) {
-    return volumes.stream().filter(volume -> isOpenTo(volume, claim)).min(BY_SURPLUS);
+    return volumes.stream().filter(volume -> isAvailableTo(volume, claim)).min(BY_SURPLUS);
   }
 
-  /// Whether a volume that nobody has claimed could be bound to a claim.
-  static boolean isOpenTo(ObjectValue volume, ObjectValue claim) {
+  /// Whether a volume is available and could be bound to a claim.
+  static boolean isAvailableTo(ObjectValue volume, ObjectValue claim) {
     return StorageFields.claimOf(volume).isEmpty()
         && StorageFields.phase(volume).equals("Available")
         && hasSameClass(volume, claim)

@@ -8,13 +8,13 @@ import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Provides volumes for claims that find none: requests them from the provisioner of their
-/// StorageClass, which watches for claims with its name, or creates simulated ones itself.
+/// Provisions volumes for claims without a matching one: annotates the claim with the provisioner
+/// of its StorageClass, which watches for such claims, or creates a simulated volume itself.
 final class VolumeProvisioner {
   private static final String FAILED = "ProvisioningFailed";
 
-  /// The prefix of the volume plugins that are or were part of Kubernetes.
-  private static final String OWN_PLUGINS = "kubernetes.io/";
+  /// The prefix of the names of in-tree volume plugins, which are or were part of Kubernetes.
+  private static final String IN_TREE_PREFIX = "kubernetes.io/";
 
   private final VolumeBinderPlugin.Settings settings;
   private final StorageObjects objects;
@@ -38,14 +38,14 @@ final class VolumeProvisioner {
     Optional<String> driver = MigratedPlugin.named(provisioner).map(MigratedPlugin::driver);
     if (settings.simulatedVolumes() && provisioner.equals(SimulatedVolumes.PROVISIONER)) {
       simulate(claim, storageClass, writes);
-    } else if (driver.isPresent() || !provisioner.startsWith(OWN_PLUGINS)) {
+    } else if (driver.isPresent() || !provisioner.startsWith(IN_TREE_PREFIX)) {
       request(claim, driver.orElse(provisioner), writes);
     } else {
-      fail(claim, whyUnusable(provisioner), writes);
+      fail(claim, unusableReason(provisioner), writes);
     }
   }
 
-  private static String whyUnusable(String plugin) {
+  private static String unusableReason(String plugin) {
     return switch (plugin) {
       case "kubernetes.io/host-path" ->
           "Failed to create provisioner: provisioning in volume plugin \"%s\" is disabled"
@@ -105,7 +105,8 @@ final class VolumeProvisioner {
     ObjectValue volume =
         writes
             .client()
-            .create(StorageFields.VOLUMES, "", SimulatedVolume.of(claim, storageClass, node));
+            .create(
+                StorageFields.VOLUMES, "", SimulatedVolumeFactory.of(claim, storageClass, node));
     writes.event(
         claim,
         EventType.NORMAL,

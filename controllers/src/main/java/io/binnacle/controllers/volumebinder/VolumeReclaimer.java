@@ -10,7 +10,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Keeps the phases of volumes, and reclaims volumes whose claims are gone.
+/// Updates the phases of volumes, and reclaims volumes whose claims are deleted.
 final class VolumeReclaimer {
   private static final int NOT_FOUND = 404;
 
@@ -48,15 +48,15 @@ final class VolumeReclaimer {
   }
 
   /// Returns the claim that a volume is bound to. A new claim may not have reached the informer
-  /// yet, so nothing is released or deleted before the API has been asked.
+  /// yet, so the API is asked before a volume is released or deleted.
   private Optional<ObjectValue> claimOf(ObjectValue volume, StorageWrites writes)
       throws SpiException {
     ObjectKey key = StorageFields.claimOf(volume).orElseThrow();
     String uid = StorageFields.claimUidOf(volume);
-    Optional<ObjectValue> known =
+    Optional<ObjectValue> cached =
         objects.claim(key).filter(claim -> ObjectMeta.uid(claim).equals(uid));
-    return known.isPresent()
-        ? known
+    return cached.isPresent()
+        ? cached
         : writes
             .client()
             .fetch(StorageFields.CLAIMS, key, "")
@@ -113,7 +113,8 @@ final class VolumeReclaimer {
   private void delete(ObjectValue volume, StorageWrites writes) throws SpiException {
     switch (VolumeDeletion.of(volume, deletesSimulatedVolumes)) {
       case VolumeDeletion.ByProvisioner _ -> {}
-      case VolumeDeletion.Impossible(String why) -> writes.fail(volume, "VolumeFailedDelete", why);
+      case VolumeDeletion.Impossible(String reason) ->
+          writes.fail(volume, "VolumeFailedDelete", reason);
       case VolumeDeletion.OfObject _ -> {
         if (!ObjectMeta.isBeingDeleted(volume)) {
           deleteObject(volume, writes);

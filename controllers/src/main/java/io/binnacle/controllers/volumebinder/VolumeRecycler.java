@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class VolumeRecycler {
   private static final String FAILED = "VolumeFailedRecycle";
 
-  /// How often a pod is created for a volume at most.
+  /// The minimum time between two recycler pods for the same volume.
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
   private final StorageObjects objects;

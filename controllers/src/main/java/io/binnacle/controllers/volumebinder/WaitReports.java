@@ -9,8 +9,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Records Events that say what a claim or volume waits for: once, however often the object is
-/// looked at in the meantime. Thread-safe.
+/// Records Events about what claims and volumes wait for. An Event is not repeated when the object
+/// is reconciled again for the same reason. Thread-safe.
 final class WaitReports {
   private final Map<ObjectKey, Report> last = new ConcurrentHashMap<>();
 

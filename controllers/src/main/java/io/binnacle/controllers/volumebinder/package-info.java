@@ -1,5 +1,5 @@
-/// Binds PersistentVolumeClaims to PersistentVolumes, has missing volumes made, and reclaims those
-/// whose claims are gone.
+/// Binds PersistentVolumeClaims to PersistentVolumes, requests missing volumes from their
+/// provisioners, and reclaims volumes whose claims are deleted.
 @NullMarked
 package io.binnacle.controllers.volumebinder;
 

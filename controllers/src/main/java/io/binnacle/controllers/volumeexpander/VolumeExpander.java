@@ -21,8 +21,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Enlarges simulated volumes when their claims ask for more. All other volumes are enlarged by
-/// external controllers, which watch the claims themselves.
+/// Enlarges simulated volumes when their claims request more storage. All other volumes are
+/// enlarged by external controllers, which watch the claims themselves.
 final class VolumeExpander implements Controller {
   private static final GroupVersionResource CLAIMS =
       GroupVersionResource.core("persistentvolumeclaims");
@@ -31,7 +31,7 @@ final class VolumeExpander implements Controller {
   private static final GroupVersionResource VOLUMES =
       GroupVersionResource.core("persistentvolumes");
 
-  /// The annotation that tells a CSI driver to enlarge the volume of a plugin that it has replaced.
+  /// Names the CSI driver that must enlarge the volume of an in-tree plugin that it has replaced.
   private static final String RESIZER = "volume.kubernetes.io/storage-resizer";
 
   private final Informer claims;
@@ -45,14 +45,14 @@ final class VolumeExpander implements Controller {
     return List.of(new ChangeTrigger(CLAIMS, VolumeExpander::keyOfGrowing));
   }
 
-  /// Returns the key of a claim that has begun to ask for more than it has.
+  /// Returns the key of a claim whose request has grown above its capacity.
   private static Collection<ObjectKey> keyOfGrowing(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    Optional<Quantity> wanted =
+    Optional<Quantity> requestAfter =
         after.filter(VolumeExpander::needsMore).map(VolumeExpander::request);
-    Optional<Quantity> known =
+    Optional<Quantity> requestBefore =
         before.filter(VolumeExpander::needsMore).map(VolumeExpander::request);
-    return wanted.isEmpty() || wanted.equals(known)
+    return requestAfter.isEmpty() || requestAfter.equals(requestBefore)
         ? List.of()
         : List.of(ObjectMeta.key(after.get()));
   }
@@ -87,7 +87,7 @@ final class VolumeExpander implements Controller {
     if (SimulatedVolumes.isSimulated(volume.get())) {
       expand(volume.get(), claim.get(), client);
     } else {
-      request(volume.get(), claim.get(), client);
+      requestExpansion(volume.get(), claim.get(), client);
     }
     return new Result.Done();
   }
@@ -110,9 +110,9 @@ final class VolumeExpander implements Controller {
         "ExpandVolume succeeded for volume " + ObjectMeta.key(claim));
   }
 
-  /// Says who must enlarge a volume.
-  private static void request(ObjectValue volume, ObjectValue claim, ControllerClient client)
-      throws SpiException {
+  /// Records that an external controller must enlarge a volume.
+  private static void requestExpansion(
+      ObjectValue volume, ObjectValue claim, ControllerClient client) throws SpiException {
     Optional<MigratedPlugin> migrated = MigratedPlugin.of(volume);
     client.recordEvent(
         ObjectMeta.withType(claim, CLAIM),

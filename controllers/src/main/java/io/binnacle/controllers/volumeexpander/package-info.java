@@ -1,4 +1,4 @@
-/// Enlarges the volumes of claims that ask for more.
+/// The controller that enlarges volumes when their claims request more storage.
 @NullMarked
 package io.binnacle.controllers.volumeexpander;
 

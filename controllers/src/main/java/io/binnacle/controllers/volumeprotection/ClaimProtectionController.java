@@ -19,14 +19,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Keeps PersistentVolumeClaims until no pod uses them.
+/// Delays the deletion of PersistentVolumeClaims until no pod uses them.
 ///
-/// Its keys are namespaces: the claims of a namespace are often deleted together, and then share
-/// one list of its pods.
+/// It reconciles namespaces: the claims of a namespace are often deleted together, and one list of
+/// its pods is then enough for all.
 final class ClaimProtectionController implements Controller {
   private static final ProtectedResource CLAIMS = ProtectedResource.CLAIMS;
 
-  /// The namespace of a claim that this controller may have to change; nothing for others.
+  /// The namespace of a claim whose finalizer may have to be added or removed; nothing for other
+  /// claims.
   private static final Function<ObjectValue, List<String>> NAMESPACE_OF_UNFINISHED =
       ClaimProtectionController::namespaceOfUnfinished;
 
@@ -56,7 +57,8 @@ final class ClaimProtectionController implements Controller {
     return namespaces.stream().map(namespace -> new ObjectKey("", namespace)).toList();
   }
 
-  /// Returns the namespace of a pod that no longer uses its claims, if one of them waits for that.
+  /// Returns the namespace of a pod that no longer uses its claims, if the finalizer of a claim
+  /// there may have to be removed.
   private Collection<ObjectKey> namespaceOfReleased(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
     boolean isReplaced = !before.map(ObjectMeta::uid).equals(after.map(ObjectMeta::uid));
@@ -98,14 +100,14 @@ final class ClaimProtectionController implements Controller {
     return pods.stream().anyMatch(pod -> uses(pod, claim));
   }
 
-  /// Whether a pod uses a claim. One without a node does not: no kubelet starts a pod with a claim
-  /// that is being deleted.
+  /// Whether a pod uses a claim. A pod without a node does not, since no kubelet starts a pod with
+  /// a claim that is being deleted.
   private static boolean uses(ObjectValue pod, ObjectValue claim) {
     if (Pods.node(pod).isEmpty() || !PodClaims.of(pod).contains(ObjectMeta.key(claim))) {
       return false;
     }
     // The claim of an ephemeral volume is deleted with its pod, which may itself wait for it.
-    return !PodClaims.wasMadeFor(pod, claim) || !isShutDown(pod);
+    return !PodClaims.wasCreatedFor(pod, claim) || !isShutDown(pod);
   }
 
   /// Whether the kubelet has finished with a pod, or the pod was deleted by force.

@@ -8,7 +8,7 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 
-/// A resource whose objects have a finalizer until they are deleted and nobody uses them any more.
+/// A resource whose objects have a finalizer that delays their deletion while they are in use.
 record ProtectedResource(GroupVersionResource resource, String finalizer) {
   static final ProtectedResource CLAIMS =
       new ProtectedResource(
@@ -24,12 +24,12 @@ record ProtectedResource(GroupVersionResource resource, String finalizer) {
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
 
-  /// Whether an object is deleted as soon as nobody uses it.
+  /// Whether an object is being deleted and only waits until it is no longer in use.
   boolean isDeletionCandidate(ObjectValue object) {
     return ObjectMeta.isBeingDeleted(object) && Finalizers.has(object, finalizer);
   }
 
-  /// Whether an object lacks the finalizer: usually admission adds it.
+  /// Whether an object lacks the finalizer, which admission usually adds.
   boolean isUnprotected(ObjectValue object) {
     return !ObjectMeta.isBeingDeleted(object) && !Finalizers.has(object, finalizer);
   }
@@ -42,8 +42,8 @@ record ProtectedResource(GroupVersionResource resource, String finalizer) {
     save(Finalizers.without(object, finalizer), client);
   }
 
-  /// Saves an object, unless it was changed or deleted in the meantime: the informer brings that
-  /// change, and the object is looked at again.
+  /// Saves an object, unless it was changed or deleted in the meantime: that change causes another
+  /// reconciliation.
   private void save(ObjectValue object, ControllerClient client) throws SpiException {
     try {
       var _ = client.update(resource, "", object);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Keeps VolumeAttributesClasses until no claim and no volume has or wants their attributes.
+/// Delays the deletion of VolumeAttributesClasses until no claim and no volume uses them.
 final class VolumeAttributesClassProtectionController implements Controller {
   private static final ProtectedResource CLASSES = ProtectedResource.ATTRIBUTES_CLASSES;
 

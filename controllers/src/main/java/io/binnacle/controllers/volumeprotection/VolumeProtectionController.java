@@ -12,7 +12,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps PersistentVolumes until they are no longer bound to a claim.
+/// Delays the deletion of PersistentVolumes until they are no longer bound to a claim.
 final class VolumeProtectionController implements Controller {
   private static final ProtectedResource VOLUMES = ProtectedResource.VOLUMES;
 

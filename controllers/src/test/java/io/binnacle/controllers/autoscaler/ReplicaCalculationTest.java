@@ -2,6 +2,7 @@ package io.binnacle.controllers.autoscaler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.meta.GoDuration;
 import io.binnacle.spi.SpiException;
 import java.util.HashMap;
 import java.util.HashSet;

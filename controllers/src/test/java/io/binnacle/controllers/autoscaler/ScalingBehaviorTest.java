@@ -47,7 +47,7 @@ class ScalingBehaviorTest {
 
   @Test
   void waitsBeforeItRemovesPods() {
-    history.start(8, now);
+    history.initialize(8, now);
     assertThat(decide("", 8, 3)).isEqualTo(8);
     now = now.plus(WINDOW).plusSeconds(1);
     assertThat(decide("", 8, 3)).isEqualTo(3);

@@ -45,16 +45,16 @@ class SignerTest {
           API_SERVER_CLIENT | CN=anybody              | | client auth,server auth | invalid usage for client certificate: server auth
           LEGACY_UNKNOWN    | CN=anybody              | | server auth | -
           """)
-  void signersHaveRules(Signer signer, String subject, String names, String usages, String fault)
+  void signersHaveRules(Signer signer, String subject, String names, String usages, String error)
       throws Exception {
     byte[] request =
         TestRequest.of(
             subject.equals("NODE") ? NODE : subject,
             names == null ? List.of() : List.of(names.split(" ", -1)));
     assertThat(
-            signer.fault(
+            signer.error(
                 CertificateRequest.parse(request).orElseThrow(), Set.of(usages.split(",", -1))))
-        .isEqualTo(Optional.ofNullable(fault));
+        .isEqualTo(Optional.ofNullable(error));
   }
 
   /// All times are in minutes.
@@ -87,7 +87,7 @@ class SignerTest {
   void anAuthorityThatHasEndedSignsNothing() {
     assertThatThrownBy(() -> Validity.of(Optional.empty(), Duration.ofHours(1), NOW, NOW))
         .isInstanceOf(SpiException.class)
-        .hasMessageContaining("has ended");
+        .hasMessageContaining("expired at");
   }
 
   /// The ends are in hours after the creation, of which all conditions are an hour later.

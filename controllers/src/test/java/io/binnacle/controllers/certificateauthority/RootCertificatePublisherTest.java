@@ -22,7 +22,7 @@ class RootCertificatePublisherTest {
 
   @Test
   void keepsTheCertificatesInEachNamespace() throws Exception {
-    Path file = directory.resolve("pki").resolve("ca.crt");
+    Path file = Files.writeString(directory.resolve("root.crt"), "one");
     try (TestCluster cluster =
         TestCluster.start(
             directory,
@@ -52,6 +52,12 @@ class RootCertificatePublisherTest {
                   .get(CONFIG_MAPS, NAME)
                   .text("metadata", "resourceVersion")
                   .equals(Optional.of(version)));
+
+      Files.writeString(file, "another");
+      eventually(
+          "it has the certificates of the changed file",
+          () ->
+              cluster.get(CONFIG_MAPS, NAME).text("data", "ca.crt").equals(Optional.of("another")));
     }
   }
 }

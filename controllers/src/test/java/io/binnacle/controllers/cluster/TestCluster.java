@@ -9,7 +9,10 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.server.BinnacleServer;
+import io.binnacle.kernel.server.CertificateOptions;
 import io.binnacle.kernel.server.ControllerOptions;
+import io.binnacle.kernel.server.EncryptionOptions;
+import io.binnacle.kernel.server.FlowControlOptions;
 import io.binnacle.kernel.server.KubeletOptions;
 import io.binnacle.kernel.server.ServerOptions;
 import io.binnacle.kernel.token.TokenSettings;
@@ -40,7 +43,7 @@ import java.util.stream.Stream;
 /// A server with its store in memory and certain controllers, which act with the rights that RBAC
 /// gives them. Tests are clients with the rights of an administrator.
 public final class TestCluster implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final List<String> ADMISSION =
       List.of("namespace-lifecycle", "priority", "default-toleration-seconds", "resource-quota");
 
@@ -58,16 +61,21 @@ public final class TestCluster implements AutoCloseable {
                 "127.0.0.1",
                 0,
                 "",
+                List.of(),
                 Optional.empty(),
                 "10.96.0.0/16",
                 new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
+                CertificateOptions.none(),
                 KubeletOptions.defaults(),
                 choice(ExtensionPoint.STORAGE, "memory"),
                 List.of(choice(ExtensionPoint.AUTHENTICATION, Administrators.NAME)),
                 List.of(choice(ExtensionPoint.AUTHORIZATION, "rbac")),
+                Optional.empty(),
                 ADMISSION.stream().map(name -> choice(ExtensionPoint.ADMISSION, name)).toList(),
                 new ControllerOptions(controllers, List.of(), List.of()),
-                MaintenanceOptions.none()),
+                FlowControlOptions.defaults(),
+                MaintenanceOptions.none(),
+                EncryptionOptions.NONE),
             plugins);
     client.setPipeline(server::handle);
   }

@@ -15,24 +15,29 @@ class PlacementRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{}                                          | {}                    | RUNS",
+        "{}                                          | {}                    | MUST_RUN",
         "{}                                          | {key: a, effect: NoSchedule}       |"
             + " MAY_STAY",
-        "{}                                          | {key: a, effect: PreferNoSchedule} | RUNS",
-        "{}                                          | {key: a, effect: NoExecute}        | NONE",
-        "{tolerations: [{operator: Exists}]}         | {key: a, effect: NoExecute}        | RUNS",
-        "{} | {key: node.kubernetes.io/not-ready, effect: NoExecute}                      | RUNS",
+        "{}                                          | {key: a, effect: PreferNoSchedule} |"
+            + " MUST_RUN",
+        "{}                                          | {key: a, effect: NoExecute}        |"
+            + " MUST_NOT_RUN",
+        "{tolerations: [{operator: Exists}]}         | {key: a, effect: NoExecute}        |"
+            + " MUST_RUN",
+        "{} | {key: node.kubernetes.io/not-ready, effect: NoExecute}                      |"
+            + " MUST_RUN",
         "{} | {key: node.kubernetes.io/not-ready, effect: NoSchedule}                     |"
             + " MAY_STAY",
-        "{} | {key: node.kubernetes.io/unschedulable, effect: NoSchedule}                 | RUNS",
+        "{} | {key: node.kubernetes.io/unschedulable, effect: NoSchedule}                 |"
+            + " MUST_RUN",
         "{} | {key: node.kubernetes.io/network-unavailable, effect: NoSchedule}           |"
             + " MAY_STAY",
         "{hostNetwork: true} | {key: node.kubernetes.io/network-unavailable, effect: NoSchedule} |"
-            + " RUNS",
-        "{nodeSelector: {disk: ssd}}                 | {}                    | RUNS",
-        "{nodeSelector: {disk: hdd}}                 | {}                    | NONE",
-        "{nodeName: one}                             | {}                    | RUNS",
-        "{nodeName: two}                             | {}                    | NONE"
+            + " MUST_RUN",
+        "{nodeSelector: {disk: ssd}}                 | {}                    | MUST_RUN",
+        "{nodeSelector: {disk: hdd}}                 | {}                    | MUST_NOT_RUN",
+        "{nodeName: one}                             | {}                    | MUST_RUN",
+        "{nodeName: two}                             | {}                    | MUST_NOT_RUN"
       })
   void decidesByTheTemplate(String spec, String taint, Placement expected) {
     assertThat(placement(spec, taint)).isEqualTo(expected);
@@ -40,7 +45,7 @@ class PlacementRulesTest {
 
   private static Placement placement(String spec, String taint) {
     return PlacementRules.of(parse("spec: {template: {spec: %s}}".formatted(spec)))
-        .on(
+        .placementOn(
             parse(
                 "{metadata: {name: one, labels: {disk: ssd, size: '5'}}, spec: {taints: [%s]}}"
                     .formatted(taint)));
@@ -50,15 +55,24 @@ class PlacementRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{matchExpressions: [{key: disk, operator: In, values: [ssd]}]}                  | RUNS",
-        "{matchExpressions: [{key: disk, operator: NotIn, values: [ssd]}]}               | NONE",
-        "{matchExpressions: [{key: disk, operator: Exists}, {key: x, operator: Exists}]} | NONE",
-        "{matchExpressions: [{key: x, operator: DoesNotExist}]}                          | RUNS",
-        "{matchExpressions: [{key: size, operator: Gt, values: ['4']}]}                  | RUNS",
-        "{matchExpressions: [{key: size, operator: Lt, values: ['5']}]}                  | NONE",
-        "{matchFields: [{key: metadata.name, operator: In, values: [one]}]}              | RUNS",
-        "{matchFields: [{key: metadata.name, operator: NotIn, values: [one]}]}           | NONE",
-        "{}                                                                              | NONE"
+        "{matchExpressions: [{key: disk, operator: In, values: [ssd]}]}                  |"
+            + " MUST_RUN",
+        "{matchExpressions: [{key: disk, operator: NotIn, values: [ssd]}]}               |"
+            + " MUST_NOT_RUN",
+        "{matchExpressions: [{key: disk, operator: Exists}, {key: x, operator: Exists}]} |"
+            + " MUST_NOT_RUN",
+        "{matchExpressions: [{key: x, operator: DoesNotExist}]}                          |"
+            + " MUST_RUN",
+        "{matchExpressions: [{key: size, operator: Gt, values: ['4']}]}                  |"
+            + " MUST_RUN",
+        "{matchExpressions: [{key: size, operator: Lt, values: ['5']}]}                  |"
+            + " MUST_NOT_RUN",
+        "{matchFields: [{key: metadata.name, operator: In, values: [one]}]}              |"
+            + " MUST_RUN",
+        "{matchFields: [{key: metadata.name, operator: NotIn, values: [one]}]}           |"
+            + " MUST_NOT_RUN",
+        "{}                                                                              |"
+            + " MUST_NOT_RUN"
       })
   void decidesByAffinity(String term, Placement expected) {
     assertThat(
@@ -75,14 +89,14 @@ class PlacementRulesTest {
   @Test
   void podsThatKeepFailingStayLongerAndLonger() {
     FailedPodBackoff backoff = new FailedPodBackoff();
-    var place = new FailedPodBackoff.Place("uid", 1, "one");
+    var key = new FailedPodBackoff.Key("uid", 1, "one");
     Instant now = Instant.parse("2024-01-01T00:00:00Z");
-    assertThat(backoff.remaining(place, now)).isZero();
-    backoff.increase(place, now);
-    assertThat(backoff.remaining(place, now)).isEqualTo(Duration.ofSeconds(1));
-    backoff.increase(place, now.plusSeconds(1));
-    assertThat(backoff.remaining(place, now.plusSeconds(2))).isEqualTo(Duration.ofSeconds(1));
-    assertThat(backoff.remaining(place, now.plusSeconds(3))).isZero();
-    assertThat(backoff.remaining(new FailedPodBackoff.Place("uid", 2, "one"), now)).isZero();
+    assertThat(backoff.remaining(key, now)).isZero();
+    backoff.increase(key, now);
+    assertThat(backoff.remaining(key, now)).isEqualTo(Duration.ofSeconds(1));
+    backoff.increase(key, now.plusSeconds(1));
+    assertThat(backoff.remaining(key, now.plusSeconds(2))).isEqualTo(Duration.ofSeconds(1));
+    assertThat(backoff.remaining(key, now.plusSeconds(3))).isZero();
+    assertThat(backoff.remaining(new FailedPodBackoff.Key("uid", 2, "one"), now)).isZero();
   }
 }

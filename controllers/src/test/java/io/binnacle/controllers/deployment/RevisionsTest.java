@@ -27,19 +27,21 @@ class RevisionsTest {
 
   @Test
   void theCurrentReplicaSetHasTheAnnotationsOfTheDeployment() {
-    ObjectValue marked = Revisions.mark(ObjectValue.empty(), DEPLOYMENT, 3);
+    ObjectValue marked = Revisions.withRevision(ObjectValue.empty(), DEPLOYMENT, 3);
     assertThat(marked.object("metadata", "annotations").orElseThrow().names())
         .containsExactlyInAnyOrder("kubernetes.io/change-cause", Revisions.REVISION);
     assertThat(Revisions.of(marked)).isEqualTo(3);
-    assertThat(Revisions.mark(marked, DEPLOYMENT, 2)).as("revisions only rise").isEqualTo(marked);
+    assertThat(Revisions.withRevision(marked, DEPLOYMENT, 2))
+        .as("revisions only rise")
+        .isEqualTo(marked);
   }
 
   @Test
   void remembersEarlierRevisionsAsFarAsTheyFit() {
-    ObjectValue marked = Revisions.mark(replicaSet("4", "1,3"), DEPLOYMENT, 6);
+    ObjectValue marked = Revisions.withRevision(replicaSet("4", "1,3"), DEPLOYMENT, 6);
     assertThat(ObjectMeta.annotation(marked, Revisions.HISTORY)).contains("1,3,4");
     String full = "10,".repeat(666) + "11";
-    ObjectValue shortened = Revisions.mark(replicaSet("12", full), DEPLOYMENT, 13);
+    ObjectValue shortened = Revisions.withRevision(replicaSet("12", full), DEPLOYMENT, 13);
     assertThat(ObjectMeta.annotation(shortened, Revisions.HISTORY).orElseThrow())
         .hasSize(2000)
         .endsWith("10,11,12");
@@ -47,6 +49,7 @@ class RevisionsTest {
 
   @Test
   void repairsARevisionThatIsNoNumber() {
-    assertThat(Revisions.of(Revisions.mark(replicaSet("x", ""), DEPLOYMENT, 2))).isEqualTo(2);
+    assertThat(Revisions.of(Revisions.withRevision(replicaSet("x", ""), DEPLOYMENT, 2)))
+        .isEqualTo(2);
   }
 }

@@ -77,7 +77,7 @@ class RolloutStatusTest {
     ReplicaSets replicaSets =
         new ReplicaSets(
             Optional.of(replicaSet("new", current, available)), List.of(replicaSet("old", old, 0)));
-    ObjectValue after = new RolloutStatus(replicaSets, at(second)).estimated(before);
+    ObjectValue after = new RolloutStatus(replicaSets, at(second)).withCountsAndConditions(before);
     ObjectValue condition = Conditions.find(after, "Progressing").orElseThrow();
     assertThat(condition.text("status")).contains(status);
     assertThat(condition.text("reason")).contains(reason);
@@ -88,16 +88,16 @@ class RolloutStatusTest {
   @Test
   void looksAgainWhenTheDeadlineIsOver() {
     String numbers = "replicas: 3";
-    assertThat(RolloutStatus.timeLimit(deployment("True", "ReplicaSetUpdated", numbers)))
+    assertThat(RolloutStatus.progressTimeout(deployment("True", "ReplicaSetUpdated", numbers)))
         .contains(at(10));
     for (String settled : List.of("NewReplicaSetAvailable", "ProgressDeadlineExceeded")) {
-      assertThat(RolloutStatus.timeLimit(deployment("True", settled, numbers))).isEmpty();
+      assertThat(RolloutStatus.progressTimeout(deployment("True", settled, numbers))).isEmpty();
     }
     String complete =
         "{replicas: 3, updatedReplicas: 3, availableReplicas: 3, observedGeneration: 2}";
     ObjectValue done =
         deployment("True", "ReplicaSetUpdated", "x: 0").with("status", TestCluster.parse(complete));
-    assertThat(RolloutStatus.timeLimit(done)).isEmpty();
+    assertThat(RolloutStatus.progressTimeout(done)).isEmpty();
   }
 
   @Test
@@ -106,7 +106,7 @@ class RolloutStatusTest {
         new ReplicaSets(Optional.of(replicaSet("new", 2, 1)), List.of(replicaSet("old", 2, 2)));
     ObjectValue status =
         new RolloutStatus(replicaSets, at(0))
-            .counted(deployment("True", "ReplicaSetUpdated", "collisionCount: 4"))
+            .withCounts(deployment("True", "ReplicaSetUpdated", "collisionCount: 4"))
             .object("status")
             .orElseThrow();
     assertThat(status.without("conditions"))

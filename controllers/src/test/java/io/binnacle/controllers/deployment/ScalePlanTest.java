@@ -95,7 +95,7 @@ class ScalePlanTest {
             Optional.of(replicaSet(CURRENT, 2, current, currentAvailable)),
             List.of(replicaSet("v1", 1, old, oldAvailable)));
     List<Resize> plan =
-        new ScalePlan(spec(replicas, "0", maxUnavailable), replicaSets, 0).reducedOld();
+        new ScalePlan(spec(replicas, "0", maxUnavailable), replicaSets, 0).scaledDownOld();
     assertThat(sizes(replicaSets, plan)).isEqualTo(expected + " " + current);
   }
 

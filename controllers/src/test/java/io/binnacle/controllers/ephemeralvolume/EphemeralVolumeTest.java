@@ -58,7 +58,7 @@ class EphemeralVolumeTest {
     ObjectValue pod = createPod("web");
     eventually("the claim exists", () -> cluster.find(CLAIMS, "web-scratch").isPresent());
     ObjectValue claim = cluster.get(CLAIMS, "web-scratch");
-    assertThat(PodClaims.wasMadeFor(pod, claim)).isTrue();
+    assertThat(PodClaims.wasCreatedFor(pod, claim)).isTrue();
     assertThat(OwnerReference.controllerOf(claim).orElseThrow().blocksDeletion()).isTrue();
     assertThat(ObjectMeta.labels(claim).text("type")).contains("scratch");
     assertThat(ObjectMeta.annotation(claim, "note")).contains("temporary");
@@ -97,7 +97,7 @@ class EphemeralVolumeTest {
         () ->
             cluster
                 .find(CLAIMS, "db-scratch")
-                .filter(claim -> PodClaims.wasMadeFor(pod, claim))
+                .filter(claim -> PodClaims.wasCreatedFor(pod, claim))
                 .isPresent());
   }
 }

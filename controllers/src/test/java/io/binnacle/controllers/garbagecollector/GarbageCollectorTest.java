@@ -166,8 +166,8 @@ class GarbageCollectorTest {
   void checksTheOwnersAgainWhenAnObjectHasChanged() throws Exception {
     ObjectValue owner = create("adopted-owner");
     ObjectValue before = create("adopted");
-    Node outdated =
-        Node.of(
+    GraphNode outdated =
+        GraphNode.of(
             new Kind("ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true),
             ObjectMeta.key(before),
             before);
@@ -310,7 +310,7 @@ class GarbageCollectorTest {
         RawRequest.loopback(
             "GET", "/metrics", Query.none(), "application/json", RequestBody.none());
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    ((Response.Content) cluster.handle(request)).chunks().forEach(body::writeBytes);
+    body.writeBytes(((Response.Content) cluster.handle(request)).body().toArray());
     return body.toString(StandardCharsets.UTF_8)
         .lines()
         .filter(line -> line.startsWith("workqueue_work_duration_seconds_count"))

@@ -70,34 +70,34 @@ class ZoneEvictionsTest {
   void nodesAreTaintedOneAfterTheOtherInTheOrderOfTheirFailure() {
     List<Finding> nodes = zone("a", 4, 2);
     assertThat(evictions.update(nodes, NOW)).contains(Duration.ofSeconds(10));
-    assertThat(evictions.of("a5")).isEqualTo(Eviction.ALLOWED);
-    assertThat(evictions.of("a4")).isEqualTo(Eviction.POSTPONED);
+    assertThat(evictions.evictionOf("a5")).isEqualTo(Eviction.ALLOWED);
+    assertThat(evictions.evictionOf("a4")).isEqualTo(Eviction.POSTPONED);
     assertThat(evictions.update(nodes, NOW.plusSeconds(4))).contains(Duration.ofSeconds(6));
     assertThat(evictions.update(nodes, NOW.plusSeconds(10))).isEmpty();
-    assertThat(evictions.of("a4")).isEqualTo(Eviction.ALLOWED);
+    assertThat(evictions.evictionOf("a4")).isEqualTo(Eviction.ALLOWED);
   }
 
   @Test
   void aSmallZoneWithManyFailedNodesIsLeftAlone() {
     assertThat(evictions.update(zone("a", 1, 3), NOW)).isEmpty();
-    assertThat(evictions.of("a3")).isEqualTo(Eviction.POSTPONED);
+    assertThat(evictions.evictionOf("a3")).isEqualTo(Eviction.POSTPONED);
   }
 
   @Test
   void aLargeZoneWithManyFailedNodesIsTaintedSlowly() {
     assertThat(evictions.update(zone("a", 1, 5), NOW)).contains(Duration.ofSeconds(100));
-    assertThat(evictions.of("a5")).isEqualTo(Eviction.ALLOWED);
+    assertThat(evictions.evictionOf("a5")).isEqualTo(Eviction.ALLOWED);
   }
 
   @Test
   void nothingIsEvictedWhenAllNodesHaveFailed() {
     assertThat(evictions.update(zone("a", 0, 2), NOW)).isEmpty();
-    assertThat(evictions.of("a1")).isEqualTo(Eviction.STOPPED);
+    assertThat(evictions.evictionOf("a1")).isEqualTo(Eviction.STOPPED);
 
     List<Finding> nodes = new ArrayList<>(zone("a", 0, 2));
     nodes.addAll(zone("b", 1, 0));
     assertThat(evictions.update(nodes, NOW)).as("another zone answers").isPresent();
-    assertThat(evictions.of("a1")).isEqualTo(Eviction.ALLOWED);
+    assertThat(evictions.evictionOf("a1")).isEqualTo(Eviction.ALLOWED);
   }
 
   @Test
@@ -105,7 +105,7 @@ class ZoneEvictionsTest {
     List<Finding> nodes = new ArrayList<>(zone("a", 1, 0));
     nodes.add(new Finding("other", "a", false, false, true, ""));
     assertThat(evictions.update(nodes, NOW)).isEmpty();
-    assertThat(evictions.of("other")).isEqualTo(Eviction.ALLOWED);
+    assertThat(evictions.evictionOf("other")).isEqualTo(Eviction.ALLOWED);
     nodes.removeFirst();
     assertThat(evictions.update(nodes, NOW)).isEmpty();
     assertThat(evictions.isStopped()).isFalse();

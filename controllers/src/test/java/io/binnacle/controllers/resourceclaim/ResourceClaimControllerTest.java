@@ -89,7 +89,7 @@ class ResourceClaimControllerTest {
     String name = claimNameInStatus("train").orElseThrow();
     assertThat(name).matches("train-gpu-[a-z0-9]{5}");
     ObjectValue claim = cluster.get(CLAIMS, name);
-    assertThat(PodClaims.wasMadeFor(pod, claim)).isTrue();
+    assertThat(PodClaims.wasCreatedFor(pod, claim)).isTrue();
     assertThat(ObjectMeta.labels(claim).text("a")).contains("b");
     assertThat(GeneratedClaim.entryOf(claim)).contains("gpu");
 
@@ -99,7 +99,8 @@ class ResourceClaimControllerTest {
     eventually("the claim is deleted", () -> cluster.find(CLAIMS, name).isEmpty());
     remains(
         "no other is created",
-        () -> cluster.list(CLAIMS).stream().noneMatch(found -> PodClaims.wasMadeFor(pod, found)));
+        () ->
+            cluster.list(CLAIMS).stream().noneMatch(found -> PodClaims.wasCreatedFor(pod, found)));
   }
 
   @Test

@@ -51,11 +51,12 @@ class LegacyTokenUseTest {
             + (invalidSince == null
                 ? ""
                 : "kubernetes.io/legacy-token-invalid-since: \"" + invalidSince + "\"");
-    assertThat(USE.of(secret(created, labels, LEGACY))).isEqualTo(verdict);
+    assertThat(USE.verdictOn(secret(created, labels, LEGACY))).isEqualTo(verdict);
   }
 
   @Test
   void keepsTokensWhoseUseIsNotNoted() {
-    assertThat(USE.of(secret("2020-01-01", "", "{\"kubernetes.io\":{}}"))).isEqualTo(Verdict.KEEP);
+    assertThat(USE.verdictOn(secret("2020-01-01", "", "{\"kubernetes.io\":{}}")))
+        .isEqualTo(Verdict.KEEP);
   }
 }

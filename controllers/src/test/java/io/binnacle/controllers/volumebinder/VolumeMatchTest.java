@@ -48,7 +48,7 @@ class VolumeMatchTest {
   void saysWhyARequestedVolumeDoesNotFit(String spec, String reason) {
     ObjectValue volume = volume("pv", spec);
     assertThat(VolumeMatch.mismatch(volume, claim("")).orElse("")).isEqualTo(reason);
-    assertThat(VolumeMatch.isOpenTo(volume, claim(""))).isEqualTo(reason.isEmpty());
+    assertThat(VolumeMatch.isAvailableTo(volume, claim(""))).isEqualTo(reason.isEmpty());
   }
 
   @Test

@@ -8,10 +8,10 @@ import java.io.InputStream;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +90,17 @@ public final class ApiClient implements AutoCloseable {
   /// @param path with its query, beginning with a slash
   public ApiResponse delete(String path) throws ClientException {
     return sendForText(request(path).timeout(RESPONSE_TIMEOUT).DELETE());
+  }
+
+  /// @param path with its query, beginning with a slash
+  /// @param contentType the format of the body
+  public ApiResponse send(String method, String path, String contentType, String body)
+      throws ClientException {
+    return sendForText(
+        request(path)
+            .timeout(RESPONSE_TIMEOUT)
+            .header("Content-Type", contentType)
+            .method(method, BodyPublishers.ofString(body)));
   }
 
   /// Streams the body of a response of any length; the caller closes it. The time limit only

@@ -44,7 +44,8 @@ record Kubeconfig(
     return new Kubeconfig(
         server,
         Optional.empty(),
-        ClientTls.context(Optional.of(authority), Optional.empty()),
+        ServerNameSslContext.forOwnCertificate(
+            ClientTls.context(Optional.of(authority), Optional.empty())),
         Optional.of(authority),
         RequestCredentials.NONE);
   }

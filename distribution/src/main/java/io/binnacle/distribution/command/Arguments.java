@@ -3,8 +3,10 @@ package io.binnacle.distribution.command;
 import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The values of a command's own [Parameter]s.
 ///
@@ -24,6 +26,14 @@ record Arguments(Map<String, String> values, Set<String> explicitFlags) {
       throw new IllegalArgumentException("the command has no parameter " + name);
     }
     return value;
+  }
+
+  /// Returns the values of a flag that may be given several times; a comma separates them too.
+  List<String> list(String name) {
+    return Stream.of(get(name).split(",", -1))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty())
+        .toList();
   }
 
   /// Returns the value of a parameter as a path.

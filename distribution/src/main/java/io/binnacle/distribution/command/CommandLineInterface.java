@@ -7,6 +7,8 @@ import io.binnacle.distribution.configuration.UnknownVariables;
 import io.binnacle.distribution.logging.ErrorStreamLogging;
 import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.server.StartException;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -59,15 +61,23 @@ public final class CommandLineInterface {
     addCommand(
         root,
         "kubeconfig",
-        "Print the admin kubeconfig of the data directory.",
+        "Print the admin kubeconfig of the data directory, or create one for a person.",
         CommandSettings.FILES,
         (configuration, _, environment) -> KubeconfigCommand.run(configuration, environment));
+    addCredentialCommands();
     addCommand(
         root,
         "plugins",
         "List the plugins, what they offer and what is active.",
         CommandSettings.PLUGINS,
         (configuration, _, environment) -> PluginsCommand.run(configuration, environment));
+    addCommand(
+        root,
+        "envtest-assets",
+        "Write the folder with which controller-runtime's envtest starts Binnacle.",
+        CommandSettings.NONE,
+        EnvtestAssetsCommand::run,
+        EnvtestAssetsCommand.FOLDER);
     addStoreCommands();
     CommandSpec config = specWithHelp("config", "Show or check the configuration.");
     root.addSubcommand("config", config);
@@ -90,6 +100,24 @@ public final class CommandLineInterface {
     addClusterCommands();
   }
 
+  /// Commands that make credentials for clients.
+  private void addCredentialCommands() {
+    addCommand(
+        findOrAddGroup("kubeconfig", ""),
+        "create",
+        "Make a kubeconfig for a person, with a client certificate.",
+        CommandSettings.FILES,
+        new CreateKubeconfigCommand(Clock.systemUTC()),
+        CreateKubeconfigCommand.PARAMETERS.toArray(Parameter[]::new));
+    addCommand(
+        findOrAddGroup("token", "Make tokens for people and service accounts."),
+        "create",
+        "Make a token for a service account, or a static one for a person.",
+        CommandSettings.TOKENS,
+        new CreateTokenCommand(new SecureRandom()),
+        CreateTokenCommand.PARAMETERS.toArray(Parameter[]::new));
+  }
+
   /// Commands for joining nodes and for certificates.
   private void addClusterCommands() {
     addCommand(
@@ -97,8 +125,8 @@ public final class CommandLineInterface {
         "token",
         "Make a token for a node that joins; print it with the hash of the cluster's CA.",
         CommandSettings.CLIENT,
-        new TokenCommand(Clock.systemUTC(), new SecureRandom()),
-        TokenCommand.TTL);
+        new JoinTokenCommand(Clock.systemUTC(), new SecureRandom()),
+        JoinTokenCommand.TTL);
     CommandSpec certs =
         findOrAddGroup("certs", "Show or renew the certificates of the data directory.");
     addCommand(
@@ -168,6 +196,12 @@ public final class CommandLineInterface {
         "Give space that a running server's store no longer uses back to the disk.",
         CommandSettings.CLIENT,
         (configuration, _, environment) -> StatusCommand.defragment(configuration, environment));
+    addCommand(
+        findOrAddGroup("secrets", "Encrypt what is stored."),
+        "reencrypt",
+        "Encrypt all stored objects with the current key; remove earlier values from all files.",
+        CommandSettings.CLIENT,
+        (configuration, _, environment) -> ReencryptCommand.run(configuration, environment));
     CommandSpec member =
         specWithHelp("member", "Show or change the members of a replicated store.");
     root.addSubcommand("member", member);
@@ -216,6 +250,18 @@ public final class CommandLineInterface {
     }
   }
 
+  /// Returns the configuration that a command would run with.
+  ///
+  /// @param arguments the command and its flags
+  /// @throws SpiException with the message that the command would print
+  Configuration configurationOf(String... arguments) throws SpiException {
+    try {
+      return configuration(innermost(new CommandLine(root).parseArgs(arguments)));
+    } catch (ParameterException e) {
+      throw new StartException(ErrorKind.CALLER, UsageErrors.of(e), e);
+    }
+  }
+
   private int execute(ParseResult parsed) throws SpiException {
     CommandLine line = parsed.commandSpec().commandLine();
     if (parsed.isUsageHelpRequested()) {
@@ -232,6 +278,9 @@ public final class CommandLineInterface {
     UnknownVariables.of(environment.variables()).forEach(environment::warn);
     Configuration configuration = configuration(parsed);
     ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
+    if (configuration.text(Setting.LOGGING_FORMAT).equals("json")) {
+      ErrorStreamLogging.useJson();
+    }
     return command.run(configuration, arguments(parsed), environment);
   }
 
@@ -244,7 +293,9 @@ public final class CommandLineInterface {
       if (parameter.isFlag()) {
         values.put(
             parameter.name(),
-            parsed.matchedOptionValue(parameter.name(), parameter.defaultValue()));
+            parameter.repeatable()
+                ? String.join(",", parsed.matchedOptionValue(parameter.name(), List.<String>of()))
+                : parsed.matchedOptionValue(parameter.name(), parameter.defaultValue()));
         if (parsed.hasMatchedOption(parameter.name())) {
           explicitFlags.add(parameter.name());
         }
@@ -271,9 +322,12 @@ public final class CommandLineInterface {
   private Configuration configuration(ParseResult parsed) throws SpiException {
     EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
     for (Setting setting : Setting.values()) {
-      String value = parsed.matchedOptionValue(setting.flag(), (String) null);
-      if (value != null) {
-        flags.put(setting, value);
+      if (parsed.hasMatchedOption(setting.flag())) {
+        flags.put(
+            setting,
+            setting.isRepeatable()
+                ? setting.join(parsed.matchedOptionValue(setting.flag(), List.<String>of()))
+                : parsed.matchedOptionValue(setting.flag(), ""));
       }
     }
     return Configuration.of(flags, environment.variables(), configurationFile(parsed));
@@ -395,12 +449,15 @@ public final class CommandLineInterface {
     String shownDefault =
         parameter.defaultValue().isEmpty() ? "" : " [" + parameter.defaultValue() + "]";
     if (parameter.isFlag()) {
-      spec.addOption(
+      OptionSpec.Builder option =
           OptionSpec.builder(parameter.name())
               .type(String.class)
               .paramLabel(parameter.label())
-              .description(parameter.description() + shownDefault)
-              .build());
+              .description(parameter.description() + shownDefault);
+      if (parameter.repeatable()) {
+        option.type(List.class).auxiliaryTypes(String.class).arity("1");
+      }
+      spec.addOption(option.build());
       return;
     }
     int position = spec.positionalParameters().size();
@@ -423,8 +480,11 @@ public final class CommandLineInterface {
             .hidden(hidden)
             .type(String.class)
             .description(setting.description() + shownDefault);
-    if (setting.kind() == Setting.Kind.FLAG) {
+    if (setting.kind() == Setting.Kind.BOOLEAN) {
       return option.arity("0..1").paramLabel("true|false").fallbackValue("true").build();
+    }
+    if (setting.isRepeatable()) {
+      option.type(List.class).auxiliaryTypes(String.class).arity("1");
     }
     return option.paramLabel(setting.label()).build();
   }

@@ -32,9 +32,17 @@ record CommandSettings(Set<Setting> listed) {
   static final CommandSettings CLIENT =
       new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG));
 
+  /// For the command that creates tokens.
+  static final CommandSettings TOKENS =
+      new CommandSettings(
+          EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.TOKEN_AUTH_FILE));
+
   /// For commands that read or write a store while no server uses it.
   static final CommandSettings OFFLINE_STORE =
       new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR));
+
+  /// For commands that need no setting.
+  static final CommandSettings NONE = new CommandSettings(EnumSet.noneOf(Setting.class));
 
   /// For commands that read files of the data directory.
   static final CommandSettings FILES = new CommandSettings(EnumSet.of(Setting.DATA_DIR));
@@ -48,7 +56,8 @@ record CommandSettings(Set<Setting> listed) {
               Setting.AUTHENTICATORS,
               Setting.AUTHORIZATION_MODE,
               Setting.ENABLE_ADMISSION_PLUGINS,
-              Setting.DISABLE_ADMISSION_PLUGINS));
+              Setting.DISABLE_ADMISSION_PLUGINS,
+              Setting.AUDIT_SINKS));
 
   CommandSettings {
     listed = Set.copyOf(listed);

@@ -44,16 +44,14 @@ final class ConfigCommands {
       return "(hidden)";
     }
     return switch (setting.kind()) {
-      case PORT, FLAG, COUNT, NUMBER -> value.text();
-      case LIST ->
+      case PORT, BOOLEAN, COUNT, NUMBER, RATE -> value.text();
+      case LIST, HOSTS, REPEATED ->
           "["
               + String.join(
-                  ", ",
-                  Configuration.splitList(value.text()).stream()
-                      .map(ConfigCommands::quoted)
-                      .toList())
+                  ", ", setting.split(value.text()).stream().map(ConfigCommands::quoted).toList())
               + "]";
-      case TEXT, HOST, PATH, CIDR, LEVEL, DURATION, BYTES -> quoted(value.text());
+      case TEXT, HOST, PATH, CIDR, LEVEL, LOG_FORMAT, DURATION, DURATION_FROM_ZERO, BYTES ->
+          quoted(value.text());
     };
   }
 

@@ -12,7 +12,6 @@ import io.binnacle.kernel.server.ControllerOptions;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,18 +26,18 @@ final class ControllerSettings {
   private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
   private static final String SERVICE_ACCOUNT_ADMISSION = "service-account";
 
-  /// Controllers of upstream whose work the API server does, whatever `--controllers` says. Their
-  /// names are accepted, since people bring their flags along.
-  private static final Set<String> DONE_BY_THE_SERVER =
+  /// Controllers of upstream whose work the API server always does. `--controllers` accepts their
+  /// names without effect, so that flags of kube-controller-manager can be reused.
+  private static final Set<String> BUILT_INTO_THE_SERVER =
       Set.of(
           "namespace-controller",
           "namespace",
           "service-cidr-controller",
           "validatingadmissionpolicy-status-controller");
 
-  /// Controllers of upstream that do not exist here. Their names are accepted where they exclude
-  /// them.
-  private static final Set<String> NOT_THERE =
+  /// Controllers of upstream that do not exist here. `--controllers` accepts their names only if it
+  /// excludes them.
+  private static final Set<String> NOT_IMPLEMENTED =
       Set.of(
           "kube-apiserver-serving-clustertrustbundle-publisher-controller",
           "podcertificaterequest-cleaner-controller",
@@ -50,26 +49,24 @@ final class ControllerSettings {
 
   private final Configuration configuration;
   private final PluginRegistry plugins;
-  private final Path keys;
   private final List<ExtensionChoice> enabled = new ArrayList<>();
   private final List<ExtensionChoice> byDefault = new ArrayList<>();
 
-  private ControllerSettings(Configuration configuration, PluginRegistry plugins, Path data) {
+  private ControllerSettings(Configuration configuration, PluginRegistry plugins) {
     this.configuration = configuration;
     this.plugins = plugins;
-    this.keys = data.resolve("pki");
   }
 
-  /// Returns the selected controllers. Those that no setting names run on new stores alone, and not
-  /// at all with `--ephemeral`, where tests write statuses themselves.
+  /// Returns the selected controllers. Without a setting that selects them, controllers run neither
+  /// on the stores of releases that had none, nor with `--ephemeral`, since tests write statuses
+  /// themselves.
   ///
-  /// @param data the data directory, whose keys some controllers need
   /// @throws ConfigurationException when a controller does not exist
-  static ControllerOptions of(Configuration configuration, PluginRegistry plugins, Path data)
+  static ControllerOptions of(Configuration configuration, PluginRegistry plugins)
       throws ConfigurationException, PluginException {
-    ControllerSettings selection = new ControllerSettings(configuration, plugins, data);
+    ControllerSettings selection = new ControllerSettings(configuration, plugins);
     for (String name : selection.selectedControllers()) {
-      selection.add(Setting.CONTROLLERS, name, selection.ownSettings(name));
+      selection.add(Setting.CONTROLLERS, name, selection.derivedSettings(name));
     }
     if (!configuration.text(Setting.SCHEDULER).equals("false")) {
       selection.add(Setting.SCHEDULER, SCHEDULER, ObjectValue.empty());
@@ -82,18 +79,18 @@ final class ControllerSettings {
         selection.enabled, selection.byDefault, selection.admissionByDefault());
   }
 
-  private void add(Setting setting, String name, ObjectValue ownSettings) {
+  private void add(Setting setting, String name, ObjectValue derivedSettings) {
     ObjectValue section =
         configuration.section(ExtensionPoint.CONTROLLERS, name).orElse(ObjectValue.empty());
     ExtensionChoice choice =
         new ExtensionChoice(
             name,
-            ObjectValue.builder().putAll(ownSettings).putAll(section).build(),
+            ObjectValue.builder().putAll(derivedSettings).putAll(section).build(),
             ExtensionPoint.CONTROLLERS.key() + "." + name,
             configuration.sourceOf(setting));
     if (configuration.isSet(setting)) {
       enabled.add(choice);
-    } else if (!configuration.flag(Setting.EPHEMERAL)
+    } else if (!configuration.isTrue(Setting.EPHEMERAL)
         && plugins.names(ExtensionPoint.CONTROLLERS).contains(name)) {
       byDefault.add(choice);
     }
@@ -110,13 +107,13 @@ final class ControllerSettings {
   /// all that are on by default, `NAME` for one, `-NAME` for all but one.
   private List<String> selectedControllers() throws ConfigurationException, PluginException {
     Map<String, String> names = new HashMap<>();
-    List<String> known = new ArrayList<>();
+    List<String> available = new ArrayList<>();
     Set<String> onByDefault = new HashSet<>();
     for (String name : plugins.names(ExtensionPoint.CONTROLLERS)) {
       if (name.equals(SCHEDULER) || name.equals(HOLLOW_NODES)) {
         continue;
       }
-      known.add(name);
+      available.add(name);
       names.put(name, name);
       ExtensionChoice choice =
           ExtensionChoice.of(ExtensionPoint.CONTROLLERS, name, Setting.CONTROLLERS.flag());
@@ -141,7 +138,8 @@ final class ControllerSettings {
       }
       boolean isExclusion = item.startsWith("-");
       String given = isExclusion ? item.substring(1) : item;
-      if (DONE_BY_THE_SERVER.contains(given) || (isExclusion && NOT_THERE.contains(given))) {
+      if (BUILT_INTO_THE_SERVER.contains(given)
+          || (isExclusion && NOT_IMPLEMENTED.contains(given))) {
         continue;
       }
       String name = names.get(given);
@@ -151,38 +149,30 @@ final class ControllerSettings {
             "\""
                 + item
                 + "\" is not in the list of known controllers"
-                + Suggestion.of(given, known));
+                + Suggestion.of(given, available));
       }
       (isExclusion ? excluded : included).add(name);
     }
     boolean all = includesAll;
-    return known.stream()
+    return available.stream()
         .filter(name -> included.contains(name) || (all && onByDefault.contains(name)))
         .filter(name -> included.contains(name) || !excluded.contains(name))
         .toList();
   }
 
-  /// Returns the keys and certificates of the server that a controller needs, as upstream's flags
-  /// name them.
-  private ObjectValue ownSettings(String name) {
-    Value authority = Value.of(keys.resolve("ca.crt").toString());
-    return switch (name) {
-      case "certificatesigningrequest-signing-controller" ->
-          ObjectValue.builder()
-              .put("cluster-signing-cert-file", authority)
-              .put("cluster-signing-key-file", keys.resolve("ca.key").toString())
-              .build();
-      case "root-ca-certificate-publisher-controller" -> ObjectValue.of("root-ca-file", authority);
-      case "serviceaccount-token-controller" ->
-          ObjectValue.builder()
-              .put("root-ca-file", authority)
-              .put("service-account-private-key-file", keys.resolve("sa.key").toString())
-              .build();
-      default -> ObjectValue.empty();
-    };
+  /// Returns the settings of a controller that follow from settings of the server.
+  private ObjectValue derivedSettings(String name) {
+    return name.equals("serviceaccount-token-controller")
+        ? configuration
+            .path(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
+            .map(
+                key -> ObjectValue.of("service-account-private-key-file", Value.of(key.toString())))
+            .orElse(ObjectValue.empty())
+        : ObjectValue.empty();
   }
 
-  /// Pods need the token of a service account where the controllers create those accounts.
+  /// Returns the admission plugin for service accounts if the controller that creates them runs by
+  /// default: pods then need their tokens.
   private List<ExtensionChoice> admissionByDefault() {
     return runsByDefault(SERVICE_ACCOUNTS)
             && !EnabledExtensions.names(configuration, Setting.ENABLE_ADMISSION_PLUGINS)

@@ -53,7 +53,7 @@ final class DataDirectory implements AutoCloseable {
 
   /// Opens a directory whose data is kept, as [#open(Path, boolean, String)] does.
   static DataDirectory open(Path path, String source) throws StartException {
-    return open(path, false, source);
+    return open(path, /* ephemeral= */ false, source);
   }
 
   /// Creates the directory if necessary and locks it.

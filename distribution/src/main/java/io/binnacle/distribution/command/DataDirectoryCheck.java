@@ -16,7 +16,7 @@ final class DataDirectoryCheck {
 
   /// @throws StartException with the message that a start would fail with
   static void run(Configuration configuration, String store) throws StartException {
-    boolean ephemeral = configuration.flag(Setting.EPHEMERAL);
+    boolean ephemeral = configuration.isTrue(Setting.EPHEMERAL);
     if (ephemeral && !configuration.isSet(Setting.DATA_DIR)) {
       return;
     }

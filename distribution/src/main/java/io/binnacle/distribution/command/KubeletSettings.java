@@ -4,11 +4,10 @@ import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.server.KubeletOptions;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes the options for connections to kubelets from the configuration.
+/// Reads from the configuration the options for connections to kubelets.
 final class KubeletSettings {
   private KubeletSettings() {}
 
@@ -28,16 +27,8 @@ final class KubeletSettings {
 
   private static Optional<KubeletOptions.Client> clientCertificate(Configuration configuration)
       throws ConfigurationException {
-    Optional<Path> certificate = configuration.path(Setting.KUBELET_CLIENT_CERTIFICATE);
-    Optional<Path> key = configuration.path(Setting.KUBELET_CLIENT_KEY);
-    if (certificate.isPresent() != key.isPresent()) {
-      throw new ConfigurationException(
-          configuration.sourceOf(
-              certificate.isPresent()
-                  ? Setting.KUBELET_CLIENT_KEY
-                  : Setting.KUBELET_CLIENT_CERTIFICATE),
-          "a certificate and its key must be given together");
-    }
-    return certificate.map(file -> new KubeletOptions.Client(file, key.orElseThrow()));
+    return CertificateSettings.pair(
+            configuration, Setting.KUBELET_CLIENT_CERTIFICATE, Setting.KUBELET_CLIENT_KEY)
+        .map(files -> new KubeletOptions.Client(files.certificate(), files.key()));
   }
 }

@@ -6,10 +6,11 @@ import io.binnacle.kernel.backup.BackupException;
 import io.binnacle.kernel.backup.BackupKey;
 import io.binnacle.kernel.maintenance.BackupSchedule;
 import io.binnacle.kernel.maintenance.MaintenanceOptions;
+import io.binnacle.kernel.maintenance.QuotaSetting;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Makes the options for scheduled backups and the storage quota from the configuration.
+/// Reads from the configuration the options for scheduled backups and the storage quota.
 final class MaintenanceSettings {
   private MaintenanceSettings() {}
 
@@ -17,16 +18,22 @@ final class MaintenanceSettings {
   static MaintenanceOptions of(Configuration configuration) throws BackupException {
     Optional<Path> directory = configuration.path(Setting.BACKUP_DIR);
     if (directory.isEmpty()) {
-      return new MaintenanceOptions(configuration.bytes(Setting.STORAGE_QUOTA), Optional.empty());
+      return new MaintenanceOptions(quota(configuration), Optional.empty());
     }
     return new MaintenanceOptions(
-        configuration.bytes(Setting.STORAGE_QUOTA),
+        quota(configuration),
         Optional.of(
             new BackupSchedule(
                 directory.get(),
                 configuration.duration(Setting.BACKUP_INTERVAL),
                 configuration.number(Setting.BACKUP_KEEP),
                 key(configuration))));
+  }
+
+  private static QuotaSetting quota(Configuration configuration) {
+    return configuration.text(Setting.STORAGE_QUOTA).isEmpty()
+        ? new QuotaSetting.FitsHeap(Runtime.getRuntime().maxMemory())
+        : new QuotaSetting.Fixed(configuration.bytes(Setting.STORAGE_QUOTA));
   }
 
   private static Optional<BackupKey> key(Configuration configuration) throws BackupException {

@@ -27,17 +27,19 @@ final class MemberCommands {
     }
   }
 
-  /// Prints one line per member: name, role, address, applied index, lag.
+  /// Prints one line per member: name, role, address, applied index, lag. For a member that cannot
+  /// be reached, the last two are `-` and `unreachable`.
   static void print(ObjectValue members, PrintStream out) {
     TextTable table = new TextTable();
     for (Value value : members.items("members")) {
       if (value instanceof ObjectValue member) {
+        boolean isReachable = !StatusCommand.text(member, "reachable").equals("false");
         table.add(
             member.text("name").orElse(""),
             member.text("role").orElse(""),
             member.text("address").orElse(""),
-            StatusCommand.text(member, "appliedIndex"),
-            StatusCommand.text(member, "lag"));
+            isReachable ? StatusCommand.text(member, "appliedIndex") : "-",
+            isReachable ? StatusCommand.text(member, "lag") : "unreachable");
       }
     }
     table.print(out);

@@ -6,17 +6,24 @@ package io.binnacle.distribution.command;
 /// @param name the flag, such as `--ttl`, or the placeholder of an argument, such as `FILE`
 /// @param label the placeholder for a flag's value; empty for an argument
 /// @param defaultValue the default, or `NO_DEFAULT`; an argument without a default is required
-record Parameter(String name, String label, String description, String defaultValue) {
+/// @param repeatable whether the flag may be given several times
+record Parameter(
+    String name, String label, String description, String defaultValue, boolean repeatable) {
   static final String NO_DEFAULT = "";
 
   static Parameter flag(String name, String label, String description, String defaultValue) {
-    return new Parameter(name, label, description, defaultValue);
+    return new Parameter(name, label, description, defaultValue, /* repeatable= */ false);
+  }
+
+  /// Returns a flag that may be given several times. [Arguments#list] returns its values.
+  static Parameter repeatable(String name, String label, String description) {
+    return new Parameter(name, label, description, NO_DEFAULT, /* repeatable= */ true);
   }
 
   /// Returns a required positional argument. Its position follows from the order of the parameters.
   static Parameter positional(String name, String description) {
     String noLabel = "";
-    return new Parameter(name, noLabel, description, NO_DEFAULT);
+    return new Parameter(name, noLabel, description, NO_DEFAULT, /* repeatable= */ false);
   }
 
   boolean isFlag() {

@@ -1,6 +1,7 @@
 package io.binnacle.distribution.command;
 
 import io.binnacle.distribution.configuration.Configuration;
+import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -21,7 +22,12 @@ final class PluginsCommand {
       for (LoadedPlugin plugin : plugins.plugins()) {
         List<String> offers = new ArrayList<>();
         for (LoadedPlugin.ProvidedExtension extension : plugin.extensions()) {
-          boolean active = enabledExtensions.isEnabled(extension.point(), extension.name());
+          boolean active =
+              enabledExtensions.isEnabled(extension.point(), extension.name())
+                  || (extension.point().equals(ExtensionPoint.ENCRYPTION)
+                      && configuration
+                          .section(ExtensionPoint.ENCRYPTION, extension.name())
+                          .isPresent());
           offers.add(extension.point() + "/" + extension.name() + (active ? " (active)" : ""));
         }
         table.add(plugin.name(), plugin.version(), String.join(", ", offers), plugin.source());

@@ -84,7 +84,7 @@ final class ServerCommand implements Command {
 
   /// Checks that the settings of a node are complete and consistent.
   static void check(Configuration configuration) throws ConfigurationException {
-    if (configuration.flag(Setting.EPHEMERAL)) {
+    if (configuration.isTrue(Setting.EPHEMERAL)) {
       throw error(configuration, Setting.EPHEMERAL, "not allowed: a cluster node keeps its data");
     }
     if (!configuration.isSet(Setting.NAME)) {
@@ -109,7 +109,7 @@ final class ServerCommand implements Command {
 
   private static void checkInitAndJoin(Configuration configuration) throws ConfigurationException {
     boolean joins = configuration.isSet(Setting.JOIN);
-    if (joins && configuration.flag(Setting.INIT)) {
+    if (joins && configuration.isTrue(Setting.INIT)) {
       throw error(configuration, Setting.JOIN, "cannot be given together with --init");
     }
     if (!joins) {
@@ -174,7 +174,7 @@ final class ServerCommand implements Command {
     if (clusterJoin.isMember()) {
       return clusterJoin.recordedEntrance();
     }
-    if (configuration.flag(Setting.INIT)) {
+    if (configuration.isTrue(Setting.INIT)) {
       return new Entrance.Init();
     }
     if (!configuration.isSet(Setting.JOIN)) {
@@ -189,6 +189,6 @@ final class ServerCommand implements Command {
             configuration.text(Setting.TOKEN),
             settings.name(),
             settings.advertised(),
-            configuration.flag(Setting.LEARNER)));
+            configuration.isTrue(Setting.LEARNER)));
   }
 }

@@ -80,7 +80,7 @@ final class ServerRun {
       PeerSettingsProvider peers,
       Shutdown shutdown)
       throws SpiException {
-    boolean ephemeral = configuration.flag(Setting.EPHEMERAL);
+    boolean ephemeral = configuration.isTrue(Setting.EPHEMERAL);
     DataDirectory directory =
         DataDirectory.open(
             directory(configuration), ephemeral, configuration.sourceOf(Setting.DATA_DIR));
@@ -120,7 +120,7 @@ final class ServerRun {
   /// An ephemeral server without `--data-dir` uses a new directory in the system's temporary
   /// directory.
   private static Path directory(Configuration configuration) throws StartException {
-    if (configuration.flag(Setting.EPHEMERAL) && !configuration.isSet(Setting.DATA_DIR)) {
+    if (configuration.isTrue(Setting.EPHEMERAL) && !configuration.isSet(Setting.DATA_DIR)) {
       try {
         return Files.createTempDirectory("binnacle-");
       } catch (IOException e) {

@@ -9,7 +9,7 @@ import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Makes the options of a server from the configuration.
+/// Reads all options of a server from the configuration.
 final class ServerSettings {
   private ServerSettings() {}
 
@@ -25,19 +25,26 @@ final class ServerSettings {
       throws SpiException {
     return new ServerOptions(
         data,
-        configuration.flag(Setting.EPHEMERAL),
+        configuration.isTrue(Setting.EPHEMERAL),
         configuration.text(Setting.BIND_ADDRESS),
         configuration.number(Setting.SECURE_PORT),
         configuration.text(Setting.ADVERTISE_ADDRESS),
+        configuration.list(Setting.TLS_SAN),
         peers,
         configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE),
         ServiceAccountTokenSettings.of(configuration),
+        CertificateSettings.of(configuration),
         KubeletSettings.of(configuration),
         extensions.storage(),
         extensions.authenticators(),
         extensions.authorizers(),
+        AuthorizerSettings.file(configuration),
         extensions.admission(),
-        ControllerSettings.of(configuration, plugins, data),
-        MaintenanceSettings.of(configuration));
+        ControllerSettings.of(configuration, plugins),
+        FlowControlSettings.of(configuration),
+        MaintenanceSettings.of(configuration),
+        EncryptionSettings.of(configuration),
+        AuditSettings.of(configuration),
+        configuration.path(Setting.TRACING_CONFIG_FILE));
   }
 }

@@ -5,9 +5,11 @@ import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.token.TokenSettings;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
-/// Makes the options for service account tokens from the configuration.
+/// Reads from the configuration the options for service account tokens.
 final class ServiceAccountTokenSettings {
   private static final Duration MIN_EXPIRATION = Duration.ofHours(1);
   private static final Duration MAX_EXPIRATION = Duration.ofSeconds(1L << 32);
@@ -21,9 +23,31 @@ final class ServiceAccountTokenSettings {
       throw new ConfigurationException(
           configuration.sourceOf(Setting.SERVICE_ACCOUNT_ISSUER), "must name at least one issuer");
     }
+    Optional<String> duplicate =
+        issuers.stream().filter(issuer -> Collections.frequency(issuers, issuer) > 1).findFirst();
+    if (duplicate.isPresent()) {
+      throw new ConfigurationException(
+          configuration.sourceOf(Setting.SERVICE_ACCOUNT_ISSUER),
+          "\"" + duplicate.get() + "\" is given twice");
+    }
     List<String> audiences = configuration.list(Setting.API_AUDIENCES);
     return new TokenSettings(
-        issuers, audiences.isEmpty() ? issuers : audiences, maxExpirationSeconds(configuration));
+        issuers,
+        audiences.isEmpty() ? issuers : audiences,
+        maxExpirationSeconds(configuration),
+        jwksUri(configuration),
+        configuration.isTrue(Setting.SERVICE_ACCOUNT_EXTEND_TOKEN_EXPIRATION));
+  }
+
+  private static Optional<String> jwksUri(Configuration configuration)
+      throws ConfigurationException {
+    String uri = configuration.text(Setting.SERVICE_ACCOUNT_JWKS_URI);
+    if (!uri.isEmpty() && !uri.startsWith("https://")) {
+      throw new ConfigurationException(
+          configuration.sourceOf(Setting.SERVICE_ACCOUNT_JWKS_URI),
+          "\"" + uri + "\" must begin with https://");
+    }
+    return Optional.of(uri).filter(text -> !text.isEmpty());
   }
 
   private static long maxExpirationSeconds(Configuration configuration)

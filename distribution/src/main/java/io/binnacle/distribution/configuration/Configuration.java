@@ -1,5 +1,6 @@
 package io.binnacle.distribution.configuration;
 
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -82,7 +83,7 @@ public final class Configuration {
     return value(setting).text();
   }
 
-  public boolean flag(Setting setting) {
+  public boolean isTrue(Setting setting) {
     return Boolean.parseBoolean(text(setting));
   }
 
@@ -106,18 +107,29 @@ public final class Configuration {
   }
 
   public List<String> list(Setting setting) {
-    return splitList(text(setting));
+    return setting.split(text(setting));
   }
 
-  /// Splits a comma-separated list.
-  public static List<String> splitList(String text) {
-    List<String> items = new ArrayList<>();
-    for (String item : text.split(",", -1)) {
-      if (!item.isBlank()) {
-        items.add(item.strip());
-      }
+  /// Returns the files that a setting lists.
+  ///
+  /// @throws ConfigurationException when no file can have such a name
+  public List<Path> paths(Setting setting) throws ConfigurationException {
+    List<Path> paths = new ArrayList<>();
+    for (String path : list(setting)) {
+      paths.add(parsePath(setting, path));
     }
-    return List.copyOf(items);
+    return paths;
+  }
+
+  /// Returns a path that is a part of a setting's value.
+  ///
+  /// @throws ConfigurationException when no file can have that name
+  public Path parsePath(Setting setting, String path) throws ConfigurationException {
+    try {
+      return PathParser.parse(path);
+    } catch (IllegalArgumentException e) {
+      throw new ConfigurationException(sourceOf(setting), String.valueOf(e.getMessage()));
+    }
   }
 
   /// The source of a setting's value, for messages: a flag, a variable or a key of the file; for a

@@ -21,18 +21,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// A configuration file: settings by key, and sections of extensions by extension point and name.
 ///
 /// @param name the file's name, for messages
 /// @param content the parsed file
 public record ConfigurationFile(String name, ObjectValue content) {
-  /// Extension points that the server does not use yet. Their sections are an error, since somebody
-  /// who relies on encryption at rest, for instance, must notice before the first Secret is stored.
-  private static final Set<ExtensionPoint<?>> UNSUPPORTED =
-      Set.of(ExtensionPoint.ENCRYPTION, ExtensionPoint.AUDIT);
-
   /// Reads a file.
   ///
   /// @throws ConfigurationException naming the file, when it cannot be read, is no valid YAML, or
@@ -69,13 +63,6 @@ public record ConfigurationFile(String name, ObjectValue content) {
     }
     for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
       known.add(point.key());
-      if (UNSUPPORTED.contains(point) && content.has(point.key())) {
-        throw new ConfigurationException(
-            name + ": " + point.key(),
-            "this version calls no "
-                + point.title()
-                + ", so the section would have no effect; take it out");
-      }
       checkSections(name, point, content.get(point.key()).orElse(NullValue.NULL));
     }
     for (String key : content.names()) {
@@ -118,12 +105,12 @@ public record ConfigurationFile(String name, ObjectValue content) {
 
   private static String textOf(Setting setting, Value value, String origin)
       throws ConfigurationException {
-    if (setting.kind() == Setting.Kind.LIST && value instanceof ListValue list) {
+    if (setting.isRepeatable() && value instanceof ListValue list) {
       List<String> items = new ArrayList<>();
       for (Value item : list.items()) {
         items.add(scalar(item, origin));
       }
-      return String.join(",", items);
+      return setting.join(items);
     }
     return scalar(value, origin);
   }

@@ -28,6 +28,16 @@ final class HostName {
     return numeric ? isAddress(host) : host.length() <= MAX_LENGTH && NAME.matcher(host).matches();
   }
 
+  /// Whether a certificate can contain a text: an IP address without a zone, or a host name, whose
+  /// first label may be `*`.
+  static boolean isValidInCertificate(String host) {
+    boolean isWildcard = host.startsWith("*.") && host.length() > 2;
+    String name = isWildcard ? host.substring(2) : host;
+    return host.indexOf('%') < 0
+        && isValid(name)
+        && !(isWildcard && (name.indexOf(':') >= 0 || NUMBERS.matcher(name).matches()));
+  }
+
   private static boolean isAddress(String host) {
     try {
       InetAddress.ofLiteral(ZONE.matcher(host).replaceFirst(""));

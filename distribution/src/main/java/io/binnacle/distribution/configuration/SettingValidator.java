@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Validates the value of a setting by its type.
 final class SettingValidator {
@@ -26,10 +27,15 @@ final class SettingValidator {
         switch (setting.kind()) {
           case PATH -> path(raw);
           case HOST -> new SettingValue(HostName.normalized(raw.text()), raw.origin());
+          case HOSTS -> new SettingValue(hosts(setting, raw.text()), raw.origin());
           default -> raw;
         };
     check(setting, value);
     return value;
+  }
+
+  private static String hosts(Setting setting, String text) {
+    return setting.split(text).stream().map(HostName::normalized).collect(Collectors.joining(","));
   }
 
   private static SettingValue path(SettingValue raw) throws ConfigurationException {
@@ -48,16 +54,22 @@ final class SettingValidator {
         switch (setting.kind()) {
           case TEXT -> !text.isBlank() || (text.isEmpty() && setting.defaultValue().isEmpty());
           case HOST -> text.isEmpty() ? setting.defaultValue().isEmpty() : HostName.isValid(text);
+          case HOSTS -> setting.split(text).stream().allMatch(HostName::isValidInCertificate);
           case PATH -> !text.isEmpty() || setting.defaultValue().isEmpty();
           case PORT -> isPort(text);
-          case FLAG -> text.equals("true") || text.equals("false") || isUnset(setting, text);
-          case LIST -> true;
+          case BOOLEAN -> text.equals("true") || text.equals("false") || isUnset(setting, text);
+          case LIST, REPEATED -> true;
           case CIDR -> areServiceRanges(text);
+          case LOG_FORMAT -> text.equals("text") || text.equals("json");
           case LEVEL -> LEVELS.contains(text.toLowerCase(Locale.ROOT));
           case DURATION -> ConfigDuration.parse(text).filter(Duration::isPositive).isPresent();
-          case BYTES -> ByteCount.parse(text).isPresent();
+          case DURATION_FROM_ZERO ->
+              isUnset(setting, text)
+                  || ConfigDuration.parse(text).filter(time -> !time.isNegative()).isPresent();
+          case BYTES -> ByteCount.parse(text).isPresent() || isUnset(setting, text);
           case COUNT -> text.matches("[1-9]\\d{0,8}");
           case NUMBER -> text.matches("\\d{1,6}") || isUnset(setting, text);
+          case RATE -> text.matches("\\d{1,9}(\\.\\d{1,9})?");
         };
     if (!isValid) {
       throw new ConfigurationException(
@@ -73,18 +85,21 @@ final class SettingValidator {
     return switch (kind) {
       case TEXT -> "a name";
       case HOST -> "a name or an IP address without a port";
+      case HOSTS -> "a list of names and IP addresses without ports";
       case PATH -> "a file name";
       case PORT -> "a port: 0 to 65535";
-      case FLAG -> "true or false";
-      case LIST -> "a list";
+      case BOOLEAN -> "true or false";
+      case LIST, REPEATED -> "a list";
       case CIDR ->
           "an IPv4 range of /12 to /30 such as 10.96.0.0/16, nor one with an IPv6 range of /64 to"
               + " /126 after it such as 10.96.0.0/16,fd00:10:96::/112";
       case LEVEL -> "one of error, warn, info, debug, trace";
-      case DURATION -> "a duration such as 10s, 30m or 1h30m";
+      case LOG_FORMAT -> "text or json";
+      case DURATION, DURATION_FROM_ZERO -> "a duration such as 10s, 30m or 1h30m";
       case BYTES -> "a number of bytes such as 500Mi or 8Gi";
       case COUNT -> "a number from 1";
       case NUMBER -> "a number from 0";
+      case RATE -> "a number such as 10 or 0.5";
     };
   }
 

@@ -14,7 +14,9 @@ public final class UnknownVariables {
   private static final String PREFIX = "BINNACLE_";
 
   /// The names, without the prefix, of the variables that have a meaning but are no settings.
-  private static final List<String> OTHERS = List.of("CONFIG", "JAVA_HOME");
+  /// Images and scripts set the version.
+  private static final List<String> OTHERS =
+      List.of("CONFIG", "FAST_START", "JAVA_HOME", "VERSION");
 
   /// The variables that Kubernetes sets in every container for a Service `binnacle`.
   private static final Pattern SERVICE_LINK =

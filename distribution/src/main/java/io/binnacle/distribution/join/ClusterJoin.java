@@ -31,7 +31,7 @@ import java.util.random.RandomGenerator;
 
 /// Makes a node a member of a cluster at its first start.
 ///
-/// The response of the server that accepts the node is kept in a file. If the node stops before it
+/// The response of the server that accepted the node is kept in a file. If the node stops before it
 /// has received the cluster's data, it reads the members from that file at its next start, because
 /// its token may have expired by then.
 public final class ClusterJoin {
@@ -74,8 +74,8 @@ public final class ClusterJoin {
       return new Entrance.Init();
     }
     try {
-      if (JsonReader.read(Files.readAllBytes(file)) instanceof ObjectValue response) {
-        return entrance(response, response.flag("learner"));
+      if (JsonReader.read(Files.readAllBytes(file)) instanceof ObjectValue saved) {
+        return entrance(saved, saved.flag("learner"));
       }
       throw new JoinException(file + ": is not the record of a join");
     } catch (MalformedException e) {
@@ -87,7 +87,7 @@ public final class ClusterJoin {
 
   /// Joins the cluster of a server with the expected CA: stores the files that all nodes share, and
   /// returns the members. If the server refuses the token of a node that it has accepted before,
-  /// returns the members of that time.
+  /// returns the members from the earlier response.
   ///
   /// @param authorityHash the hash of the expected CA
   /// @throws SpiException when the server has another CA or rejects the node
@@ -95,22 +95,22 @@ public final class ClusterJoin {
       throws SpiException {
     String authority =
         AuthorityDiscovery.fetchAuthority(target.host(), target.port(), authorityHash, TIMEOUT);
-    ApiResponse answer = sendRequest(target, authority, applicant, nodeKey());
-    if (refusesToken(answer) && wasAccepted(authorityHash)) {
+    ApiResponse response = sendRequest(target, authority, applicant, nodeKey());
+    if (refusesToken(response) && wasAccepted(authorityHash)) {
       return recordedEntrance();
     }
-    ObjectValue response = accepted(answer, target);
-    Map<String, String> files = texts(response, "files");
+    ObjectValue responseBody = requireAccepted(response, target);
+    Map<String, String> files = texts(responseBody, "files");
     String sentAuthority = files.getOrDefault("pki/ca.crt", "");
     if (sentAuthority.isEmpty() || !AuthorityHash.of(sentAuthority).equals(authorityHash)) {
       throw new JoinException("--join: " + target.url() + " sent another CA than in its handshake");
     }
-    Entrance.Join entrance = entrance(response, applicant.learner());
+    Entrance.Join entrance = entrance(responseBody, applicant.learner());
     SharedPkiFiles.write(data.resolve("pki"), files);
     saveRecord(
         ObjectValue.builder()
             .put("cluster", entrance.cluster())
-            .put("members", response.object("members").orElse(ObjectValue.empty()))
+            .put("members", responseBody.object("members").orElse(ObjectValue.empty()))
             .put("learner", applicant.learner())
             .build());
     return entrance;
@@ -134,8 +134,8 @@ public final class ClusterJoin {
     }
   }
 
-  private static boolean refusesToken(ApiResponse answer) {
-    return answer.status() == 401 || answer.status() == 403;
+  private static boolean refusesToken(ApiResponse response) {
+    return response.status() == 401 || response.status() == 403;
   }
 
   /// Returns whether a server of the cluster with this CA has accepted this node.
@@ -168,8 +168,9 @@ public final class ClusterJoin {
   }
 
   /// Returns the response of a server that accepts the node.
-  private static ObjectValue accepted(ApiResponse answer, JoinTarget target) throws JoinException {
-    if (refusesToken(answer)) {
+  private static ObjectValue requireAccepted(ApiResponse response, JoinTarget target)
+      throws JoinException {
+    if (refusesToken(response)) {
       throw new JoinException(
           "--token: "
               + target.url()
@@ -177,25 +178,25 @@ public final class ClusterJoin {
               + " from another release: make a new one with \"binnacle member token\"");
     }
     try {
-      return answer.object();
+      return response.object();
     } catch (ClientException e) {
       throw new JoinException("--join: " + e.getMessage(), e);
     }
   }
 
-  private static Entrance.Join entrance(ObjectValue response, boolean learner)
+  private static Entrance.Join entrance(ObjectValue responseBody, boolean learner)
       throws JoinException {
-    Map<String, String> members = texts(response, "members");
-    String cluster = response.text("cluster").orElse("");
+    Map<String, String> members = texts(responseBody, "members");
+    String cluster = responseBody.text("cluster").orElse("");
     if (cluster.isEmpty() || members.isEmpty()) {
       throw new JoinException("--join: the response names no cluster or no members");
     }
     return new Entrance.Join(cluster, members, learner);
   }
 
-  private static Map<String, String> texts(ObjectValue response, String key) {
+  private static Map<String, String> texts(ObjectValue responseBody, String key) {
     Map<String, String> texts = new LinkedHashMap<>();
-    ObjectValue object = response.object(key).orElse(ObjectValue.empty());
+    ObjectValue object = responseBody.object(key).orElse(ObjectValue.empty());
     for (String name : object.names()) {
       texts.put(name, object.text(name).orElse(""));
     }

@@ -13,8 +13,12 @@ import org.slf4j.LoggerFactory;
 /// Configures Logback without XML files: one line for each message on standard error, since
 /// standard output is for the results of commands.
 public final class ErrorStreamLogging extends ContextAwareBase implements Configurator {
+  /// Control characters in values, such as paths, become spaces, so that no client can forge lines.
   private static final String PATTERN =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX,UTC} %-5level %logger{0} %msg %kvp%n%ex";
+      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX,UTC} %-5level %logger{0} %msg"
+          + " %replace(%kvp){'[\0-\37\177]+', ' '}%n%ex";
+
+  private static final String APPENDER = "standard-error";
 
   /// Libraries whose info messages only matter to their developers.
   private static final String[] QUIET = {
@@ -25,6 +29,15 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
   /// which the command line reports.
   private static final String JAVALIN = "io.javalin.Javalin";
 
+  /// The logger of Ratis. While a member is unreachable, Ratis logs warnings with stack traces many
+  /// times a second; the store logs that once.
+  private static final String RATIS = "org.apache.ratis";
+
+  private static final LibraryHeapErrors HEAP_ERRORS = new LibraryHeapErrors(RATIS);
+
+  /// The property of the context that tells whether [#setLevel] was called.
+  private static final String LEVEL_CHOSEN_PROPERTY = "binnacle.level-chosen";
+
   @Override
   public ExecutionStatus configure(LoggerContext context) {
     PatternLayoutEncoder encoder = new PatternLayoutEncoder();
@@ -32,9 +45,11 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
     encoder.setPattern(PATTERN);
     encoder.start();
     ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+    appender.setName(APPENDER);
     appender.setContext(context);
     appender.setTarget("System.err");
     appender.setEncoder(encoder);
+    appender.addFilter(HEAP_ERRORS);
     appender.start();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
@@ -43,15 +58,41 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  /// The logger of Ratis. While a member is unreachable, Ratis logs warnings with stack traces many
-  /// times a second; the store logs that once.
-  private static final String RATIS = "org.apache.ratis";
+  /// Sets what happens when a library logs that it found the heap full.
+  public static void onFullHeap(Runnable action) {
+    HEAP_ERRORS.setAction(action);
+  }
 
-  /// Sets the log level. Libraries stay at `warn` unless the level is `debug` or `trace`.
-  public static void setLevel(String name) {
-    if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
-      return;
+  /// Logs lines of JSON from now on, in all servers in the process.
+  public static void useJson() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+        && context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+            instanceof ConsoleAppender<ILoggingEvent> appender) {
+      JsonLines encoder = new JsonLines();
+      encoder.setContext(context);
+      encoder.start();
+      appender.setEncoder(encoder);
     }
+  }
+
+  /// Sets the log level of all servers in the process. Libraries stay at `warn` unless the level is
+  /// `debug` or `trace`.
+  public static void setLevel(String name) {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      context.putProperty(LEVEL_CHOSEN_PROPERTY, name);
+      setLevel(context, name);
+    }
+  }
+
+  /// Sets the log level unless [#setLevel] was called.
+  public static void setDefaultLevel(String name) {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+        && context.getProperty(LEVEL_CHOSEN_PROPERTY) == null) {
+      setLevel(context, name);
+    }
+  }
+
+  private static void setLevel(LoggerContext context, String name) {
     Level level = Level.toLevel(name, Level.INFO);
     context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(level);
     for (String library : QUIET) {

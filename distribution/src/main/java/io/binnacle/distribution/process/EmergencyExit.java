@@ -6,8 +6,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/// Ends the process without a shutdown, with a message on standard error. All acknowledged writes
-/// are on disk.
+/// Ends the process without a shutdown, with a message on standard error. This loses no data, since
+/// all acknowledged writes are on disk.
 final class EmergencyExit {
   /// Bypasses `System.err`, whose lock may be held by a thread that never continues.
   private static final FileOutputStream ERROR = new FileOutputStream(FileDescriptor.err);

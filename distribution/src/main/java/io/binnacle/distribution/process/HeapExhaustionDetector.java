@@ -4,10 +4,10 @@ import java.util.concurrent.TimeUnit;
 
 /// Decides from periodic samples whether the heap is exhausted or only busy.
 ///
-/// The heap is exhausted when for a whole window no sample found room for a request, or when nearly
-/// all of the heap was in use in every sample while the process did little but collect garbage.
-/// Windows do not overlap. The detector uses only primitive values, since a full heap has no room
-/// for objects. Confined to one thread.
+/// Samples are judged in windows of ten seconds, which do not overlap. The heap is exhausted if no
+/// sample of a window found room for a request. It is also exhausted if nearly all of it was in use
+/// in each sample, and the process spent most of the window collecting garbage. The detector uses
+/// only primitive values, since a full heap has no room for objects. Confined to one thread.
 final class HeapExhaustionDetector {
   static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -15,7 +15,7 @@ final class HeapExhaustionDetector {
   /// `WINDOW_NANOS`.
   private static final int MIN_SAMPLES = 3;
 
-  private static final double NEARLY_FULL = 0.85;
+  private static final double NEARLY_ALL = 0.85;
   private static final double GC_TIME_SHARE = 0.7;
 
   private long windowStart;
@@ -32,8 +32,8 @@ final class HeapExhaustionDetector {
   }
 
   /// Whether so much is in use that only an attempt to allocate shows whether there is room.
-  static boolean isNearlyFull(double inUse) {
-    return inUse >= NEARLY_FULL;
+  static boolean isNearlyAllInUse(double inUse) {
+    return inUse >= NEARLY_ALL;
   }
 
   /// Adds a sample.
@@ -50,7 +50,7 @@ final class HeapExhaustionDetector {
       return false;
     }
     boolean mostlyCollects =
-        isNearlyFull(minInUse)
+        isNearlyAllInUse(minInUse)
             && collectingNanos - collectingNanosAtStart >= GC_TIME_SHARE * window;
     boolean isExhausted = !foundRoom || mostlyCollects;
     windowStart = nanos;

@@ -27,13 +27,15 @@ public final class HeapMonitor {
   /// A field, so that the compiler cannot remove the allocation.
   private volatile byte[] testArray = EMPTY;
 
+  private volatile boolean isFullOfLiveObjects;
+
   private HeapMonitor() {}
 
   /// Starts to monitor the heap of this process.
   public static HeapMonitor start() {
     EmergencyExit.prepare();
     HeapMonitor monitor = new HeapMonitor();
-    Thread.ofPlatform().daemon().name("heap-watch").start(monitor::watch);
+    Thread.ofPlatform().daemon().name("heap-watch").start(monitor::run);
     return monitor;
   }
 
@@ -57,19 +59,26 @@ public final class HeapMonitor {
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
               } catch (OutOfMemoryError e) {
-                // The last message stays as it is.
+                // The last message is kept.
               }
             });
   }
 
+  /// Whether live objects fill so much of the heap that there is no room for more data.
+  public boolean isFullOfLiveObjects() {
+    return isFullOfLiveObjects;
+  }
+
   /// Ends the process with the message about the heap.
-  void endProcess() {
+  public void endProcess() {
     EmergencyExit.end(exitMessage);
   }
 
-  private void watch() {
+  private void run() {
     HeapExhaustionDetector detector = new HeapExhaustionDetector(System.nanoTime(), 0);
     GarbageCollectorMXBean[] collectors = {};
+    LiveHeapGauge gauge = LiveHeapGauge.none();
+    IdleGarbageCollection idle = IdleGarbageCollection.none();
     long collecting = 0;
     while (true) {
       // The MXBeans are loaded only after this wait, since a short command does not need them.
@@ -79,10 +88,14 @@ public final class HeapMonitor {
       try {
         if (collectors.length == 0) {
           collectors = collectors();
+          gauge = LiveHeapGauge.ofProcess();
+          idle = IdleGarbageCollection.ofProcess();
           detector = new HeapExhaustionDetector(System.nanoTime(), collectingNanos(collectors));
         }
+        isFullOfLiveObjects = gauge.sample();
+        idle.sample();
         collecting = collectingNanos(collectors);
-        room = !HeapExhaustionDetector.isNearlyFull(inUse) || hasRoom();
+        room = !HeapExhaustionDetector.isNearlyAllInUse(inUse) || hasRoom();
       } catch (OutOfMemoryError e) {
         room = false;
       }

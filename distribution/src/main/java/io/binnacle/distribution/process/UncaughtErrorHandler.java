@@ -23,8 +23,7 @@ public final class UncaughtErrorHandler implements Thread.UncaughtExceptionHandl
 
   @Override
   public void uncaughtException(Thread thread, Throwable failure) {
-    if (failure instanceof OutOfMemoryError
-        && HEAP_MESSAGES.contains(String.valueOf(failure.getMessage()))) {
+    if (isFullHeap(failure)) {
       heap.endProcess();
     }
     try {
@@ -40,16 +39,22 @@ public final class UncaughtErrorHandler implements Thread.UncaughtExceptionHandl
     }
   }
 
+  /// Whether there was no room in the heap, rather than no memory for threads or buffers.
+  public static boolean isFullHeap(Throwable failure) {
+    return failure instanceof OutOfMemoryError
+        && HEAP_MESSAGES.contains(String.valueOf(failure.getMessage()));
+  }
+
   static boolean endsProcess(Throwable failure) {
     return failure instanceof Error && !(failure instanceof StackOverflowError);
   }
 
   static String reason(String thread, Throwable failure) {
-    String what = failure.toString().replaceAll("\\s*\\R\\s*", " ");
+    String description = failure.toString().replaceAll("\\s*\\R\\s*", " ");
     return "uncaught error in the thread "
         + thread
         + ": "
-        + what
+        + description
         + "; the server has stopped, start it again";
   }
 }

@@ -1,4 +1,5 @@
-/// Ends the process when it cannot shut down: an exhausted heap, an uncaught error in a thread.
+/// What concerns the whole process: its heap, its end after a fatal error, and the location of its
+/// jar.
 @NullMarked
 package io.binnacle.distribution.process;
 

@@ -125,7 +125,7 @@ final class Api implements AutoCloseable {
                 InetAddress.getLoopbackAddress(),
                 List.of()));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    ((Response.Content) response).chunks().forEach(bytes::writeBytes);
+    bytes.writeBytes(((Response.Content) response).body().toArray());
     return new Answer(response.status(), JsonReader.readStored(bytes.toByteArray()));
   }
 

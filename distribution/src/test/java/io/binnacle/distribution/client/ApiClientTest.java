@@ -10,6 +10,7 @@ import io.binnacle.kernel.http.HttpServer;
 import io.binnacle.kernel.http.HttpSettings;
 import io.binnacle.kernel.http.HttpTimeouts;
 import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,13 +40,14 @@ class ApiClientTest {
             new HttpSettings(
                 "127.0.0.1",
                 0,
-                pki.servingKeyStore(),
-                pki.clientTrustStore(),
+                ServingCertificates.of(pki.readServing()),
+                () -> List.of(pki.clientAuthority()),
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             ApiClientTest::answer);
     kubeconfig = directory.resolve("admin.kubeconfig");
-    pki.writeAdminKubeconfig(kubeconfig, "https://127.0.0.1:" + server.address().getPort());
+    pki.writeAdminKubeconfig(
+        kubeconfig, "https://127.0.0.1:" + server.address().getPort(), Optional.empty());
   }
 
   @AfterEach
@@ -112,7 +115,8 @@ class ApiClientTest {
   @Test
   void aServerThatTheKubeconfigDoesNotTrustIsNotAsked() throws Exception {
     Pki foreign = Pki.open(directory.resolve("foreign"), List.of(), Clock.systemUTC());
-    foreign.writeAdminKubeconfig(kubeconfig, "https://127.0.0.1:" + server.address().getPort());
+    foreign.writeAdminKubeconfig(
+        kubeconfig, "https://127.0.0.1:" + server.address().getPort(), Optional.empty());
     try (ApiClient client = ApiClient.of(kubeconfig)) {
       assertThat(catchThrowableOfType(ClientException.class, () -> client.get("/x")))
           .hasMessageContaining("cannot be reached");

@@ -10,6 +10,7 @@ import io.binnacle.kernel.http.HttpServer;
 import io.binnacle.kernel.http.HttpSettings;
 import io.binnacle.kernel.http.HttpTimeouts;
 import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,8 +61,8 @@ class KubeconfigTest {
             new HttpSettings(
                 "127.0.0.1",
                 0,
-                pki.servingKeyStore(),
-                pki.clientTrustStore(),
+                ServingCertificates.of(pki.readServing()),
+                () -> List.of(pki.clientAuthority()),
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             KubeconfigTest::answer);

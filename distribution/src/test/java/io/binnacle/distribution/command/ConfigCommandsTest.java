@@ -49,93 +49,98 @@ class ConfigCommandsTest {
     assertThat(alone.status()).isEqualTo(ExitStatus.USAGE);
   }
 
-  record Fault(int status, String complaint, List<String> arguments) {
-    Fault(String complaint, String... arguments) {
+  record RefusedStart(int status, String complaint, List<String> arguments) {
+    RefusedStart(String complaint, String... arguments) {
       this(ExitStatus.USAGE, complaint, List.of(arguments));
     }
 
-    Fault(int status, String complaint, String... arguments) {
+    RefusedStart(int status, String complaint, String... arguments) {
       this(status, complaint, List.of(arguments));
     }
   }
 
-  static List<Fault> faults() {
+  static List<RefusedStart> refusedStarts() {
     String unresolved = "nosuchhost.invalid";
     return List.of(
-        new Fault("none.csv: the token file cannot be read", "--token-auth-file", "none.csv"),
-        new Fault("none.crt: ", "--kubelet-certificate-authority", "none.crt"),
-        new Fault("text: the certificate auth", "--kubelet-certificate-authority", "text"),
-        new Fault(
+        new RefusedStart(
+            "none.csv: the token file cannot be read", "--token-auth-file", "none.csv"),
+        new RefusedStart("none.crt: ", "--kubelet-certificate-authority", "none.crt"),
+        new RefusedStart("text: the certificate auth", "--kubelet-certificate-authority", "text"),
+        new RefusedStart(
             "text and text: the client certificate or key cannot be read (",
             "--kubelet-client-certificate",
             "text",
             "--kubelet-client-key",
             "text"),
-        new Fault("--kubelet-client-key: a certificate", "--kubelet-client-certificate", "text"),
-        new Fault(
+        new RefusedStart(
+            "--kubelet-client-key: a certificate", "--kubelet-client-certificate", "text"),
+        new RefusedStart(
             "--backup-key-file: none: there is no such key",
             "--backup-dir",
             "backups",
             "--backup-key-file",
             "none"),
-        new Fault(
+        new RefusedStart(
             "--backup-key-file: text: is not a key: it holds",
             "--backup-dir",
             "backups",
             "--backup-key-file",
             "text"),
-        new Fault(
+        new RefusedStart(
             "--data-dir text: cannot be used: a file with this name already exists",
             "--data-dir",
             "text"),
-        new Fault(
+        new RefusedStart(
             "--data-dir text/d: cannot be used: a file with this name already exists",
             "--data-dir",
             "text/d"),
-        new Fault("--store h2: filled holds a store", "--data-dir", "filled", "--store", "h2"),
-        new Fault("--ephemeral: --data-dir filled holds", "--data-dir", "filled", "--ephemeral"),
-        new Fault("filled/pki/ca.crt: the certificate cannot", "--data-dir", "filled"),
-        new Fault(
+        new RefusedStart(
+            "--store h2: filled holds a store", "--data-dir", "filled", "--store", "h2"),
+        new RefusedStart(
+            "--ephemeral: --data-dir filled holds", "--data-dir", "filled", "--ephemeral"),
+        new RefusedStart("filled/pki/ca.crt: the certificate cannot", "--data-dir", "filled"),
+        new RefusedStart(
             "--service-account-max-token-expiration: must be at least",
             "--service-account-max-token-expiration",
             "1m"),
-        new Fault(
+        new RefusedStart(
             "--bind-address: \"300.1.1.1\" is not a name or an IP", "--bind-address", "300.1.1.1"),
-        new Fault(
+        new RefusedStart(
             "--bind-address: \"127.0.0.1:80\" is not a name", "--bind-address", "127.0.0.1:80"),
-        new Fault(
+        new RefusedStart(
             "--advertise-address: \"bad name\" is not a name", "--advertise-address", "bad name"),
-        new Fault("--advertise-address: \"https://a\" is not", "--advertise-address", "https://a"),
-        new Fault(
+        new RefusedStart(
+            "--advertise-address: \"https://a\" is not", "--advertise-address", "https://a"),
+        new RefusedStart(
             ExitStatus.FAILURE,
             "--bind-address: no address is known for the name \"" + unresolved,
             "--bind-address",
             unresolved),
-        new Fault(
+        new RefusedStart(
             ExitStatus.FAILURE,
             "--bind-address: this machine cannot listen on 192.0.2.1",
             "--bind-address",
             "192.0.2.1"),
-        new Fault("--plugins-dir text: is not a directory", "--plugins-dir", "text"));
+        new RefusedStart("--plugins-dir text: is not a directory", "--plugins-dir", "text"));
   }
 
   @ParameterizedTest
-  @MethodSource("faults")
-  void whatAStartWouldRefuseIsToldWithoutOne(Fault fault) throws Exception {
+  @MethodSource("refusedStarts")
+  void whatAStartWouldRefuseIsToldWithoutOne(RefusedStart refused) throws Exception {
     Files.writeString(folder.resolve("text"), "no key, no certificate");
     Files.createDirectories(folder.resolve("filled/store/member"));
     Files.createDirectories(folder.resolve("filled/pki"));
     Files.writeString(folder.resolve("filled/pki/ca.crt"), "no certificate");
     List<String> words = new ArrayList<>(List.of("config", "check"));
-    for (String argument : fault.arguments()) {
+    for (String argument : refused.arguments()) {
       boolean file = argument.matches("(text|none|filled).*");
       words.add(file ? folder.resolve(argument).toString() : argument);
     }
     CommandRun run = CommandRun.of(folder, words.toArray(String[]::new));
     assertThat(run.err().replace(folder + "/", ""))
-        .startsWith("binnacle: " + fault.complaint())
+        .startsWith("binnacle: " + refused.complaint())
         .hasLineCount(1);
-    assertThat(run.status()).isEqualTo(fault.status());
+    assertThat(run.status()).isEqualTo(refused.status());
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.server.ControllerOptions;
 import io.binnacle.spi.SpiException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +26,7 @@ class ControllerSettingsTest {
   }
 
   private static ControllerOptions select(Map<Setting, String> flags) throws SpiException {
-    return ControllerSettings.of(
-        Configuration.of(flags, Map.of(), Optional.empty()), PLUGINS, Path.of("data"));
+    return ControllerSettings.of(Configuration.of(flags, Map.of(), Optional.empty()), PLUGINS);
   }
 
   private static List<String> names(List<ExtensionChoice> choices) {

@@ -34,7 +34,7 @@ class ConfigurationTest {
     Configuration configuration = Configuration.of(Map.of(), Map.of(), Optional.empty());
     assertThat(configuration.number(Setting.SECURE_PORT)).isEqualTo(6443);
     assertThat(configuration.path(Setting.PLUGINS_DIR)).isEmpty();
-    assertThat(configuration.flag(Setting.EPHEMERAL)).isFalse();
+    assertThat(configuration.isTrue(Setting.EPHEMERAL)).isFalse();
     assertThat(configuration.isSet(Setting.STORE)).isFalse();
     assertThat(configuration.sourceOf(Setting.STORE)).isEqualTo("--store");
   }
@@ -84,6 +84,26 @@ class ConfigurationTest {
         .containsExactly("RBAC", "AlwaysAllow");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "tls-san: [api.example.com, '*.example.com', 127.1, '[2001:db8::1]']",
+        "tls-san: 'api.example.com, *.example.com, 127.1, [2001:db8::1]'"
+      })
+  void certificateNamesAreNamesAndAddresses(String yaml) throws Exception {
+    assertThat(fromFile(yaml).list(Setting.TLS_SAN))
+        .containsExactly("api.example.com", "*.example.com", "127.0.0.1", "2001:db8::1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a:6443", "https://a", "*", "*.", "*.10.0.0.1", "a.*", "fe80::1%eth0", "a b"})
+  void aCertificateCannotNameAnythingElse(String name) {
+    assertThatThrownBy(() -> fromFile("tls-san: ['" + name + "']"))
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessageContaining("tls-san: \"" + name + "\" is not a list of names");
+  }
+
   @Test
   void sectionsBelongToExtensionsByPointAndName() throws Exception {
     Configuration configuration = fromFile("storage: {memory: {compaction-interval: 1m}, h2: }");
@@ -97,37 +117,34 @@ class ConfigurationTest {
     assertThat(fromFile("# nothing\n").isSet(Setting.STORE)).isFalse();
   }
 
-  record Fault(String yaml, String complaint) {}
+  record InvalidFile(String yaml, String complaint) {}
 
-  static List<Fault> faults() {
+  static List<InvalidFile> invalidFiles() {
     return List.of(
-        new Fault("stor: h2", "b.yaml: stor: unknown key; did you mean \"store\"?"),
-        new Fault("store: h2\nstore: memory", "b.yaml: store: is written twice"),
-        new Fault("secure-port: 70000", "b.yaml: secure-port: \"70000\" is not a port: 0 to 65535"),
-        new Fault("secure-port: [1]", "b.yaml: secure-port: must not be a list"),
-        new Fault("ephemeral: 3", "b.yaml: ephemeral: \"3\" is not true or false"),
-        new Fault("log-level: loud", "b.yaml: log-level: \"loud\" is not one of error, warn, info"),
-        new Fault(
+        new InvalidFile("stor: h2", "b.yaml: stor: unknown key; did you mean \"store\"?"),
+        new InvalidFile("store: h2\nstore: memory", "b.yaml: store: is written twice"),
+        new InvalidFile(
+            "secure-port: 70000", "b.yaml: secure-port: \"70000\" is not a port: 0 to 65535"),
+        new InvalidFile("secure-port: [1]", "b.yaml: secure-port: must not be a list"),
+        new InvalidFile("ephemeral: 3", "b.yaml: ephemeral: \"3\" is not true or false"),
+        new InvalidFile(
+            "log-level: loud", "b.yaml: log-level: \"loud\" is not one of error, warn, info"),
+        new InvalidFile(
             "service-cluster-ip-range: 10.96.0.0/8",
             "b.yaml: service-cluster-ip-range: \"10.96.0.0/8\" is not an IPv4 range"),
-        new Fault(
-            "encryption: {my-keys: {what: b}}",
-            "b.yaml: encryption: this version calls no key provider, so the section would have no"
-                + " effect; take it out"),
-        new Fault("audit: {}", "b.yaml: audit: this version calls no audit sink"),
-        new Fault(
+        new InvalidFile(
             "service-cluster-ip-range: 10.96.0.0/16,10.97.0.0/16",
             "b.yaml: service-cluster-ip-range: \"10.96.0.0/16,10.97.0.0/16\" is not an IPv4 range"),
-        new Fault("storage: {h2: 3}", "b.yaml: storage.h2: must be keys and values"),
-        new Fault("- a", "b.yaml: must be keys and values"));
+        new InvalidFile("storage: {h2: 3}", "b.yaml: storage.h2: must be keys and values"),
+        new InvalidFile("- a", "b.yaml: must be keys and values"));
   }
 
   @ParameterizedTest
-  @MethodSource("faults")
-  void faultsNameFileAndKey(Fault fault) {
-    assertThatThrownBy(() -> fromFile(fault.yaml()))
+  @MethodSource("invalidFiles")
+  void errorsNameFileAndKey(InvalidFile invalid) {
+    assertThatThrownBy(() -> fromFile(invalid.yaml()))
         .isInstanceOf(ConfigurationException.class)
-        .hasMessageContaining(fault.complaint());
+        .hasMessageContaining(invalid.complaint());
   }
 
   @ParameterizedTest

@@ -259,7 +259,7 @@ class AuthorizedPathsTest {
   private static String text(Response response) throws InterruptedException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     switch (response) {
-      case Response.Content content -> content.chunks().forEach(all::writeBytes);
+      case Response.Content content -> all.writeBytes(content.body().toArray());
       case Response.Watch watch -> all.writeBytes(untilAllIsTold(watch.body()));
       default -> throw new AssertionError("nobody was to be connected to: " + response);
     }

@@ -351,7 +351,7 @@ final class Examination {
     Response response = server.handle(request);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     switch (response) {
-      case Response.Content content -> content.chunks().forEach(all::writeBytes);
+      case Response.Content content -> all.writeBytes(content.body().toArray());
       case Response.LargeContent written -> {
         try {
           written.body().writeTo(all);

@@ -8,7 +8,10 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.server.BinnacleServer;
+import io.binnacle.kernel.server.CertificateOptions;
 import io.binnacle.kernel.server.ControllerOptions;
+import io.binnacle.kernel.server.EncryptionOptions;
+import io.binnacle.kernel.server.FlowControlOptions;
 import io.binnacle.kernel.server.KubeletOptions;
 import io.binnacle.kernel.server.ServerOptions;
 import io.binnacle.kernel.token.TokenSettings;
@@ -60,20 +63,25 @@ public final class FuzzedServer implements AutoCloseable {
                 "127.0.0.1",
                 0,
                 "",
+                List.of(),
                 Optional.empty(),
                 "10.96.0.0/16",
                 new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
+                CertificateOptions.none(),
                 KubeletOptions.defaults(),
                 ExtensionChoice.of(ExtensionPoint.STORAGE, FuzzPlugin.NAME, "test"),
                 List.of(ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, FuzzPlugin.NAME, "test")),
                 List.of(
                     ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, FuzzPlugin.NAME, "test"),
                     ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
+                Optional.empty(),
                 Stream.concat(ADMISSION.stream(), Stream.of(morePlugins))
                     .map(name -> ExtensionChoice.of(ExtensionPoint.ADMISSION, name, "test"))
                     .toList(),
                 ControllerOptions.none(),
-                MaintenanceOptions.none()),
+                FlowControlOptions.defaults(),
+                MaintenanceOptions.none(),
+                EncryptionOptions.NONE),
             plugins);
   }
 

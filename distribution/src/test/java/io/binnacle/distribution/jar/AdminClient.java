@@ -58,7 +58,7 @@ final class AdminClient implements AutoCloseable {
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
     HttpClient http =
-        HttpClient.newBuilder().sslContext(tls).connectTimeout(Duration.ofSeconds(10)).build();
+        HttpClient.newBuilder().sslContext(tls).connectTimeout(Duration.ofSeconds(60)).build();
     return new AdminClient(http, value(text, "server"));
   }
 
@@ -86,7 +86,7 @@ final class AdminClient implements AutoCloseable {
 
   private HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create(server + path))
-        .timeout(Duration.ofSeconds(30))
+        .timeout(Duration.ofSeconds(60))
         .header("Accept", "application/json");
   }
 

@@ -3,10 +3,14 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.jar.JarProcess.Ended;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,8 +27,8 @@ class DevModeIT {
 
   private static String configMap(String name, String value) {
     return """
-        {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{"k":"%s"}}
-        """
+    {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{"k":"%s"}}
+    """
         .formatted(name, value);
   }
 
@@ -81,11 +85,22 @@ class DevModeIT {
       assertThat(server.stop()).isZero();
     }
     byte[] ca = Files.readAllBytes(folder.resolve("data/pki/ca.crt"));
-    try (JarProcess server = JarProcess.ready(folder);
+    String[] names = {"--tls-san", "balancer.example.com,10.0.0.9", "--tls-san", "other.example"};
+    try (JarProcess server = JarProcess.ready(folder, names);
         AdminClient admin = server.admin()) {
-      assertThat(admin.get(CONFIG_MAPS + "/kept").body()).contains("\"uid\":\"" + uid + "\"");
+      HttpResponse<String> kept = admin.get(CONFIG_MAPS + "/kept");
+      assertThat(kept.body()).contains("\"uid\":\"" + uid + "\"");
+      assertThat(certificateNames(kept))
+          .contains("balancer.example.com", "10.0.0.9", "other.example");
       assertThat(folder.resolve("data/pki/ca.crt")).hasBinaryContent(ca);
     }
+  }
+
+  /// The names in the certificate of the server that gave an answer.
+  private static List<String> certificateNames(HttpResponse<?> answer) throws Exception {
+    Certificate[] shown = answer.sslSession().orElseThrow().getPeerCertificates();
+    return ((X509Certificate) shown[0])
+        .getSubjectAlternativeNames().stream().map(name -> String.valueOf(name.get(1))).toList();
   }
 
   @Test

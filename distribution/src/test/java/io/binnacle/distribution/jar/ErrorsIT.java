@@ -40,9 +40,6 @@ class ErrorsIT {
   private static final String BOB = "bob-token";
   private static final int LARGEST_BODY = 3 << 20;
 
-  /// Changes of one resource that the server's memory no longer holds.
-  private static final int MORE_THAN_REMEMBERED = 2200;
-
   private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"(\\d+)\"");
   private static final Pattern UID = Pattern.compile("\"uid\":\"([^\"]+)\"");
   private static final Pattern CONTINUE = Pattern.compile("\"continue\":\"([^\"]+)\"");
@@ -121,8 +118,8 @@ class ErrorsIT {
             "POST " + MAPS,
             "{",
             400,
-            "\"message\":\"the object provided is unrecognized (must be of type ConfigMap): couldn't"
-                + " get version/kind; json parse error: unexpected end of JSON input ({)"
+            "\"message\":\"the object provided is unrecognized (must be of type ConfigMap):"
+                + " couldn't get version/kind; json parse error: unexpected end of JSON input ({)"
                 + BAD),
         root(
             "unknown fields",
@@ -165,8 +162,8 @@ class ErrorsIT {
             "metadata: {name: k}\ndata:\n  a: b\n  a: c\n",
             400,
             "\"message\":\"ConfigMap in version \\\"v1\\\" cannot be handled as a ConfigMap: strict"
-                + " decoding error: yaml: unmarshal errors:\\n  line 4: key \\\"a\\\" already set in"
-                + " map"
+                + " decoding error: yaml: unmarshal errors:\\n"
+                + "  line 4: key \\\"a\\\" already set in map"
                 + BAD),
         root(
             "another kind",
@@ -335,8 +332,8 @@ class ErrorsIT {
         bob(
             "an object",
             "GET /api/v1/namespaces/default/secrets/s",
-            "secrets \\\"s\\\" is forbidden: User \\\"bob\\\" cannot get resource \\\"secrets\\\" in"
-                + " API group \\\"\\\" in the namespace \\\"default\\\"",
+            "secrets \\\"s\\\" is forbidden: User \\\"bob\\\" cannot get resource \\\"secrets\\\""
+                + " in API group \\\"\\\" in the namespace \\\"default\\\"",
             "{\"name\":\"s\",\"kind\":\"secrets\"}"),
         bob(
             "a cluster's collection",
@@ -384,7 +381,7 @@ class ErrorsIT {
     String[] words = asked.request().split(" ", 2);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(address + words[1]))
-            .timeout(Duration.ofSeconds(30))
+            .timeout(Duration.ofSeconds(60))
             .header("Authorization", "Bearer " + asked.user())
             .method(
                 words[0],
@@ -505,31 +502,39 @@ class ErrorsIT {
                   + "\"message\":\"The resourceVersion for the provided list is too old.\","
                   + "\"reason\":\"Expired\",\"code\":410}");
       HttpResponse<String> watched =
-          send(http, address, "GET " + MAPS + "?watch=true&resourceVersion=" + old, "");
+          send(
+              http,
+              address,
+              "GET " + MAPS + "?watch=true&timeoutSeconds=10&resourceVersion=" + old,
+              "");
       assertThat(watched.statusCode()).isEqualTo(200);
       assertThat(watched.body().strip().replaceAll("\\(\\d+\\)", "(N)"))
           .isEqualTo(
-              "{\"type\":\"ERROR\",\"object\":{\"kind\":\"Status\",\"apiVersion\":\"v1\","
-                  + "\"metadata\":{},\"status\":\"Failure\",\"message\":\"too old resource version: "
+              "{\"type\":\"ERROR\",\"object\":{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\",\"message\":\"too"
+                  + " old resource version: "
                   + old
                   + " (N)\",\"reason\":\"Expired\",\"code\":410}}");
     }
   }
 
-  /// Changes one object so often that older states are in the store's history alone.
+  /// Replaces more data than a server with a small heap remembers, so that older states are in the
+  /// store's history alone.
   private static void age(HttpClient http, String address) throws Exception {
-    List<CompletableFuture<HttpResponse<String>>> running = new ArrayList<>();
-    for (int i = 0; i < MORE_THAN_REMEMBERED; i++) {
-      String body = "{\"metadata\":{\"name\":\"c" + i + "\"}}";
-      running.add(
-          http.sendAsync(
-              request(address, root("", "POST " + MAPS, body, 201, "")), BodyHandlers.ofString()));
-      if (running.size() == 50) {
-        for (CompletableFuture<HttpResponse<String>> one : running) {
-          HttpResponse<String> answer = one.get(30, TimeUnit.SECONDS);
-          assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-        }
-        running.clear();
+    String text = "x".repeat(15_000);
+    for (int round = 0; round < 12; round++) {
+      List<CompletableFuture<HttpResponse<String>>> running = new ArrayList<>();
+      for (int i = 0; i < 50; i++) {
+        String body =
+            "{\"metadata\":{\"name\":\"c%d\"},\"data\":{\"text\":\"%d%s\"}}"
+                .formatted(i, round, text);
+        String request = round == 0 ? "POST " + MAPS : "PUT " + MAPS + "/c" + i;
+        running.add(
+            http.sendAsync(
+                request(address, root("", request, body, 0, "")), BodyHandlers.ofString()));
+      }
+      for (CompletableFuture<HttpResponse<String>> one : running) {
+        HttpResponse<String> answer = one.get(60, TimeUnit.SECONDS);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(round == 0 ? 201 : 200);
       }
     }
   }

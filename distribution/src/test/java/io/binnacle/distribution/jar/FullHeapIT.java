@@ -2,76 +2,101 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.binnacle.distribution.server.JarServer;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A server that is given more than its heap can hold.
 class FullHeapIT {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
-  private static final String VALUE = "x".repeat(900_000);
+
+  /// Larger ones need not be in the heap.
+  private static final String VALUE = "x".repeat(30_000);
+
+  private static final Pattern NAME = Pattern.compile("\"name\":\"(c\\d+)\"");
 
   /// More than the heap, by far.
-  private static final int MOST = 200;
+  private static final int MOST = 10_000;
 
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(2);
 
   @TempDir private Path folder = Path.of("unset");
 
+  private JarProcess start(String heap) throws Exception {
+    return JarProcess.start(
+        JarProcess.java(),
+        heap,
+        folder,
+        JarServer.WITHOUT_CONTROLLERS,
+        "dev",
+        "--secure-port",
+        "0",
+        "--data-dir",
+        "data",
+        "--storage-quota",
+        "0");
+  }
+
+  /// It refuses more data and goes on. With a heap that does not hold its data it ends with one
+  /// line, and with a larger one it has all that it acknowledged.
   @Test
-  void itEndsWithOneLineAndHasWhatItAcknowledgedWhenItStartsWithALargerOne() throws Exception {
-    List<String> acknowledged;
-    try (JarProcess server =
-        JarProcess.start(
-            JarProcess.java(),
-            "80m",
-            folder,
-            Map.of(),
-            "dev",
-            "--secure-port",
-            "0",
-            "--data-dir",
-            "data")) {
-      acknowledged = fill(server);
+  void aServerWithoutRoomRefusesDataAndOneWithoutAnyEnds() throws Exception {
+    List<String> acknowledged = new ArrayList<>();
+    try (JarProcess server = start("80m");
+        AdminClient admin = server.admin()) {
+      HttpResponse<String> refusal = fill(admin, acknowledged);
+      assertThat(refusal.statusCode()).as(refusal.body()).isEqualTo(429);
+      assertThat(refusal.headers().firstValue("Retry-After")).isPresent();
+      assertThat(refusal.body()).contains("short of memory", "-Xmx");
+      String last = acknowledged.removeLast();
+      assertThat(admin.get(CONFIG_MAPS + "/" + last).statusCode()).isEqualTo(200);
+      assertThat(
+              admin.send("DELETE", CONFIG_MAPS + "/" + last, "application/json", "").statusCode())
+          .isEqualTo(200);
+    }
+    assertThat(acknowledged).isNotEmpty();
+    try (JarProcess server = start("48m")) {
       assertThat(server.awaitExit(ENDS_WITHIN)).isEqualTo(1);
       assertThat(server.complaints().lines().filter(line -> line.startsWith("binnacle: ")))
           .singleElement()
           .asString()
           .contains("out of memory", "heap", "-Xmx");
     }
-    assertThat(acknowledged).isNotEmpty();
     try (JarProcess server = JarProcess.ready(folder);
         AdminClient admin = server.admin()) {
-      for (String name : acknowledged) {
-        assertThat(admin.get(CONFIG_MAPS + "/" + name).statusCode()).as(name).isEqualTo(200);
-      }
+      assertThat(server.complaints()).contains("storage quota was chosen by the size of the heap");
+      assertThat(
+              NAME.matcher(admin.get(CONFIG_MAPS).body())
+                  .results()
+                  .map(name -> name.group(1))
+                  .collect(Collectors.toSet()))
+          .containsAll(acknowledged);
     }
   }
 
-  /// Writes until the server is gone.
-  ///
-  /// @return the names that it acknowledged
-  private static List<String> fill(JarProcess server) throws Exception {
-    List<String> acknowledged = new ArrayList<>();
-    try (AdminClient admin = server.admin()) {
-      for (int i = 0; i < MOST && server.process().isAlive(); i++) {
-        String name = "c" + i;
-        String body =
-            "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"k\":\"" + VALUE + "\"}}";
-        try {
-          if (admin.post(CONFIG_MAPS, body).statusCode() == 201) {
-            acknowledged.add(name);
-          }
-        } catch (IOException brokenOff) {
-          // It may have been taken or not.
-        }
+  /// Writes until the server refuses more. A write may fail for other reasons before that, since
+  /// collections of garbage become long.
+  private static HttpResponse<String> fill(AdminClient admin, List<String> acknowledged)
+      throws Exception {
+    HttpResponse<String> last;
+    int written = 0;
+    do {
+      String name = "c" + written++;
+      last =
+          admin.post(
+              CONFIG_MAPS,
+              "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"k\":\"" + VALUE + "\"}}");
+      if (last.statusCode() == 201) {
+        acknowledged.add(name);
       }
-    }
-    return acknowledged;
+    } while (last.statusCode() != 429 && written < MOST);
+    return last;
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +19,9 @@ import java.util.regex.Pattern;
 
 /// The jar running as a child process in a directory of its own.
 final class JarProcess implements AutoCloseable {
-  private static final Duration READY_WITHIN = Duration.ofSeconds(90);
-  private static final Duration STOPPED_WITHIN = Duration.ofSeconds(30);
+  private static final String USUAL_HEAP = "512m";
+  private static final Duration READY_WITHIN = Duration.ofMinutes(5);
+  private static final Duration STOPPED_WITHIN = Duration.ofSeconds(60);
   private static final Pattern READY =
       Pattern.compile("binnacle is ready at (https://127\\.0\\.0\\.1:\\d+) \\(kubeconfig: (.+)\\)");
 
@@ -94,7 +96,7 @@ final class JarProcess implements AutoCloseable {
   static JarProcess start(
       String java, Path directory, Map<String, String> environment, String... arguments)
       throws IOException {
-    return start(java, "512m", directory, environment, arguments);
+    return start(java, USUAL_HEAP, directory, environment, arguments);
   }
 
   /// Starts it with a heap of at most that size.
@@ -106,8 +108,25 @@ final class JarProcess implements AutoCloseable {
       String... arguments)
       throws IOException {
     List<String> command = new ArrayList<>(List.of(java));
-    command.addAll(JarServer.SHORT_LIVED);
-    command.addAll(List.of("-Xmx" + heap, "-jar", jar().toAbsolutePath().toString()));
+    // An older Java knows no cache of classes, and in a small heap the cache would take room.
+    boolean hasCache = java.equals(java()) && heap.equals(USUAL_HEAP);
+    command.addAll(hasCache ? JarServer.jvmOptions() : JarServer.SHORT_LIVED);
+    command.add("-Xmx" + heap);
+    Map<String, String> variables = new HashMap<>(Map.of("BINNACLE_FAST_START", "false"));
+    variables.putAll(environment);
+    return launch(command, directory, variables, arguments);
+  }
+
+  /// Starts it as users do, without options for the JVM.
+  static JarProcess startPlain(Path directory, Map<String, String> environment, String... arguments)
+      throws IOException {
+    return launch(new ArrayList<>(List.of(java())), directory, environment, arguments);
+  }
+
+  private static JarProcess launch(
+      List<String> command, Path directory, Map<String, String> environment, String... arguments)
+      throws IOException {
+    command.addAll(List.of("-jar", jar().toAbsolutePath().toString()));
     command.addAll(List.of(arguments));
     Path out = Files.createTempFile("binnacle-out", ".txt");
     Path err = Files.createTempFile("binnacle-err", ".txt");

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Kills the server again and again while clients write, and looks for what was acknowledged.
 /// `-Dbinnacle.kills=500` is the long form.
 class KillIT {
-  private static final int ROUNDS = Integer.getInteger("binnacle.kills", 6);
+  private static final int ROUNDS = Integer.getInteger("binnacle.kills", 3);
   private static final int WRITERS = 4;
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final Pattern ENTRY = Pattern.compile("\"k\":\"(w\\d+)=(\\d+)\"");

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.jar.JarProcess.Ended;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +29,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What operators do to a server's store, by the jar's commands.
 class OperationsIT {
+  private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+  private static final String SECRET_VALUE = "bm90IGluIGFueSBmaWxl";
+  private static final String SECRET =
+      """
+      {"metadata": {"name": "s"}, "data": {"k": "%s"}}
+      """
+          .formatted(SECRET_VALUE);
+
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+  private static final String NAMESPACES = "/api/v1/namespaces";
+  private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
+
   @TempDir Path folder;
 
   private static String configMap(String name, String value) {
@@ -106,6 +119,7 @@ class OperationsIT {
     try (JarProcess server = JarProcess.ready(folder, "--store", store);
         AdminClient admin = server.admin();
         Writer writer = new Writer(admin)) {
+      assertThat(admin.post(SECRETS, SECRET).statusCode()).isEqualTo(201);
       eventually(() -> writer.written.size() > 20);
       before = new LinkedHashMap<>(writer.written);
       succeeds(
@@ -142,7 +156,9 @@ class OperationsIT {
         .isEqualTo(
             "binnacle: --data-dir restored: restored/store holds a store; name a directory without"
                 + " one");
-    try (JarProcess server = JarProcess.ready(folder, "--store", store, "--data-dir", "restored");
+    try (JarProcess server =
+            JarProcess.ready(
+                folder, "--store", store, "--data-dir", "restored", "--encrypt-secrets");
         AdminClient admin = server.admin()) {
       for (Map.Entry<String, String> one : before.entrySet()) {
         ObjectValue found = object(admin.get(CONFIG_MAPS + "/" + one.getKey()));
@@ -152,8 +168,28 @@ class OperationsIT {
       assertThat(version(object(admin.get(CONFIG_MAPS)))).isGreaterThan(newest);
       assertThat(version(object(admin.post(CONFIG_MAPS, configMap("new", "1")))))
           .isGreaterThan(newest);
+      noFileHasTheSecretOnceItIsEncrypted(admin);
       assertThat(server.stop()).isZero();
     }
+  }
+
+  private void noFileHasTheSecretOnceItIsEncrypted(AdminClient admin) throws Exception {
+    assertThat(filesWithTheSecret()).isNotEmpty();
+    succeeds("encrypted again: 1 objects\\R.*", "secrets", "reencrypt", "--data-dir", "restored");
+    assertThat(filesWithTheSecret()).isEmpty();
+    assertThat(admin.get(SECRETS + "/s").body()).contains(SECRET_VALUE);
+  }
+
+  private List<Path> filesWithTheSecret() throws IOException {
+    List<Path> found = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(folder.resolve("restored"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(SECRET_VALUE)) {
+          found.add(file);
+        }
+      }
+    }
+    return found;
   }
 
   @Test
@@ -223,6 +259,12 @@ class OperationsIT {
     int written = 0;
     try (JarProcess server = JarProcess.ready(folder, "--store", store, "--storage-quota", "1Mi");
         AdminClient admin = server.admin()) {
+      assertThat(admin.post(NAMESPACES, object("Namespace", "team", "")).statusCode())
+          .isEqualTo(201);
+      assertThat(
+              admin.post(NAMESPACES + "/team/configmaps", configMap("small", "value")).statusCode())
+          .isEqualTo(201);
+      assertThat(admin.post(LEASES, lease("manager-1")).statusCode()).isEqualTo(201);
       HttpResponse<String> last = admin.post(CONFIG_MAPS, configMap("c0", large));
       while (last.statusCode() == 201) {
         last = admin.post(CONFIG_MAPS, configMap("c" + ++written, large));
@@ -233,6 +275,7 @@ class OperationsIT {
           .matches("the store is full; delete objects first: .* its quota is 1048576");
       assertThat(admin.get("/metrics").body()).contains("binnacle_storage_quota_reached 1.0");
       assertThat(admin.get("/readyz").statusCode()).isEqualTo(200);
+      theClusterGoesOn(admin);
       Ended status = run("status", "--data-dir", "data");
       assertThat(status.out()).contains("store:    " + store).contains("quota 1048576 (reached)");
       assertThat(server.stop()).isZero();
@@ -249,6 +292,34 @@ class OperationsIT {
       Ended freed = run("defragment", "--data-dir", "data");
       assertThat(freed.out()).matches("defragmented: \\d+ bytes on disk before, \\d+ after\\R");
     }
+  }
+
+  /// A full store still lets leaders keep their leases, and namespaces go.
+  private static void theClusterGoesOn(AdminClient admin) throws Exception {
+    String json = "application/json";
+    String renewal = "{\"spec\":{\"holderIdentity\":\"manager-number-2\"}}";
+    assertThat(
+            admin
+                .send("PATCH", LEASES + "/leader", "application/merge-patch+json", renewal)
+                .statusCode())
+        .isEqualTo(200);
+    assertThat(admin.send("DELETE", NAMESPACES + "/team", json, "").statusCode()).isEqualTo(200);
+    eventually(() -> admin.get(NAMESPACES + "/team").statusCode() == 404);
+    assertThat(admin.post(NAMESPACES, object("Namespace", "other", "")).statusCode())
+        .isEqualTo(507);
+  }
+
+  private static String lease(String holder) {
+    return object("Lease", "leader", ",\"spec\":{\"holderIdentity\":\"" + holder + "\"}");
+  }
+
+  /// @param more further members of the object, each after a comma
+  private static String object(String kind, String name, String more) {
+    String version = kind.equals("Lease") ? "coordination.k8s.io/v1" : "v1";
+    return """
+    {"apiVersion":"%s","kind":"%s","metadata":{"name":"%s"}%s}
+    """
+        .formatted(version, kind, name, more);
   }
 
   @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Who comes to the port for members, and is none: refused, and told of in the log.
 @TestInstance(Lifecycle.PER_CLASS)
 class PeerPortIT {
-  private static final Duration TOLD_WITHIN = Duration.ofSeconds(30);
+  private static final Duration TOLD_WITHIN = Duration.ofSeconds(60);
 
   /// Less than the server waits for a greeting, so that this one is cut off for what it showed.
   private static final int SILENCE_MILLIS = 1_500;

@@ -4,6 +4,7 @@ import static io.binnacle.distribution.jar.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.jar.JarProcess.Ended;
+import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.spi.SpiVersion;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +29,8 @@ class PluginFolderIT {
   private static final String MAIN_CLASS = "io/binnacle/examples/label/RequiredLabelPlugin.class";
   private static final String POLICY_CLASS = "io/binnacle/examples/label/RequiredLabel.class";
 
+  private static final String[] SPI = {"spi", "spi-tck"};
+
   @TempDir static Path work;
   private static Path requiredLabel;
   private static Path jsonlStore;
@@ -37,9 +40,9 @@ class PluginFolderIT {
 
   @BeforeAll
   static void build() throws Exception {
-    requiredLabel = ExampleBuild.jar("required-label", work);
-    jsonlStore = ExampleBuild.jar("jsonl-store", work);
-    configMapCopier = ExampleBuild.jar("configmap-copier", work);
+    requiredLabel = ExampleBuild.jar("required-label", work, SPI);
+    jsonlStore = ExampleBuild.jar("jsonl-store", work, SPI);
+    configMapCopier = ExampleBuild.jar("configmap-copier", work, SPI);
   }
 
   private Path drop(Path jar) throws Exception {

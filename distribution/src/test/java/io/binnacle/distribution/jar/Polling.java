@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Waits for what a server does in the background.
 final class Polling {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private Polling() {}
 
@@ -18,7 +18,11 @@ final class Polling {
   }
 
   static void eventually(Condition condition) throws Exception {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
+    eventually(TIMEOUT, condition);
+  }
+
+  static void eventually(Duration timeout, Condition condition) throws Exception {
+    long end = System.nanoTime() + timeout.toNanos();
     while (!condition.holds()) {
       assertThat(System.nanoTime() - end).as("nanoseconds since the deadline").isNegative();
       LockSupport.parkNanos(50_000_000);

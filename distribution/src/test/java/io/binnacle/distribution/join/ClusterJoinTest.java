@@ -14,6 +14,8 @@ import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.tls.ServingCertificates;
+import io.binnacle.kernel.tls.ServingIdentity;
 import io.binnacle.kernel.tls.SharedPkiFiles;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
@@ -56,13 +58,17 @@ class ClusterJoinTest {
             "127.0.0.1",
             new Entrance.Init()),
         Clock.systemUTC());
+    start(ServingCertificates.of(pki.readServing()));
+  }
+
+  private void start(ServingCertificates certificates) throws Exception {
     server =
         HttpServer.start(
             new HttpSettings(
                 "127.0.0.1",
                 0,
-                pki.servingKeyStore(),
-                pki.clientTrustStore(),
+                certificates,
+                List::of,
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             this::answer);
@@ -104,6 +110,18 @@ class ClusterJoinTest {
             new JoinTarget("127.0.0.1", server.address().getPort()),
             AuthorityHash.of(Files.readString(keys().resolve("ca.crt"))),
             new ClusterJoin.Applicant("abcdef.0123456789abcdef", node, "127.0.0.1:2381", true));
+  }
+
+  /// With `--tls-cert-file` clients get another certificate unless they ask for the cluster's own.
+  @Test
+  void aServerMayHaveACertificateOfAnotherAuthority() throws Exception {
+    ServingIdentity other =
+        Pki.open(directory.resolve("elsewhere"), List.of(), Clock.systemUTC()).readServing();
+    ServingIdentity own =
+        Pki.open(keys(), List.of(ServingCertificates.OWN_NAME), Clock.systemUTC()).readServing();
+    server.close();
+    start(new ServingCertificates(() -> other, List.of(), () -> own));
+    assertThat(join("b")).isInstanceOf(Entrance.Join.class);
   }
 
   /// It may have been killed before its store wrote anything.

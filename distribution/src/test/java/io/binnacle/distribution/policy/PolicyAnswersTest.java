@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Sends the requests in the tables about admission policies to a whole server, and compares its
 /// answers with those of kube-apiserver, which the tables have (see their README).
 class PolicyAnswersTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String DEFINITIONS =
       "POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 

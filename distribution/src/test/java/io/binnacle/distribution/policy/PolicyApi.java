@@ -66,7 +66,7 @@ final class PolicyApi implements AutoCloseable {
                 InetAddress.getLoopbackAddress(),
                 List.of()));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    ((Response.Content) response).chunks().forEach(bytes::writeBytes);
+    bytes.writeBytes(((Response.Content) response).body().toArray());
     return new Answer(
         response.status(),
         response.headers().stream()

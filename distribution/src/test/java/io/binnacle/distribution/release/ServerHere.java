@@ -7,6 +7,8 @@ import io.binnacle.distribution.command.CommandEnvironment;
 import io.binnacle.distribution.command.CommandLineInterface;
 import io.binnacle.distribution.command.ServerStarter;
 import io.binnacle.distribution.command.ServerStarter.RunningServer;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.server.BinnacleServer;
 import io.binnacle.kernel.server.StartException;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// The command `dev` in this process, which spares the start of a JVM.
-final class ServerHere implements AutoCloseable {
+public final class ServerHere implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 60;
 
   private final RunningServer server;
@@ -50,7 +52,7 @@ final class ServerHere implements AutoCloseable {
   }
 
   /// Returns when the server is ready.
-  static ServerHere start(Path data, String... arguments) throws Exception {
+  public static ServerHere start(Path data, String... arguments) throws Exception {
     List<String> words =
         new ArrayList<>(List.of("dev", "--secure-port", "0", "--data-dir", data.toString()));
     words.addAll(List.of(arguments));
@@ -104,8 +106,19 @@ final class ServerHere implements AutoCloseable {
     }
   }
 
-  ApiClient admin() {
+  public ApiClient admin() {
     return admin;
+  }
+
+  /// Handles a request as if it had come over the network.
+  public Response handle(RawRequest request) {
+    return server instanceof Told(BinnacleServer running, var _)
+        ? running.handle(request)
+        : failed();
+  }
+
+  private static Response failed() {
+    throw new IllegalStateException("the server runs elsewhere");
   }
 
   /// Stops it as a signal would.

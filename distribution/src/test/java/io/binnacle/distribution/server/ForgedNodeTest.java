@@ -11,7 +11,10 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.server.BinnacleServer;
+import io.binnacle.kernel.server.CertificateOptions;
 import io.binnacle.kernel.server.ControllerOptions;
+import io.binnacle.kernel.server.EncryptionOptions;
+import io.binnacle.kernel.server.FlowControlOptions;
 import io.binnacle.kernel.server.KubeletOptions;
 import io.binnacle.kernel.server.ServerOptions;
 import io.binnacle.kernel.tls.OutboundTls;
@@ -48,17 +51,22 @@ class ForgedNodeTest {
             "127.0.0.1",
             0,
             "",
+            List.of(),
             Optional.empty(),
             "10.96.0.0/16",
             new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
+            CertificateOptions.none(),
             KubeletOptions.defaults(),
             ExtensionChoice.of(ExtensionPoint.STORAGE, "memory", "test"),
             List.of(
                 ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, "client-certificate", "test")),
             List.of(ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
+            Optional.empty(),
             List.of(),
             ControllerOptions.none(),
-            MaintenanceOptions.none()),
+            FlowControlOptions.defaults(),
+            MaintenanceOptions.none(),
+            EncryptionOptions.NONE),
         plugins);
   }
 
@@ -79,7 +87,7 @@ class ForgedNodeTest {
   private static String text(Response response) {
     StringBuilder text = new StringBuilder();
     if (response instanceof Response.Content content) {
-      content.chunks().forEach(one -> text.append(new String(one, StandardCharsets.UTF_8)));
+      text.append(new String(content.body().toArray(), StandardCharsets.UTF_8));
     }
     // One answer may be quoted in another.
     return text.toString().replace("\\", "");

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// The built jar as several nodes on this machine that keep one replicated store.
 final class JarCluster implements Served {
-  private static final Duration ENDS_WITHIN = Duration.ofMinutes(1);
+  private static final Duration ENDS_WITHIN = Duration.ofMinutes(5);
 
   private final Path directory;
   private final List<JarServer> nodes = new ArrayList<>();

@@ -20,13 +20,25 @@ public final class JarServer implements Served {
   public static final List<String> SHORT_LIVED =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
+  /// The cache of loaded classes that the build makes beside the jar before the first of these
+  /// tests.
+  private static final String CACHE = "binnacle.aot";
+
   /// The environment of a server without controllers: most tests write the status of objects
   /// themselves. Flags take precedence.
   public static final Map<String, String> WITHOUT_CONTROLLERS =
-      Map.of("BINNACLE_CONTROLLERS", "-*", "BINNACLE_SCHEDULER", "false", "BINNACLE_NODES", "0");
+      Map.of(
+          "BINNACLE_CONTROLLERS",
+          "-*",
+          "BINNACLE_SCHEDULER",
+          "false",
+          "BINNACLE_NODES",
+          "0",
+          "BINNACLE_FAST_START",
+          "false");
 
-  private static final Duration READY_WITHIN = Duration.ofMinutes(2);
-  private static final Duration STOPPED_WITHIN = Duration.ofSeconds(30);
+  private static final Duration READY_WITHIN = Duration.ofMinutes(5);
+  private static final Duration STOPPED_WITHIN = Duration.ofSeconds(60);
   private static final Pattern READY =
       Pattern.compile("binnacle is ready at (https://\\S+) \\(kubeconfig: (.+)\\)");
 
@@ -68,9 +80,21 @@ public final class JarServer implements Served {
     return new JarServer(directory, arguments);
   }
 
+  /// Options of a JVM that starts in a third of the processor time and does not live to be fast.
+  /// Servers of users choose much the same by themselves, which is switched off here: they would
+  /// make a cache of their own in the user's folder.
+  public static List<String> jvmOptions() {
+    List<String> options = new ArrayList<>(SHORT_LIVED);
+    Path cache = Path.of(System.getProperty("binnacle.jar", "")).resolveSibling(CACHE);
+    if (Files.isRegularFile(cache)) {
+      options.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off"));
+    }
+    return options;
+  }
+
   private Process launch() throws IOException {
     List<String> command = command();
-    command.addAll(1, SHORT_LIVED);
+    command.addAll(1, jvmOptions());
     command.add(1, "-Xmx512m");
     command.addAll(arguments);
     ProcessBuilder builder =
@@ -84,7 +108,7 @@ public final class JarServer implements Served {
   }
 
   /// What every command of the jar begins with.
-  static List<String> command() {
+  public static List<String> command() {
     String jar = Optional.ofNullable(System.getProperty("binnacle.jar")).orElse("");
     assertThat(Path.of(jar)).as("the built jar").isRegularFile();
     List<String> command = new ArrayList<>();

@@ -84,12 +84,12 @@ class BrokenWebhooksTest {
                     server.create(
                         CONFIGMAPS,
                         "{\"metadata\": {\"name\": \"late\", \"labels\": {\"s\": \"1\"}}}")));
-    assertThat(called.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(called.await(60, TimeUnit.SECONDS)).isTrue();
     for (int i = 0; i < 10; i++) {
       assertThat(server.createConfigMap("prompt-" + i).code()).isEqualTo(201);
     }
     assertThat(delayed).isNotDone();
-    assertThat(delayed.get(30, TimeUnit.SECONDS).message())
+    assertThat(delayed.get(60, TimeUnit.SECONDS).message())
         .startsWith(FAILED.formatted("silent"))
         .endsWith("/silent?timeout=2s\": context deadline exceeded");
     end.countDown();

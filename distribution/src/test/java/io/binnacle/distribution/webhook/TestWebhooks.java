@@ -8,6 +8,7 @@ import io.binnacle.kernel.http.HttpServer;
 import io.binnacle.kernel.http.HttpSettings;
 import io.binnacle.kernel.http.HttpTimeouts;
 import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -46,8 +47,8 @@ final class TestWebhooks implements AutoCloseable {
             new HttpSettings(
                 "127.0.0.1",
                 0,
-                pki.servingKeyStore(),
-                pki.clientTrustStore(),
+                ServingCertificates.of(pki.readServing()),
+                () -> List.of(pki.clientAuthority()),
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             this::answer);

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class WebhookedServer implements AutoCloseable {
   static final String CONFIGMAPS = "/api/v1/namespaces/default/configmaps";
   private static final String CONFIGURATIONS = "/apis/admissionregistration.k8s.io/v1/";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final String MARKER =
       "{\"rules\": [{\"operations\": [\"CREATE\"], \"apiGroups\": [\"\"], \"apiVersions\":"
@@ -66,7 +66,7 @@ final class WebhookedServer implements AutoCloseable {
                 InetAddress.getLoopbackAddress(),
                 List.of()));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    ((Response.Content) response).chunks().forEach(bytes::writeBytes);
+    bytes.writeBytes(((Response.Content) response).body().toArray());
     return new Answer(
         response.status(),
         JsonReader.readStored(bytes.toByteArray()),

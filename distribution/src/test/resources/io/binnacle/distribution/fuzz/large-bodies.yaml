@@ -115,6 +115,7 @@ shapes:
   bad env: {of: container, start: '"env":[', item: '{"value":"#"}', end: ']'}
   ports of a container: {of: container, start: '"ports":[', item: '{"containerPort":^,"name":"p#"}', end: ']'}
   one port of a container: {of: container, start: '"ports":[', item: '{"containerPort":1,"hostPort":1,"name":"p"}', end: ']'}
+  equal ports of a container: {of: container, start: '"ports":[', item: '{"containerPort":80}', end: ']'}
   mounts: {of: container, start: '"volumeMounts":[', item: '{"name":"v","mountPath":"/#"}', end: ']'}
   one mount: {of: container, start: '"volumeMounts":[', item: '{"name":"v","mountPath":"/a"}', end: ']'}
   arguments: {of: container, start: '"args":[', item: '"a#"', end: ']'}

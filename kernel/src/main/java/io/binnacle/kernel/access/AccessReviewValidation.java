@@ -50,7 +50,8 @@ final class AccessReviewValidation {
     AccessReviewValidation validation = new AccessReviewValidation(review);
     validation.checkSubject();
     validation.checkMetadata("namespace", "must be empty except for namespace");
-    String attributesNamespace = validation.resource.flatMap(at -> at.text("namespace")).orElse("");
+    String attributesNamespace =
+        validation.resource.flatMap(attributes -> attributes.text("namespace")).orElse("");
     if (validation.resource.isPresent() && !attributesNamespace.equals(namespace)) {
       validation.addInvalid(
           "spec.resourceAttributes.namespace",
@@ -64,8 +65,8 @@ final class AccessReviewValidation {
     return validation.errors;
   }
 
-  private void addInvalid(String at, String value, String detail) {
-    errors.add(FieldError.invalid(at, value, detail));
+  private void addInvalid(String fieldPath, String value, String detail) {
+    errors.add(FieldError.invalid(fieldPath, value, detail));
   }
 
   private void checkSubject() {
@@ -107,26 +108,26 @@ final class AccessReviewValidation {
         .forEach(
             name ->
                 resource
-                    .flatMap(at -> at.object(name))
+                    .flatMap(attributes -> attributes.object(name))
                     .ifPresent(
                         selector -> checkSelector("spec." + RESOURCE + "." + name, selector)));
   }
 
-  private void checkSelector(String at, ObjectValue selector) {
+  private void checkSelector(String fieldPath, ObjectValue selector) {
     String raw = selector.text("rawSelector").orElse("");
     boolean requirements = !selector.items("requirements").isEmpty();
     if (!raw.isEmpty() && requirements) {
       // Upstream's message lacks a word.
       addInvalid(
-          at + ".rawSelector",
+          fieldPath + ".rawSelector",
           FieldError.quote(raw),
           "may not specified at the same time as requirements");
     }
     if (raw.isEmpty() && !requirements) {
       errors.add(
           FieldError.required(
-              at + ".requirements",
-              "when " + at + " is specified, requirements or rawSelector is required"));
+              fieldPath + ".requirements",
+              "when " + fieldPath + " is specified, requirements or rawSelector is required"));
     }
   }
 

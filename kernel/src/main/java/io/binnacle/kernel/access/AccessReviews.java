@@ -3,6 +3,8 @@ package io.binnacle.kernel.access;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.schema.Times;
+import io.binnacle.kernel.selector.SelectorReader;
+import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authorization.AccessRequest;
@@ -113,11 +115,11 @@ public final class AccessReviews {
   /// `SelfSubjectRulesReview` are built from it. All other answers are the review itself with a
   /// status.
   private static ObjectValue typeOnly(ObjectValue review) {
-    ObjectValue.Builder answer = ObjectValue.builder();
+    ObjectValue.Builder result = ObjectValue.builder();
     for (String name : List.of("kind", "apiVersion")) {
-      review.get(name).ifPresent(value -> answer.put(name, value));
+      review.get(name).ifPresent(value -> result.put(name, value));
     }
-    return answer.build();
+    return result.build();
   }
 
   private static ObjectValue ruleValue(RuleSet.ResourceRule rule) {
@@ -135,7 +137,9 @@ public final class AccessReviews {
   }
 
   /// `TokenReview`: the user of a token.
-  public ObjectValue answerTokenReview(ObjectValue review) {
+  ///
+  /// @param context gets the warnings and audit annotations of the authenticators
+  public ObjectValue answerTokenReview(ObjectValue review, AuthenticationContext context) {
     String token = review.text("spec", "token").orElse("");
     if (token.isEmpty()) {
       throw ApiErrors.badRequest("token is required for TokenReview in authentication");
@@ -151,6 +155,7 @@ public final class AccessReviews {
                 Map.of(),
                 InetAddress.getLoopbackAddress(),
                 Set.copyOf(audiences)),
+            context,
             rejections::add);
     List<String> validAudiences =
         found.map(result -> validAudiences(result, audiences)).orElse(List.of());
@@ -191,11 +196,12 @@ public final class AccessReviews {
           user,
           attributes.text("verb").orElse(""),
           attributes.text("group").orElse(""),
-          attributes.text("version").orElse(""),
+          attributes.text("version").filter(version -> !version.isEmpty()).orElse("*"),
           attributes.text("resource").orElse(""),
           attributes.text("subresource").orElse(""),
           attributes.text("namespace").orElse(""),
-          attributes.text("name").orElse(""));
+          attributes.text("name").orElse(""),
+          SelectorReader.ofReview(attributes).requirements());
     }
     ObjectValue attributes = review.object("spec", "nonResourceAttributes").orElseThrow();
     return new AccessRequest.PathAccess(
@@ -211,7 +217,8 @@ public final class AccessReviews {
   }
 
   private ObjectValue withDecision(ObjectValue review, AccessRequest request) {
-    Decision decision = authorization.decide(request);
+    AuthorizationChain.Evaluation evaluation = authorization.evaluate(request);
+    Decision decision = evaluation.decision();
     ObjectValue.Builder status =
         ObjectValue.builder().put("allowed", decision instanceof Decision.Allow);
     if (decision instanceof Decision.Deny) {
@@ -219,6 +226,16 @@ public final class AccessReviews {
     }
     if (!decision.reason().isEmpty()) {
       status.put("reason", decision.reason());
+    }
+    List<String> errors = new ArrayList<>();
+    if (!evaluation.errors().isEmpty()) {
+      errors.add(AuthorizationChain.joined(evaluation.errors()));
+    }
+    review
+        .object("spec", "resourceAttributes")
+        .ifPresent(attributes -> errors.addAll(SelectorReader.ofReview(attributes).errors()));
+    if (!errors.isEmpty()) {
+      status.put("evaluationError", String.join("; ", errors));
     }
     return review.with("status", status.build());
   }

@@ -6,14 +6,17 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
+import io.binnacle.spi.authentication.AuthorizationHeader;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.UserInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,23 +29,38 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 public final class AuthenticationChain {
   private static final Logger LOG = LoggerFactory.getLogger(AuthenticationChain.class);
+  private static final String AUTHORIZATION = "authorization";
   private static final String BEARER = "bearer ";
   private static final String PROTOCOL_TOKEN_PREFIX = "base64url.bearer.authorization.k8s.io.";
 
   private final ClientCertificates certificates;
   private final List<Authenticator> authenticators;
+  private final Set<String> credentialHeaders = new HashSet<>(Set.of(AUTHORIZATION));
+
+  /// The prefixes of further headers with credentials.
+  private final Set<String> credentialPrefixes = new HashSet<>(Set.of("x-remote-"));
 
   /// @param certificates verifies client certificates before the authenticators get them
   public AuthenticationChain(ClientCertificates certificates, List<Authenticator> authenticators) {
     this.certificates = certificates;
     this.authenticators = List.copyOf(authenticators);
+    for (Authenticator authenticator : authenticators) {
+      for (String name : authenticator.credentialHeaders()) {
+        if (name.endsWith("*")) {
+          credentialPrefixes.add(name.substring(0, name.length() - 1));
+        } else {
+          credentialHeaders.add(name);
+        }
+      }
+    }
   }
 
   /// The user who makes the request.
   ///
+  /// @param context gets the warnings and audit annotations of the authenticators
   /// @throws ApiException 401 when no authenticator accepts the credentials; the store's error when
-  ///   one of them could not read what it needs
-  public UserInfo authenticate(RawRequest request) {
+  ///   one of them could not read from the store
+  public UserInfo authenticate(RawRequest request, AuthenticationContext context) {
     ClientCertificates.Verdict verdict = certificates.verify(request.clientCertificates());
     Credentials credentials =
         new Credentials(
@@ -50,10 +68,19 @@ public final class AuthenticationChain {
             verdict instanceof ClientCertificates.Verified(var chain) ? chain : List.of(),
             withoutAuthorization(request.headers()),
             request.remoteAddress(),
-            Set.of());
+            Set.of(),
+            authorization(request.headers()),
+            request.clientCertificates(),
+            request.path());
     boolean invalidCertificate = verdict instanceof ClientCertificates.Refused;
+    List<String> rejections = new ArrayList<>();
     Optional<AuthenticationResult.Authenticated> found =
-        tryAuthenticate(credentials, invalidCertificate, reason -> {});
+        tryAuthenticate(credentials, invalidCertificate, context, rejections::add);
+    if (found.isEmpty() && rejections.isEmpty() && credentials.bearerToken().isPresent()) {
+      LOG.atInfo()
+          .addKeyValue("reason", "no authenticator knows the bearer token")
+          .log("credentials rejected");
+    }
     if (found.isEmpty() && verdict instanceof ClientCertificates.Refused(String reason)) {
       LOG.atInfo().addKeyValue("reason", reason).log("credentials rejected");
     }
@@ -62,16 +89,20 @@ public final class AuthenticationChain {
 
   /// Authenticates credentials; empty when no authenticator accepts them.
   ///
+  /// @param context gets the warnings and audit annotations of the authenticators
   /// @param rejections receives the reason of each authenticator that rejects them
   /// @throws ApiException when none accepts them and one of them could not read from the store
   public Optional<AuthenticationResult.Authenticated> tryAuthenticate(
-      Credentials credentials, Consumer<String> rejections) {
-    return tryAuthenticate(credentials, false, rejections);
+      Credentials credentials, AuthenticationContext context, Consumer<String> rejections) {
+    return tryAuthenticate(credentials, /* invalidCertificate= */ false, context, rejections);
   }
 
   /// @param invalidCertificate whether the client also sent a certificate that is not valid
   private Optional<AuthenticationResult.Authenticated> tryAuthenticate(
-      Credentials credentials, boolean invalidCertificate, Consumer<String> rejections) {
+      Credentials credentials,
+      boolean invalidCertificate,
+      AuthenticationContext context,
+      Consumer<String> rejections) {
     // A request with a bad token is not anonymous: as upstream, the anonymous authenticator is
     // ignored if another one failed.
     boolean rejected = invalidCertificate;
@@ -79,7 +110,7 @@ public final class AuthenticationChain {
     for (Authenticator authenticator : authenticators) {
       AuthenticationResult result;
       try {
-        result = authenticator.authenticate(credentials);
+        result = authenticator.authenticate(credentials, context);
       } catch (SpiException e) {
         LOG.atWarn().addKeyValue("reason", e.getMessage()).log("authenticator failed");
         rejected = true;
@@ -129,7 +160,7 @@ public final class AuthenticationChain {
   }
 
   private static Optional<String> bearerToken(Headers headers) {
-    Optional<String> authorization = headers.first("authorization");
+    Optional<String> authorization = headers.first(AUTHORIZATION);
     if (authorization.isPresent()) {
       String text = authorization.get().strip();
       boolean bearer = text.regionMatches(true, 0, BEARER, 0, BEARER.length());
@@ -152,9 +183,37 @@ public final class AuthenticationChain {
     }
   }
 
+  private static Optional<AuthorizationHeader> authorization(Headers headers) {
+    return headers
+        .first(AUTHORIZATION)
+        .map(String::strip)
+        .filter(text -> !text.isEmpty())
+        .map(
+            text -> {
+              int end = text.indexOf(' ');
+              return end < 0
+                  ? new AuthorizationHeader(text, "")
+                  : new AuthorizationHeader(text.substring(0, end), text.substring(end).strip());
+            });
+  }
+
+  /// Returns a request without the headers by which clients identify themselves, for its handling
+  /// after authentication.
+  public RawRequest withoutCredentials(RawRequest request) {
+    Map<String, List<String>> rest = new HashMap<>(request.headers().byName());
+    return rest.keySet().removeIf(this::isCredential)
+        ? request.withHeaders(new Headers(rest))
+        : request;
+  }
+
+  private boolean isCredential(String header) {
+    return credentialHeaders.contains(header)
+        || credentialPrefixes.stream().anyMatch(header::startsWith);
+  }
+
   private static Map<String, List<String>> withoutAuthorization(Headers headers) {
     Map<String, List<String>> rest = new HashMap<>(headers.byName());
-    rest.remove("authorization");
+    rest.remove(AUTHORIZATION);
     return rest;
   }
 }

@@ -8,13 +8,18 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.authorization.EvaluationException;
 import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,13 +32,32 @@ import org.slf4j.LoggerFactory;
 public final class AuthorizationChain implements Authorizer {
   private static final Logger LOG = LoggerFactory.getLogger(AuthorizationChain.class);
 
-  private final List<Authorizer> authorizers;
+  private final Supplier<List<Authorizer>> configured;
+  private final List<Authorizer> internal;
 
   public AuthorizationChain(List<Authorizer> authorizers) {
-    this.authorizers = List.copyOf(authorizers);
+    this(() -> authorizers, List.of());
   }
 
-  /// @throws ApiException 403 unless the request is allowed
+  /// @param configured returns the currently configured authorizers
+  /// @param internal the server's own authorizers, which are called last
+  public AuthorizationChain(Supplier<List<Authorizer>> configured, List<Authorizer> internal) {
+    this.configured = configured;
+    this.internal = List.copyOf(internal);
+  }
+
+  private List<Authorizer> authorizers() {
+    List<Authorizer> first = configured.get();
+    if (internal.isEmpty()) {
+      return first;
+    }
+    List<Authorizer> all = new ArrayList<>(first);
+    all.addAll(internal);
+    return all;
+  }
+
+  /// @throws ApiException 403 unless the request is allowed; 500 when no authorizer allows it and
+  ///   one could not evaluate it
   public void require(AccessRequest request) {
     Decision decision = decide(request);
     if (!(decision instanceof Decision.Allow)) {
@@ -55,21 +79,55 @@ public final class AuthorizationChain implements Authorizer {
 
   /// The decision of the authorizers.
   ///
-  /// @throws ApiException when none decides and one of them could not read from the store
+  /// @throws ApiException when none allows the request and one of them could not evaluate it, or
+  ///   could not read from the store
   public Decision decide(AccessRequest request) {
-    if (request.user().inGroup(UserInfo.MASTERS)) {
-      return new Decision.Allow("");
+    Evaluation evaluation = evaluate(request);
+    if (!evaluation.errors().isEmpty() && !(evaluation.decision() instanceof Decision.Allow)) {
+      throw new ApiException(Status.failure(500, "InternalError", joined(evaluation.errors())));
     }
+    return evaluation.decision();
+  }
+
+  /// Joins several errors as Go's `Aggregate` does.
+  static String joined(Collection<String> errors) {
+    String text = String.join(", ", errors);
+    return errors.size() > 1 ? "[" + text + "]" : text;
+  }
+
+  /// A decision, with the errors of authorizers that could not evaluate the request.
+  record Evaluation(Decision decision, Set<String> errors) {
+    private Evaluation(Decision decision) {
+      this(decision, Set.of());
+    }
+  }
+
+  /// The decision of the authorizers with their errors.
+  ///
+  /// @throws ApiException when none decides and one of them could not read from the store
+  Evaluation evaluate(AccessRequest request) {
+    if (request.user().inGroup(UserInfo.MASTERS)) {
+      return new Evaluation(new Decision.Allow(""));
+    }
+    Set<String> errors = new LinkedHashSet<>();
     List<String> reasons = new ArrayList<>();
     Optional<ApiException> readError = Optional.empty();
-    for (Authorizer authorizer : authorizers) {
+    for (Authorizer authorizer : authorizers()) {
       try {
         Decision decision = authorizer.authorize(request);
         if (!(decision instanceof Decision.NoOpinion)) {
-          return decision;
+          return new Evaluation(decision);
         }
         if (!decision.reason().isEmpty()) {
           reasons.add(decision.reason());
+        }
+      } catch (EvaluationException e) {
+        LOG.atWarn()
+            .addKeyValue("reason", e.getMessage())
+            .log("an authorizer could not evaluate a request");
+        errors.add(String.valueOf(e.getMessage()));
+        if (e.isDenial()) {
+          return new Evaluation(new Decision.Deny(""), errors);
         }
       } catch (SpiException e) {
         LOG.atWarn().addKeyValue("reason", e.getMessage()).log("authorizer failed");
@@ -80,7 +138,7 @@ public final class AuthorizationChain implements Authorizer {
     if (readError.isPresent()) {
       throw readError.get();
     }
-    return new Decision.NoOpinion(String.join("\n", reasons));
+    return new Evaluation(new Decision.NoOpinion(String.join("\n", reasons)), errors);
   }
 
   @Override
@@ -98,32 +156,36 @@ public final class AuthorizationChain implements Authorizer {
   public RuleSet rulesFor(UserInfo user, String namespace) {
     List<RuleSet.ResourceRule> resources = new ArrayList<>();
     List<RuleSet.PathRule> paths = new ArrayList<>();
-    List<String> reasons = new ArrayList<>();
-    for (Authorizer authorizer : authorizers) {
+    Set<String> reasons = new LinkedHashSet<>();
+    boolean complete = true;
+    for (Authorizer authorizer : authorizers()) {
       try {
         RuleSet rules = authorizer.rulesFor(user, namespace);
         resources.addAll(rules.resourceRules());
         paths.addAll(rules.pathRules());
-        if (!rules.complete()) {
+        complete &= rules.complete();
+        if (!rules.reason().isEmpty()) {
           reasons.add(rules.reason());
         }
       } catch (SpiException e) {
+        complete = false;
         reasons.add(String.valueOf(e.getMessage()));
       }
     }
-    return new RuleSet(resources, paths, reasons.isEmpty(), String.join(", ", reasons));
+    return new RuleSet(resources, paths, complete, joined(reasons));
   }
 
   /// A 403 in kube-apiserver's words.
-  static ApiException forbidden(AccessRequest request, String reason) {
-    String user = escapeHtml("User " + FieldError.quote(request.user().name()));
+  public static ApiException forbidden(AccessRequest request, String reason) {
+    String user = ApiErrors.escapeHtml("User " + FieldError.quote(request.user().name()));
     String because = reason.isEmpty() ? "" : ": " + reason;
     return switch (request) {
       case AccessRequest.PathAccess path -> {
         String message =
             "forbidden: "
                 + user
-                + escapeHtml(" cannot " + path.verb() + " path " + FieldError.quote(path.path()))
+                + ApiErrors.escapeHtml(
+                    " cannot " + path.verb() + " path " + FieldError.quote(path.path()))
                 + because;
         yield new ApiException(
             new Status(403, "Forbidden", message, Optional.of(Status.Details.of("", "", ""))));
@@ -141,7 +203,7 @@ public final class AuthorizationChain implements Authorizer {
             new GroupVersionResource(access.group(), access.version(), access.resource()),
             access.name(),
             user
-                + escapeHtml(
+                + ApiErrors.escapeHtml(
                     " cannot "
                         + access.verb()
                         + " resource "
@@ -152,10 +214,5 @@ public final class AuthorizationChain implements Authorizer {
                 + because);
       }
     };
-  }
-
-  /// The message repeats what the client sent, which a browser must not take for HTML.
-  private static String escapeHtml(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 }

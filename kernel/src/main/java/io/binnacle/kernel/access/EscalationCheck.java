@@ -17,11 +17,15 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Prevents privilege escalation by RBAC objects. Users can grant only permissions that they have,
 /// whether by a role or by a binding to one, unless they may `escalate` the role or `bind` to it.
 /// Thread-safe.
 public final class EscalationCheck {
+  /// The options of updates and patches, whose path names the object. They can also create it.
+  private static final Set<String> NAMED_WRITES = Set.of("UpdateOptions", "PatchOptions");
+
   private static final String GROUP = "rbac.authorization.k8s.io";
 
   private final AuthorizationChain authorization;
@@ -60,21 +64,31 @@ public final class EscalationCheck {
 
   private void checkRole(AdmissionRequest request, ObjectValue role) {
     GroupVersionResource resource = request.resource();
-    if (isAllowed(request, "escalate", GROUP, resource.resource(), request.key().name())) {
+    if (isAllowed(request, "escalate", GROUP, resource.resource(), nameInPath(request))) {
       return;
     }
     requirePermissions(request, role, PolicyRule.of(role));
-    if (aggregates(role) || request.oldObject().filter(EscalationCheck::aggregates).isPresent()) {
+    if (hasAggregationRule(role)
+        || request.oldObject().filter(EscalationCheck::hasAggregationRule).isPresent()) {
       boolean isClusterAdmin =
           PolicyRule.uncovered(heldRules(request), PolicyRule.EVERYTHING).isEmpty();
       if (!isClusterAdmin) {
-        throw refused(
+        throw forbidden(
             request, role, "must have cluster-admin privileges to use the aggregationRule");
       }
     }
   }
 
-  private static boolean aggregates(ObjectValue role) {
+  /// The object's name in the request's path, to which `resourceNames` in a role apply. A POST has
+  /// none, so a permission to `escalate` only roles of certain names does not apply to it.
+  private static String nameInPath(AdmissionRequest request) {
+    boolean isPost =
+        request.operation() == Operation.CREATE
+            && !NAMED_WRITES.contains(request.options().text("kind").orElse(""));
+    return isPost ? "" : request.key().name();
+  }
+
+  private static boolean hasAggregationRule(ObjectValue role) {
     return !role.items("aggregationRule", "clusterRoleSelectors").isEmpty();
   }
 
@@ -93,7 +107,8 @@ public final class EscalationCheck {
     }
     GroupVersionResource roles = new GroupVersionResource(GROUP, "v1", resource);
     ObjectKey key = new ObjectKey(isClusterRole ? "" : request.key().namespace(), name);
-    ObjectValue role = read(roles, key).orElseThrow(() -> ApiErrors.notFound(roles, name));
+    ObjectValue role =
+        read(roles, key).orElseThrow(() -> ApiErrors.notFound(request.resource(), name));
     requirePermissions(request, binding, PolicyRule.of(role));
   }
 
@@ -118,7 +133,7 @@ public final class EscalationCheck {
     List<PolicyRule> missing = PolicyRule.uncovered(heldRules(request), granted);
     if (!missing.isEmpty()) {
       UserInfo user = request.user();
-      throw refused(
+      throw forbidden(
           request,
           object,
           "user "
@@ -149,8 +164,9 @@ public final class EscalationCheck {
     return held;
   }
 
-  private static ApiException refused(AdmissionRequest request, ObjectValue object, String why) {
+  private static ApiException forbidden(
+      AdmissionRequest request, ObjectValue object, String detail) {
     String name = object.text("metadata", "name").orElse("");
-    return ApiErrors.forbidden(request.resource(), name, why);
+    return ApiErrors.forbidden(request.resource(), name, detail);
   }
 }

@@ -7,7 +7,7 @@ import io.binnacle.spi.value.ObjectValue;
 public final class GarbageCollectorFields {
   private GarbageCollectorFields() {}
 
-  /// Whether an update changes only these fields, as upstream's `IsOnlyMutatingGCFields`.
+  /// Whether an update changes only these fields (`IsOnlyMutatingGCFields` upstream).
   public static boolean onlyTheseChange(ObjectValue old, ObjectValue object) {
     return withoutTheseFields(old).equals(withoutTheseFields(object));
   }

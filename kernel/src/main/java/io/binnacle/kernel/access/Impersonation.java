@@ -1,14 +1,19 @@
 package io.binnacle.kernel.access;
 
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.metrics.AccessMetrics;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.model.UserInfo;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,18 +31,32 @@ public final class Impersonation {
   private static final String GROUP = "impersonate-group";
   private static final String UID = "impersonate-uid";
   private static final String EXTRA = "impersonate-extra-";
+  private static final int MAX_REMEMBERED_REQUESTERS = 10_000;
 
   private final AuthorizationChain authorization;
+  private final AccessMetrics metrics;
 
-  public Impersonation(AuthorizationChain authorization) {
+  /// The mode that last allowed each requester to impersonate, by the requester's name.
+  private final Map<String, ImpersonationMode> lastModes =
+      Collections.synchronizedMap(
+          new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, ImpersonationMode> eldest) {
+              return size() > MAX_REMEMBERED_REQUESTERS;
+            }
+          });
+
+  public Impersonation(AuthorizationChain authorization, AccessMetrics metrics) {
     this.authorization = authorization;
+    this.metrics = metrics;
   }
 
   /// The user to act as: the requester if the request has no such headers.
   ///
   /// @param request what the request does, with the requester as its user
+  /// @param audit is told the user to act as
   /// @throws ApiException 403 when the requester may not impersonate that user
-  public UserInfo impersonate(AccessRequest request, Headers headers) {
+  public UserInfo impersonate(AccessRequest request, Headers headers, AuditTrail audit) {
     UserInfo target =
         new UserInfo(
             headers.first(USER).orElse(""),
@@ -51,17 +70,43 @@ public final class Impersonation {
       }
       return request.user();
     }
+    long started = System.nanoTime();
     Optional<ApiException> refusal = Optional.empty();
-    for (ImpersonationMode mode : ImpersonationMode.values()) {
+    for (ImpersonationMode mode : modesFor(request.user())) {
       if (mode.applies(request.user(), target)) {
         try {
-          return mode.impersonate(authorization, request, target);
+          UserInfo user =
+              mode.impersonate(
+                  new ImpersonationPermissions(authorization, metrics, mode.label()),
+                  request,
+                  target);
+          metrics.recordImpersonation(mode.label(), /* isAllowed= */ true, since(started));
+          lastModes.put(request.user().name(), mode);
+          audit.impersonated(user, mode.constraint());
+          return user;
         } catch (ApiException refused) {
           refusal = refusal.or(() -> Optional.of(refused));
         }
       }
     }
+    metrics.recordImpersonation("", /* isAllowed= */ false, since(started));
     throw refusal.orElseThrow();
+  }
+
+  /// Returns all modes, first the one that last allowed the requester to impersonate: as upstream,
+  /// users of the original mode do not pay for the others each time.
+  private List<ImpersonationMode> modesFor(UserInfo requester) {
+    List<ImpersonationMode> modes = new ArrayList<>(List.of(ImpersonationMode.values()));
+    ImpersonationMode last = lastModes.get(requester.name());
+    if (last != null) {
+      modes.remove(last);
+      modes.addFirst(last);
+    }
+    return modes;
+  }
+
+  private static Duration since(long started) {
+    return Duration.ofNanos(System.nanoTime() - started);
   }
 
   private static Map<String, List<String>> extra(Headers headers) {

@@ -1,11 +1,13 @@
 package io.binnacle.kernel.access;
 
+import io.binnacle.kernel.error.FieldError;
+import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
-import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.model.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -50,6 +52,16 @@ enum ImpersonationMode {
     this.modeName = modeName;
   }
 
+  /// The mode's name in the metrics.
+  String label() {
+    return this == LEGACY ? "legacy" : modeName;
+  }
+
+  /// The verb that allows to impersonate in this mode; empty for the original one.
+  String constraint() {
+    return this == LEGACY ? "" : "impersonate:" + modeName;
+  }
+
   /// Whether this mode can impersonate the target user at all.
   boolean applies(UserInfo requester, UserInfo target) {
     boolean nameOnly =
@@ -79,15 +91,16 @@ enum ImpersonationMode {
   /// Checks the requester's permissions and returns the user to act as.
   ///
   /// @throws io.binnacle.kernel.error.ApiException 403 when this mode does not allow it
-  UserInfo impersonate(AuthorizationChain authorization, AccessRequest request, UserInfo target) {
+  UserInfo impersonate(
+      ImpersonationPermissions permissions, AccessRequest request, UserInfo target) {
     UserInfo requester = requesterToAuthorize(request.user());
     if (this != LEGACY) {
-      authorization.require(constrainedRequest(requester, request));
+      permissions.require(constrainedRequest(requester, request));
     }
-    TargetAuthorizer targetAuthorizer = new TargetAuthorizer(authorization, requester);
+    TargetAuthorizer targetAuthorizer = new TargetAuthorizer(permissions, requester);
     List<String> groups = targetAuthorizer.authorizeUser(target);
     if (!target.uid().isEmpty()) {
-      authorization.require(targetAuthorizer.accessTo(AUTHENTICATION, "uids", target.uid()));
+      permissions.require(targetAuthorizer.accessTo(AUTHENTICATION, "uids", target.uid()));
     }
     targetAuthorizer.authorizeGroups(target.groups());
     targetAuthorizer.authorizeExtra(new TreeMap<>(target.extra()));
@@ -132,19 +145,19 @@ enum ImpersonationMode {
     if (groups.contains(authenticationGroup) || groups.contains(UserInfo.ALL_UNAUTHENTICATED)) {
       return groups;
     }
-    List<String> all = new ArrayList<>(groups);
-    all.add(authenticationGroup);
-    return all;
+    List<String> extended = new ArrayList<>(groups);
+    extended.add(authenticationGroup);
+    return extended;
   }
 
   /// Authorizes each part of the target user.
   private final class TargetAuthorizer {
-    private final AuthorizationChain authorization;
+    private final ImpersonationPermissions permissions;
     private final UserInfo requester;
     private final boolean constrained = ImpersonationMode.this != LEGACY;
 
-    TargetAuthorizer(AuthorizationChain authorization, UserInfo requester) {
-      this.authorization = authorization;
+    TargetAuthorizer(ImpersonationPermissions permissions, UserInfo requester) {
+      this.permissions = permissions;
       this.requester = requester;
     }
 
@@ -178,7 +191,7 @@ enum ImpersonationMode {
       Optional<String> node = match(NODE, target.name(), "name");
       if (namespace.isPresent()) {
         String name = match(SERVICE_ACCOUNT_NAME, target.name(), "name").orElseThrow();
-        authorization.require(
+        permissions.require(
             accessTo(usersApiGroup(), "serviceaccounts", "", namespace.get(), name));
         return target.groups().isEmpty()
             ? List.of("system:serviceaccounts", "system:serviceaccounts:" + namespace.get())
@@ -186,10 +199,10 @@ enum ImpersonationMode {
       }
       if (constrained && node.isPresent()) {
         String name = ImpersonationMode.this == ASSOCIATED_NODE ? "*" : node.get();
-        authorization.require(accessTo(AUTHENTICATION, "nodes", name));
+        permissions.require(accessTo(AUTHENTICATION, "nodes", name));
         return List.of(NODES_GROUP);
       }
-      authorization.require(accessTo(usersApiGroup(), "users", target.name()));
+      permissions.require(accessTo(usersApiGroup(), "users", target.name()));
       return target.groups();
     }
 
@@ -206,10 +219,10 @@ enum ImpersonationMode {
       }
       if (constrained
           && groups.size() >= CHECK_ALL_FROM
-          && authorization.allows(accessTo(AUTHENTICATION, "groups", "*"))) {
+          && permissions.allow(accessTo(AUTHENTICATION, "groups", "*"))) {
         return;
       }
-      groups.forEach(group -> authorization.require(accessTo(usersApiGroup(), "groups", group)));
+      groups.forEach(group -> permissions.require(accessTo(usersApiGroup(), "groups", group)));
     }
 
     void authorizeExtra(Map<String, List<String>> extra) {
@@ -217,7 +230,7 @@ enum ImpersonationMode {
         extra.forEach(this::requireValidExtra);
         int values = extra.values().stream().mapToInt(List::size).sum();
         if (Math.max(values, extra.size()) >= CHECK_ALL_FROM
-            && authorization.allows(accessTo(AUTHENTICATION, "userextras", "*", "", "*"))) {
+            && permissions.allow(accessTo(AUTHENTICATION, "userextras", "*", "", "*"))) {
           return;
         }
       }
@@ -225,24 +238,26 @@ enum ImpersonationMode {
           (key, values) ->
               values.forEach(
                   value ->
-                      authorization.require(
-                          accessTo(AUTHENTICATION, "userextras", key, "", value))));
+                      permissions.require(accessTo(AUTHENTICATION, "userextras", key, "", value))));
     }
 
     private void requireValidExtra(String key, List<String> values) {
-      String fault = "";
+      String error = "";
       if (key.isEmpty()) {
-        fault = "impersonating the empty string key in extra is not allowed";
+        error = "impersonating the empty string key in extra is not allowed";
       } else if (!DOMAIN_PREFIXED.matcher(key).matches()) {
-        fault =
+        error =
             "impersonating an invalid key in extra is not allowed: extra.key: Invalid value: \""
                 + key
                 + "\": must be a domain-prefixed path (such as \"acme.io/foo\")";
+      } else if (!key.equals(key.toLowerCase(Locale.ROOT))) {
+        error =
+            "impersonating a non-lowercase key in extra is not allowed: " + FieldError.quote(key);
       } else if (values.contains("")) {
-        fault = "impersonating the empty string value in extra is not allowed";
+        error = "impersonating the empty string value in extra is not allowed";
       }
-      if (!fault.isEmpty()) {
-        throw AuthorizationChain.forbidden(accessTo(AUTHENTICATION, "userextras", ""), fault);
+      if (!error.isEmpty()) {
+        throw AuthorizationChain.forbidden(accessTo(AUTHENTICATION, "userextras", ""), error);
       }
     }
   }

@@ -111,7 +111,7 @@ public final class PolicyParameterCheck {
             + verb
             + "\" permission for all groups, versions and resources";
     boolean mutating = policyResource.startsWith("mutating");
-    String why =
+    String detail =
         policy.isEmpty()
             ? "unable to get policy " + policyName + suffix
             : kind.isPresent() && resource.resource().equals(ANY)
@@ -122,7 +122,7 @@ public final class PolicyParameterCheck {
                     + " does not have \""
                     + (mutating ? user : verb)
                     + "\" permission on the object referenced by paramRef";
-    throw refused(request, "spec.paramRef", why);
+    throw refused(request, "spec.paramRef", detail);
   }
 
   /// The resource of the parameter objects; `*` for unknown parts.
@@ -166,9 +166,9 @@ public final class PolicyParameterCheck {
     }
   }
 
-  private static ApiException refused(AdmissionRequest request, String path, String why) {
+  private static ApiException refused(AdmissionRequest request, String path, String detail) {
     String name = request.object().flatMap(object -> object.text("metadata", "name")).orElse("");
-    return ApiErrors.invalid(request.kind(), name, List.of(FieldError.forbidden(path, why)));
+    return ApiErrors.invalid(request.kind(), name, List.of(FieldError.forbidden(path, detail)));
   }
 
   private static String inGoSyntax(ObjectValue paramKind) {

@@ -73,9 +73,9 @@ public final class GoUrl {
     // Go quotes the URL without its fragment, unless the error is in the fragment.
     String quotedText = withoutFragment;
     try {
-      GoUrl parsed = parseParts(withoutFragment, fragment, false);
+      GoUrl parsed = parseParts(withoutFragment, fragment, /* absolute= */ false);
       quotedText = text;
-      checkEscapes(fragment, false);
+      checkEscapes(fragment, /* host= */ false);
       return parsed;
     } catch (Malformed malformed) {
       throw malformed(quotedText, malformed);
@@ -88,7 +88,7 @@ public final class GoUrl {
   /// @throws Malformed with Go's message
   public static GoUrl parseRequestUri(String text) throws Malformed {
     try {
-      return parseParts(text, "", true);
+      return parseParts(text, "", /* absolute= */ true);
     } catch (Malformed malformed) {
       throw malformed(text, malformed);
     }
@@ -113,7 +113,8 @@ public final class GoUrl {
     rest = mark < 0 ? rest : rest.substring(0, mark);
     if (!rest.startsWith("/") && !text.equals("*")) {
       if (!scheme.isEmpty()) {
-        return new GoUrl(scheme, rest, Optional.empty(), "", "", query, fragment, false);
+        return new GoUrl(
+            scheme, rest, Optional.empty(), "", "", query, fragment, /* omitsHost= */ false);
       }
       if (absolute) {
         throw new Malformed("invalid URI for request");
@@ -134,7 +135,7 @@ public final class GoUrl {
       host = parseHost(authority.substring(at + 1), scheme.matches("https?"));
       user = at < 0 ? Optional.empty() : Optional.of(parseUser(authority.substring(0, at)));
     }
-    checkEscapes(rest, false);
+    checkEscapes(rest, /* host= */ false);
     boolean omitsHost = !hasAuthority && !scheme.isEmpty();
     return new GoUrl(scheme, "", user, host, rest, query, fragment, omitsHost);
   }
@@ -161,7 +162,7 @@ public final class GoUrl {
     if (!text.chars().allMatch(c -> isAlphanumeric(c) || ALLOWED_IN_USER.indexOf(c) >= 0)) {
       throw new Malformed("net/url: invalid userinfo");
     }
-    checkEscapes(text, false);
+    checkEscapes(text, /* host= */ false);
     return text;
   }
 
@@ -191,14 +192,14 @@ public final class GoUrl {
       throw new Malformed("invalid port " + FieldError.quote(portPart) + " after host");
     }
     if (open < 0) {
-      checkEscapes(host, true);
-      return decode(host, false);
+      checkEscapes(host, /* host= */ true);
+      return decode(host, /* plus= */ false);
     }
     String literal = host.substring(1, portStart - 1);
     int zone = literal.indexOf("%25");
-    checkEscapes(zone < 0 ? literal : literal.substring(0, zone), true);
-    checkEscapes(zone < 0 ? "" : literal.substring(zone), false);
-    String decoded = decode(literal, false);
+    checkEscapes(zone < 0 ? literal : literal.substring(0, zone), /* host= */ true);
+    checkEscapes(zone < 0 ? "" : literal.substring(zone), /* host= */ false);
+    String decoded = decode(literal, /* plus= */ false);
     try {
       if (NetipAddress.parse(decoded).address().form() == IpAddress.Form.PLAIN
           && decoded.indexOf(':') < 0) {
@@ -279,7 +280,7 @@ public final class GoUrl {
                     isAlphanumeric(c)
                         || VALID_ESCAPED.indexOf(c) >= 0
                         || unescaped.indexOf(c) >= 0);
-    return valid ? text : escape(decode(text, false), unescaped);
+    return valid ? text : escape(decode(text, /* plus= */ false), unescaped);
   }
 
   /// The scheme in lower case; empty if there is none.
@@ -341,8 +342,8 @@ public final class GoUrl {
           && hasValidEscapes(name)
           && hasValidEscapes(value)) {
         parameters
-            .computeIfAbsent(decode(name, true), _ -> new ArrayList<>())
-            .add(decode(value, true));
+            .computeIfAbsent(decode(name, /* plus= */ true), _ -> new ArrayList<>())
+            .add(decode(value, /* plus= */ true));
       }
     }
     return parameters;
@@ -350,7 +351,7 @@ public final class GoUrl {
 
   private static boolean hasValidEscapes(String text) {
     try {
-      checkEscapes(text, false);
+      checkEscapes(text, /* host= */ false);
       return true;
     } catch (Malformed malformed) {
       return false;
@@ -379,9 +380,10 @@ public final class GoUrl {
   private static String escapeUser(String user) {
     int colon = user.indexOf(':');
     String name = colon < 0 ? user : user.substring(0, colon);
-    return escape(decode(name, false), UNESCAPED_IN_USER)
+    return escape(decode(name, /* plus= */ false), UNESCAPED_IN_USER)
         + (colon < 0
             ? ""
-            : ":" + escape(decode(user.substring(colon + 1), false), UNESCAPED_IN_USER));
+            : ":"
+                + escape(decode(user.substring(colon + 1), /* plus= */ false), UNESCAPED_IN_USER));
   }
 }

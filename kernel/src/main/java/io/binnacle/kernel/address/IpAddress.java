@@ -26,11 +26,11 @@ public record IpAddress(boolean isIpv4, BigInteger bits, Form form) {
   }
 
   static IpAddress ipv4(BigInteger bits, Form form) {
-    return new IpAddress(true, bits, form);
+    return new IpAddress(/* isIpv4= */ true, bits, form);
   }
 
   static IpAddress ipv6(BigInteger bits) {
-    return new IpAddress(false, bits, Form.PLAIN);
+    return new IpAddress(/* isIpv4= */ false, bits, Form.PLAIN);
   }
 
   /// Parses an address; leading zeros in decimal numbers are accepted.
@@ -61,7 +61,8 @@ public record IpAddress(boolean isIpv4, BigInteger bits, Form form) {
       return Optional.empty();
     }
     Optional<List<Integer>> head = parseGroups(gap < 0 ? text : text.substring(0, gap), gap < 0);
-    Optional<List<Integer>> tail = parseGroups(gap < 0 ? "" : text.substring(gap + 2), true);
+    Optional<List<Integer>> tail =
+        parseGroups(gap < 0 ? "" : text.substring(gap + 2), /* isLast= */ true);
     if (head.isEmpty() || tail.isEmpty()) {
       return Optional.empty();
     }
@@ -69,13 +70,13 @@ public record IpAddress(boolean isIpv4, BigInteger bits, Form form) {
     if (gap < 0 ? writtenGroups != GROUPS : writtenGroups >= GROUPS) {
       return Optional.empty();
     }
-    List<Integer> all = new ArrayList<>(head.get());
-    while (all.size() < GROUPS - tail.get().size()) {
-      all.add(0);
+    List<Integer> groups = new ArrayList<>(head.get());
+    while (groups.size() < GROUPS - tail.get().size()) {
+      groups.add(0);
     }
-    all.addAll(tail.get());
+    groups.addAll(tail.get());
     BigInteger bits = BigInteger.ZERO;
-    for (int group : all) {
+    for (int group : groups) {
       bits = bits.shiftLeft(16).or(BigInteger.valueOf(group));
     }
     return bits.shiftRight(32).shiftLeft(32).equals(MAPPED)

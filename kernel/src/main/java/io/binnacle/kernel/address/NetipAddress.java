@@ -70,17 +70,18 @@ public record NetipAddress(IpAddress address, String zone) {
     return new Cidr(parsed.address, prefix, hasLeadingZeros);
   }
 
-  private static Malformed malformedPrefix(String text, String why) {
-    return new Malformed("netip.ParsePrefix(" + FieldError.quote(text) + "): " + why);
+  private static Malformed malformedPrefix(String text, String reason) {
+    return new Malformed("netip.ParsePrefix(" + FieldError.quote(text) + "): " + reason);
   }
 
-  private static Malformed malformed(String text, String why) {
-    return new Malformed("ParseAddr(" + FieldError.quote(text) + "): " + why);
+  private static Malformed malformed(String text, String reason) {
+    return new Malformed("ParseAddr(" + FieldError.quote(text) + "): " + reason);
   }
 
-  /// @param at the rest of the text, from the mistake on
-  private static Malformed malformed(String text, String why, String at) {
-    return malformed(text, at.isEmpty() ? why : why + " (at " + FieldError.quote(at) + ")");
+  /// @param remaining the rest of the text, from the mistake on
+  private static Malformed malformed(String text, String reason, String remaining) {
+    return malformed(
+        text, remaining.isEmpty() ? reason : reason + " (at " + FieldError.quote(remaining) + ")");
   }
 
   /// @param text the whole address, which may be an IPv6 address with these fields at its end

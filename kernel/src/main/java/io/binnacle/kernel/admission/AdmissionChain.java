@@ -51,11 +51,16 @@ public final class AdmissionChain {
           entry.name(), metricsName(entry.name()), entry.plugin(), entry.isActive());
     }
 
-    /// Returns kube-apiserver's name: `NamespaceLifecycle` for `namespace-lifecycle`.
+    /// Returns kube-apiserver's name: `NamespaceLifecycle` for `namespace-lifecycle`, and
+    /// `DenyServiceExternalIPs` for `deny-service-external-ips`.
     private static String metricsName(String name) {
       return Arrays.stream(name.split("-"))
           .filter(word -> !word.isEmpty())
-          .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+          .map(
+              word ->
+                  word.equals("ips")
+                      ? "IPs"
+                      : Character.toUpperCase(word.charAt(0)) + word.substring(1))
           .collect(Collectors.joining());
     }
   }
@@ -77,7 +82,8 @@ public final class AdmissionChain {
   ///
   /// @throws ApiException when a plugin denies the request
   public Optional<ObjectValue> mutate(AdmissionRequest request, RequestScope scope) {
-    RequestAdmission admission = new RequestAdmission(request, scope, objects, metrics, false);
+    RequestAdmission admission =
+        new RequestAdmission(request, scope, objects, metrics, /* validating= */ false);
     long start = System.nanoTime();
     boolean rejected = true;
     try {
@@ -135,7 +141,8 @@ public final class AdmissionChain {
   ///
   /// @throws ApiException when a plugin denies the request
   public void validate(AdmissionRequest request, RequestScope scope) {
-    RequestAdmission admission = new RequestAdmission(request, scope, objects, metrics, true);
+    RequestAdmission admission =
+        new RequestAdmission(request, scope, objects, metrics, /* validating= */ true);
     long start = System.nanoTime();
     boolean rejected = true;
     try {

@@ -14,10 +14,10 @@ import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.schema.ObjectNormalizer;
 import io.binnacle.kernel.schema.TypeMetaErrors;
 import io.binnacle.spi.ErrorKind;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
+import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -34,13 +34,23 @@ public final class AdmissionObjectConverter {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
 
   private final Supplier<ResourceCatalog> catalog;
-  private final ObjectReader objects;
+  private final ObjectLookup newest;
+  private final ObjectLookup cached;
+
+  /// Reads an object, as [io.binnacle.spi.ObjectReader#get] does.
+  @FunctionalInterface
+  public interface ObjectLookup {
+    Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) throws SpiException;
+  }
 
   /// @param catalog the current resources
-  /// @param objects reads Namespaces
-  public AdmissionObjectConverter(Supplier<ResourceCatalog> catalog, ObjectReader objects) {
+  /// @param newest reads the newest Namespace
+  /// @param cached reads a Namespace as this server knows it
+  public AdmissionObjectConverter(
+      Supplier<ResourceCatalog> catalog, ObjectLookup newest, ObjectLookup cached) {
     this.catalog = catalog;
-    this.objects = objects;
+    this.newest = newest;
+    this.cached = cached;
   }
 
   /// Returns the current resources.
@@ -54,7 +64,10 @@ public final class AdmissionObjectConverter {
     if (name.isEmpty() || request.resource().equals(NAMESPACES)) {
       return Optional.empty();
     }
-    Optional<ObjectValue> found = objects.get(NAMESPACES, new ObjectKey("", name));
+    // The plugin `namespace-lifecycle` has read the newest Namespace for each creation before, so
+    // that the cache has it. To ask the store again would cost a round trip to other members.
+    ObjectLookup namespaces = request.operation() == Operation.CREATE ? cached : newest;
+    Optional<ObjectValue> found = namespaces.get(NAMESPACES, new ObjectKey("", name));
     if (found.isEmpty()) {
       throw new SpiException(
           ErrorKind.CALLER, "NOT_FOUND", "namespaces \"" + name + "\" not found");
@@ -176,7 +189,8 @@ public final class AdmissionObjectConverter {
 
   private ObjectValue decodePatched(AdmissionRequest request, ObjectValue patched)
       throws SpiException {
-    ObjectValue document = new PatchedType(catalog.get(), request.kind()).restoreIn(patched);
+    ObjectValue document =
+        new PatchedTypeCheck(catalog.get(), request.kind()).checkAndRestore(patched);
     try {
       return decode(request, document).object();
     } catch (IllTypedException e) {

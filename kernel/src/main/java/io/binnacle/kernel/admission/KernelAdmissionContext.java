@@ -9,22 +9,22 @@ import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.value.ObjectValue;
 
-/// What admission plugins within the kernel can ask beyond the SPI.
+/// The context for admission plugins in the kernel, with methods that the SPI does not have.
 public interface KernelAdmissionContext extends AdmissionContext {
 
   /// Returns the request with the resource that the client addressed, and with its objects as they
   /// were before mutating admission.
   AdmissionRequest original();
 
-  /// Returns where to record what policies decide.
+  /// Returns the metrics of admission policies.
   PolicyMetrics policyMetrics();
 
-  /// Returns where to record what the `matchConditions` of a webhook decide.
+  /// Returns the metrics of a webhook's `matchConditions`.
   ///
   /// @param name the webhook's name
   MatchConditionMeter webhookConditions(String name);
 
-  /// Returns where to record what the `matchConditions` of a policy decide.
+  /// Returns the metrics of a policy's `matchConditions`.
   ///
   /// @param name the policy's name
   MatchConditionMeter policyConditions(String name);

@@ -6,11 +6,14 @@ import io.binnacle.kernel.metrics.MatchConditionMeter;
 import io.binnacle.kernel.metrics.PolicyMetrics;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
+import io.binnacle.spi.admission.ScopedResource;
 import io.binnacle.spi.admission.WebhookCall;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Mutating or validating admission of one request: what its plugins share. Thread-safe.
+/// The state that admission plugins share while they mutate, or while they validate, one request.
+/// Thread-safe.
 final class RequestAdmission {
   private final AdmissionRequest original;
   private final RequestScope scope;
@@ -28,6 +32,7 @@ final class RequestAdmission {
   private final AdmissionMetrics metrics;
   private final boolean validating;
   private final Map<String, Object> states = new ConcurrentHashMap<>();
+  private final RequestTrace trace = RequestTrace.current();
   private volatile boolean reinvocation;
   private volatile boolean reinvocationRequested;
   private @Nullable Namespace namespace;
@@ -50,7 +55,7 @@ final class RequestAdmission {
     this.validating = validating;
   }
 
-  /// Returns whether a plugin asked for a second round, which then begins.
+  /// Begins the second round if a plugin has asked for it, and returns whether it has.
   boolean startReinvocation() {
     reinvocation = reinvocationRequested;
     return reinvocation;
@@ -62,12 +67,12 @@ final class RequestAdmission {
   }
 
   private synchronized Optional<ObjectValue> readNamespace() throws SpiException {
-    Namespace known = namespace;
-    if (known == null) {
-      known = new Namespace(objects.namespace(original));
-      namespace = known;
+    Namespace cached = namespace;
+    if (cached == null) {
+      cached = new Namespace(objects.namespace(original));
+      namespace = cached;
     }
-    return known.object();
+    return cached.object();
   }
 
   private final class PluginView implements KernelAdmissionContext {
@@ -131,6 +136,13 @@ final class RequestAdmission {
     }
 
     @Override
+    public Optional<ScopedResource> findResource(GroupVersionKind kind) {
+      return resources()
+          .ofKind(kind)
+          .map(found -> new ScopedResource(found.address(), found.namespaced()));
+    }
+
+    @Override
     public void warn(String text) {
       scope.warnings().accept(text);
     }
@@ -162,6 +174,11 @@ final class RequestAdmission {
 
     @Override
     public void recordWebhookCall(WebhookCall call) {
+      if (validating) {
+        trace.addValidatingWebhook(call.duration());
+      } else {
+        trace.addMutatingWebhook(call.duration());
+      }
       String type = webhookType();
       String operation = original.operation().name();
       boolean rejected =

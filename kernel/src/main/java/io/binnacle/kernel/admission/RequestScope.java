@@ -4,7 +4,8 @@ import io.binnacle.spi.storage.Deadline;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// What admission shares with the other steps of the same request.
+/// Collects the warnings and audit annotations of a request during admission, and has the request's
+/// deadline.
 ///
 /// @param warnings collects warnings for the client
 /// @param auditAnnotations collects annotations for the audit event, by key and value

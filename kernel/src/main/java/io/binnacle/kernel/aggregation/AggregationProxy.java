@@ -23,12 +23,13 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Passes requests for aggregated APIs on to their servers. Errors are plain text, as upstream's.
+/// Passes requests for aggregated APIs on to their servers. Errors are plain text, as upstream.
 /// Thread-safe.
 final class AggregationProxy implements AggregatedApiFinder {
   private static final Logger LOG = LoggerFactory.getLogger(AggregationProxy.class);
 
-  /// How long the list of an API's resources may take: every client asks all servers for it.
+  /// The timeout for the list of an API's resources. It is short, since every client requests the
+  /// lists of all servers.
   private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String AUDIT_ID = "Audit-Id";
@@ -99,14 +100,14 @@ final class AggregationProxy implements AggregatedApiFinder {
         raw.method(),
         raw.path(),
         new Query(new TreeMap<>(raw.query().byName())),
-        RemoteUserHeaders.without(raw.headers()),
+        RemoteUserHeaders.removeFrom(raw.headers()),
         raw.body(),
         raw.remoteAddress(),
         raw.clientCertificates(),
         raw.client());
   }
 
-  private static List<Header> ownHeaders(AuthorizedCall call) {
+  private static List<Header> addedHeaders(AuthorizedCall call) {
     List<Header> headers = new ArrayList<>(RemoteUserHeaders.of(call.user()));
     headers.add(new Header(AUDIT_ID, call.auditId()));
     return headers;
@@ -128,7 +129,7 @@ final class AggregationProxy implements AggregatedApiFinder {
             : call.deadline();
     Response.Proxied response;
     try {
-      response = server.forward(request, ownHeaders(call), address, deadline);
+      response = server.forward(request, addedHeaders(call), address, deadline);
     } catch (OutboundException e) {
       if (call.deadline().filter(Deadline::passed).isPresent()) {
         throw ApiErrors.timeout("request did not complete within the allotted timeout", 0);
@@ -156,7 +157,7 @@ final class AggregationProxy implements AggregatedApiFinder {
   private static Response upgrade(
       PersistentProxy server, RawRequest request, InetSocketAddress address, AuthorizedCall call) {
     try {
-      return server.upgrade(request, ownHeaders(call), address);
+      return server.upgrade(request, addedHeaders(call), address);
     } catch (OutboundException e) {
       return error(503, e.message());
     }

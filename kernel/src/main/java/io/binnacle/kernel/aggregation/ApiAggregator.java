@@ -3,35 +3,36 @@ package io.binnacle.kernel.aggregation;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.discovery.RemoteApis;
 import io.binnacle.kernel.metrics.AggregationMetrics;
-import io.binnacle.kernel.namespace.RemoteObjects;
+import io.binnacle.kernel.namespace.RemoteObjectDeleter;
 import io.binnacle.kernel.namespace.TaskScope;
 import io.binnacle.kernel.request.AggregatedApiFinder;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.kernel.webhook.ServiceResolver;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// The aggregation of APIs: knows the APIServices and the servers behind them. Its background tasks
-/// each run on the thread that calls them, until interrupted. Thread-safe.
+/// Aggregates the APIs of other servers, as kube-aggregator does: finds the server for a request,
+/// and runs the controllers of APIServices. Each controller runs on the thread that calls its
+/// method, until interrupted. Thread-safe.
 public final class ApiAggregator implements AggregatedApiFinder {
   private final Supplier<ResourceCatalog> catalog;
   private final ControllerClient client;
   private final TaskScope threads;
   private final AggregationMetrics metrics;
-  private final Clock clock;
-  private final ApiServiceInformer apiServices = new ApiServiceInformer();
-  private final RemoteApiCatalog remoteApis = new RemoteApiCatalog(apiServices);
+  private final ServerTime time;
+  private final ApiServiceInformer apiServices;
+  private final RemoteApiCatalog remoteApis;
   private final ServerConnections connections;
   private final AggregationProxy proxy;
 
-  /// Begins to follow the APIServices as soon as the store can be read.
+  /// Starts to watch the APIServices as soon as the store can be read.
   ///
   /// @param identity the certificate by which other servers recognize this one
   /// @param services finds the addresses of other servers
@@ -42,13 +43,15 @@ public final class ApiAggregator implements AggregatedApiFinder {
       ServiceResolver services,
       TaskScope threads,
       AggregationMetrics metrics,
-      Clock clock)
+      ServerTime time)
       throws SpiException {
     this.catalog = catalog;
     this.client = client;
     this.threads = threads;
     this.metrics = metrics;
-    this.clock = clock;
+    this.time = time;
+    this.apiServices = new ApiServiceInformer(time);
+    this.remoteApis = new RemoteApiCatalog(apiServices);
     this.connections = new ServerConnections(identity, services);
     this.proxy =
         new AggregationProxy(apiServices, connections, group -> catalog.get().isBuiltIn(group));
@@ -72,13 +75,13 @@ public final class ApiAggregator implements AggregatedApiFinder {
     return proxy.find(path);
   }
 
-  /// Returns what discovery and OpenAPI show of the APIs of other servers.
+  /// Returns the discovery and OpenAPI documents of the aggregated APIs.
   public RemoteApis remoteApis() {
     return remoteApis.get();
   }
 
-  /// Returns the objects in namespaces that other servers have.
-  public RemoteObjects remoteObjects() {
+  /// Returns the deleter for the objects that other servers have in namespaces.
+  public RemoteObjectDeleter remoteObjectDeleter() {
     return new NamespaceCleaner(apiServices, remoteApis, connections);
   }
 
@@ -93,11 +96,11 @@ public final class ApiAggregator implements AggregatedApiFinder {
             client,
             isLeader,
             metrics,
-            clock)
+            time.clock())
         .run();
   }
 
-  /// Fetches what discovery and OpenAPI show of the APIs of other servers.
+  /// Fetches the discovery and OpenAPI documents of the aggregated APIs.
   public void fetchDocuments() throws InterruptedException {
     new ApiDocumentController(
             new ApiServiceTasks(apiServices, threads),
@@ -111,6 +114,6 @@ public final class ApiAggregator implements AggregatedApiFinder {
   ///
   /// @param isLeader whether this server is the leader, which does the work
   public void registerLocalApis(BooleanSupplier isLeader) throws InterruptedException {
-    new LocalApiServices(apiServices, catalog, client, isLeader, clock).run();
+    new LocalApiServiceController(apiServices, catalog, client, isLeader, time).run();
   }
 }

@@ -8,8 +8,8 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fetches what discovery and OpenAPI show of the APIs of other servers, again and again in the
-/// background: no client waits for a server that does not answer.
+/// Fetches the discovery and OpenAPI documents of aggregated APIs from their servers, periodically
+/// in the background, so that no client waits for a server that does not answer.
 final class ApiDocumentController {
   private static final Logger LOG = LoggerFactory.getLogger(ApiDocumentController.class);
   private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -57,22 +57,27 @@ final class ApiDocumentController {
 
     /// @return whether the server answered all requests
     private boolean fetch(RemoteApiService apiService) {
-      ApiDocuments known = catalog.documents(apiService);
+      ApiDocuments lastDocuments = catalog.documents(apiService);
       List<Value> resources;
       try {
         resources = discovery.resources(apiService);
       } catch (SpiException e) {
         logFailure(apiService, e);
-        catalog.put(apiService, known.asStale());
+        catalog.put(apiService, lastDocuments.asStale());
         return false;
       }
       catalog.put(
-          apiService, new ApiDocuments(resources, false, known.openApi3(), known.openApi2()));
+          apiService,
+          new ApiDocuments(
+              resources, /* isStale= */ false, lastDocuments.openApi3(), lastDocuments.openApi2()));
       try {
         catalog.put(
             apiService,
             new ApiDocuments(
-                resources, false, openApi.version3(apiService), openApi.version2(apiService)));
+                resources,
+                /* isStale= */ false,
+                openApi.findOpenApi3Path(apiService),
+                openApi.fetchOpenApi2(apiService)));
         return true;
       } catch (SpiException e) {
         logFailure(apiService, e);

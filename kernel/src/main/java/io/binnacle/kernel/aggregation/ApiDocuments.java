@@ -5,10 +5,10 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/// What a server says about one of its API versions.
+/// The discovery and OpenAPI documents of one version of an aggregated API.
 ///
 /// @param resources its resources, as aggregated discovery lists them
-/// @param isStale whether the server did not answer the last time it was asked for them
+/// @param isStale whether the server did not answer the last request for them
 /// @param openApi3 the path of the OpenAPI 3 document with its hash
 /// @param openApi2 the version's part of the OpenAPI 2 document
 record ApiDocuments(
@@ -18,15 +18,15 @@ record ApiDocuments(
     Optional<OpenApi2> openApi2) {
   /// The documents of a server that has not answered yet.
   static final ApiDocuments UNKNOWN =
-      new ApiDocuments(List.of(), true, Optional.empty(), Optional.empty());
+      new ApiDocuments(List.of(), /* isStale= */ true, Optional.empty(), Optional.empty());
 
   ApiDocuments {
     resources = List.copyOf(resources);
   }
 
-  /// Returns the documents after the server did not answer: its resources are unknown now, as
-  /// upstream; OpenAPI keeps what it had.
+  /// Returns the documents to use when the server does not answer: like upstream, without
+  /// resources, but with the last OpenAPI documents.
   ApiDocuments asStale() {
-    return new ApiDocuments(List.of(), true, openApi3, openApi2);
+    return new ApiDocuments(List.of(), /* isStale= */ true, openApi3, openApi2);
   }
 }

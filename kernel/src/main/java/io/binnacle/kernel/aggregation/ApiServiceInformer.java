@@ -1,5 +1,6 @@
 package io.binnacle.kernel.aggregation;
 
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -15,19 +16,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Follows the APIServices. Thread-safe.
+/// Keeps a copy of all APIServices. Thread-safe.
 final class ApiServiceInformer {
   static final GroupVersionResource RESOURCE =
       new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
+  private final Condition changed;
 
-  /// How often the APIServices changed. Guarded by the lock.
+  /// The number of changes of APIServices so far. Guarded by the lock.
   private long changes;
 
-  private volatile State state = new State(false, Map.of(), Map.of());
+  private volatile State state = new State(/* isComplete= */ false, Map.of(), Map.of());
 
   /// All APIServices at one moment.
   ///
@@ -37,7 +38,11 @@ final class ApiServiceInformer {
   private record State(
       boolean isComplete, Map<String, ObjectValue> all, Map<String, RemoteApiService> remote) {}
 
-  /// Returns an observer of the APIServices, by which this object learns of them.
+  ApiServiceInformer(ServerTime time) {
+    this.changed = time.idleCondition(lock);
+  }
+
+  /// Returns the observer that updates the copy. It must be registered for APIServices.
   ObjectReader.Observer observer() {
     return new Collector();
   }
@@ -84,14 +89,14 @@ final class ApiServiceInformer {
     }
   }
 
-  private void publish(Map<String, ObjectValue> known) {
+  private void publish(Map<String, ObjectValue> objects) {
     Map<String, RemoteApiService> remote = new HashMap<>();
-    known
+    objects
         .values()
         .forEach(
             apiService ->
                 RemoteApiService.of(apiService).ifPresent(one -> remote.put(one.path(), one)));
-    state = new State(true, Map.copyOf(known), Map.copyOf(remote));
+    state = new State(/* isComplete= */ true, Map.copyOf(objects), Map.copyOf(remote));
     listeners.forEach(Runnable::run);
     lock.lock();
     try {
@@ -104,28 +109,28 @@ final class ApiServiceInformer {
 
   /// Collects the reported APIServices. Called by one thread at a time.
   private final class Collector implements ObjectReader.Observer {
-    private final Map<String, ObjectValue> known = new HashMap<>();
+    private final Map<String, ObjectValue> objects = new HashMap<>();
 
-    /// The names that were reported since all are reported again.
+    /// The names that were reported since the last restart, after which all are reported again.
     private final Set<String> reported = new HashSet<>();
 
     private boolean isReporting = true;
 
     @Override
     public void changed(ObjectKey key, ObjectValue object) {
-      known.put(key.name(), object);
+      objects.put(key.name(), object);
       if (isReporting) {
         reported.add(key.name());
       } else {
-        publish(known);
+        publish(objects);
       }
     }
 
     @Override
     public void removed(ObjectKey key) {
-      known.remove(key.name());
+      objects.remove(key.name());
       if (!isReporting) {
-        publish(known);
+        publish(objects);
       }
     }
 
@@ -137,9 +142,9 @@ final class ApiServiceInformer {
 
     @Override
     public void synced() {
-      known.keySet().retainAll(reported);
+      objects.keySet().retainAll(reported);
       isReporting = false;
-      publish(known);
+      publish(objects);
     }
   }
 }

@@ -6,10 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 
-/// Repeats a task for each APIService whose API another server serves, on a thread of its own: a
-/// server that hangs delays no other.
+/// Repeats a task for each APIService whose API another server serves, on a thread of its own, so
+/// that a server that hangs does not delay the tasks of others.
 final class ApiServiceTasks {
   /// How often to look for APIServices without a task.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -34,8 +33,8 @@ final class ApiServiceTasks {
   /// Makes the task for an APIService.
   @FunctionalInterface
   interface TaskFactory {
-    /// @param start starts further threads, which end with the tasks
-    Task create(Consumer<Runnable> start);
+    /// @param starter starts further tasks, which end with the others
+    Task create(TaskScope.TaskStarter starter);
   }
 
   ApiServiceTasks(ApiServiceInformer apiServices, TaskScope threads) {
@@ -46,17 +45,18 @@ final class ApiServiceTasks {
   /// Runs until interrupted.
   void run(TaskFactory tasks) throws InterruptedException {
     threads.run(
-        start -> {
+        starter -> {
           long seen = -1;
           while (true) {
             for (RemoteApiService apiService : apiServices.remote().values()) {
               String name = apiService.name();
               if (inProgress.add(name)) {
-                Task task = tasks.create(start);
-                start.accept(() -> repeat(name, task));
+                Task task = tasks.create(starter);
+                starter.start(() -> repeat(name, task));
               }
             }
-            // A task may just be ending although its APIService has been created again.
+            // Checks regularly, since the task of a deleted APIService may be just ending when that
+            // APIService is created again.
             boolean needsNoTask = apiServices.remote().isEmpty();
             seen = apiServices.awaitChange(seen, needsNoTask ? FOREVER : POLL_INTERVAL);
           }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks the Service of an API's server and its EndpointSlices, with the reasons and messages of
-/// upstream's `AvailableConditionController`. Asks no other server. Thread-safe.
+/// upstream's `AvailableConditionController`. Sends no request to the server itself. Thread-safe.
 final class AvailabilityCheck {
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
   private static final GroupVersionResource SLICES =
@@ -26,10 +26,10 @@ final class AvailabilityCheck {
     this.objects = objects;
   }
 
-  /// What a Service leads to.
+  /// The result of a check.
   ///
-  /// @param problem why the server cannot be reached; empty if it may be
-  /// @param endpoints the endpoints, by which a change of them is noticed
+  /// @param problem why the server cannot be reached; empty if no problem was found
+  /// @param endpoints the endpoints, which callers compare to notice changes
   record Outcome(Optional<AvailableCondition> problem, List<Value> endpoints) {}
 
   Outcome check(ServicePort reference) {

@@ -2,6 +2,7 @@ package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.error.ShutdownLogging;
 import io.binnacle.kernel.metrics.AggregationMetrics;
+import io.binnacle.kernel.namespace.TaskScope;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -11,19 +12,19 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sets the condition `Available` of APIServices whose API another server serves. Only the leader
-/// does so: servers that reach different endpoints would overwrite each other's results forever.
+/// does this, since servers that reach different endpoints would keep overwriting each other's
+/// results.
 final class AvailabilityController {
   private static final Logger LOG = LoggerFactory.getLogger(AvailabilityController.class);
 
   /// How often to look for changes of Services and of the leader.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /// How often a server is asked while nothing changes.
+  /// How often to send a request to a server while nothing changes.
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(30);
 
   private final ApiServiceTasks tasks;
@@ -60,22 +61,22 @@ final class AvailabilityController {
 
   /// The checks of one server. Confined to one thread.
   private final class Checks implements ApiServiceTasks.Task {
-    private final Consumer<Runnable> start;
-    private Optional<Checked> last = Optional.empty();
+    private final TaskScope.TaskStarter starter;
+    private Optional<PastCheck> last = Optional.empty();
     private int failures;
 
-    /// A check that was made.
+    /// A check in the past.
     ///
-    /// @param next when to ask the server again, although nothing has changed
-    private record Checked(
+    /// @param next when to send the next request to the server, even if nothing has changed
+    private record PastCheck(
         RemoteApiService apiService, AvailabilityCheck.Outcome outcome, Deadline next) {
-      boolean isCurrent(RemoteApiService now, AvailabilityCheck.Outcome newOutcome) {
-        return apiService.hasSpecOf(now) && outcome.equals(newOutcome) && !next.passed();
+      boolean isCurrent(RemoteApiService current, AvailabilityCheck.Outcome newOutcome) {
+        return apiService.hasSpecOf(current) && outcome.equals(newOutcome) && !next.passed();
       }
     }
 
-    Checks(Consumer<Runnable> start) {
-      this.start = start;
+    Checks(TaskScope.TaskStarter starter) {
+      this.starter = starter;
     }
 
     @Override
@@ -94,19 +95,20 @@ final class AvailabilityController {
       boolean isWritten = report(apiService.name(), condition);
       last =
           isWritten
-              ? Optional.of(new Checked(apiService, outcome, Deadline.after(nextPause())))
+              ? Optional.of(new PastCheck(apiService, outcome, Deadline.after(nextPause())))
               : Optional.empty();
       return POLL_INTERVAL;
     }
 
     private AvailableCondition askServer(RemoteApiService apiService) throws InterruptedException {
       return probe
-          .failure(apiService, start)
+          .probe(apiService, starter)
           .map(reason -> AvailableCondition.unavailable("FailedDiscoveryCheck", reason))
           .orElse(AvailableCondition.PASSED);
     }
 
-    /// A server that does not answer is asked again soon, and less often each time.
+    /// Returns the time until the next request. It is short after a failure, and doubles with each
+    /// further one.
     private Duration nextPause() {
       return failures == 0 || failures > 5
           ? PROBE_INTERVAL

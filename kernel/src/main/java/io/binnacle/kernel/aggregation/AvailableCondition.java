@@ -55,7 +55,8 @@ record AvailableCondition(String status, String reason, String message) {
     return status.equals("True");
   }
 
-  /// Returns the APIService with this condition. Its time is that of the last change of the status.
+  /// Returns the APIService with this condition. Its `lastTransitionTime` changes only with its
+  /// status.
   ObjectValue setOn(ObjectValue apiService, Instant now) {
     Optional<ObjectValue> before = find(apiService);
     Value since =

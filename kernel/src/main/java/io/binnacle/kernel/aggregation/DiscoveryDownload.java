@@ -19,24 +19,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Fetches the resources of an API from its server: from the document of aggregated discovery or,
-/// if the server has none, from the list of the API's resources. Confined to one thread, and to one
-/// APIService.
+/// Fetches the list of an API's resources from its server: from the document of aggregated
+/// discovery or, if the server has none, from the API's `APIResourceList`. Confined to one thread,
+/// and to one APIService.
 final class DiscoveryDownload {
   private static final String LIST = "io.k8s.api.apidiscovery.v2.APIGroupDiscoveryList";
   private static final String TYPE = "application/json;g=apidiscovery.k8s.io;v=%s";
   private static final String AGGREGATED = ";as=APIGroupDiscoveryList";
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final long LONGEST_RESPONSE = 16 << 20;
+  private static final long MAX_RESPONSE_BYTES = 16 << 20;
   private static final int UNAVAILABLE = 503;
 
   private final ServerConnections connections;
   private final SchemaSet schemas;
 
-  /// The hash of the last document, and what it says of the API.
-  private Optional<Known> known = Optional.empty();
+  /// The hash of the last document, and the API's resources in it.
+  private Optional<CachedResources> cached = Optional.empty();
 
-  private record Known(String hash, List<Value> resources) {}
+  private record CachedResources(String hash, List<Value> resources) {}
 
   DiscoveryDownload(ServerConnections connections, SchemaSet schemas) {
     this.connections = connections;
@@ -52,12 +52,12 @@ final class DiscoveryDownload {
         new Header(
             "Accept",
             TYPE.formatted("v2") + AGGREGATED + "," + TYPE.formatted("v2beta1") + AGGREGATED));
-    known.ifPresent(last -> headers.add(new Header("If-None-Match", last.hash())));
+    cached.ifPresent(last -> headers.add(new Header("If-None-Match", last.hash())));
     CompleteResponse response = get(apiService, "/apis", headers);
-    if (response.status() == 304 && known.isPresent()) {
-      return known.get().resources();
+    if (response.status() == 304 && cached.isPresent()) {
+      return cached.get().resources();
     }
-    known = Optional.empty();
+    cached = Optional.empty();
     if (response.status() == UNAVAILABLE) {
       throw unusable("the server responds with status 503");
     }
@@ -66,18 +66,20 @@ final class DiscoveryDownload {
       return listedResources(apiService);
     }
     List<Value> resources = find(normalize(read(response)), apiService);
-    response.header("ETag").ifPresent(hash -> known = Optional.of(new Known(hash, resources)));
+    response
+        .header("ETag")
+        .ifPresent(hash -> cached = Optional.of(new CachedResources(hash, resources)));
     return resources;
   }
 
   private CompleteResponse get(RemoteApiService apiService, String path, List<Header> headers)
       throws SpiException {
     InetSocketAddress address = connections.address(apiService.service());
-    return connections.of(apiService).get(path, headers, address, LONGEST_RESPONSE, TIMEOUT);
+    return connections.of(apiService).get(path, headers, address, MAX_RESPONSE_BYTES, TIMEOUT);
   }
 
-  private static SpiException unusable(String why) {
-    return new SpiException(ErrorKind.UNAVAILABLE, "DISCOVERY", why);
+  private static SpiException unusable(String reason) {
+    return new SpiException(ErrorKind.UNAVAILABLE, "DISCOVERY", reason);
   }
 
   private static ObjectValue read(CompleteResponse response) throws SpiException {
@@ -149,7 +151,7 @@ final class DiscoveryDownload {
     if (response.status() != 200) {
       throw unusable(apiService.path() + " responds with status " + response.status());
     }
-    ObjectValue converted = ListedResources.toAggregated(read(response).items("resources"));
+    ObjectValue converted = ResourceListConverter.toAggregated(read(response).items("resources"));
     ObjectValue group = ObjectValue.of("versions", ListValue.of(converted));
     ObjectValue document = normalize(ObjectValue.of("items", ListValue.of(group)));
     return withKinds(

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kernel.namespace.TaskScope;
 import io.binnacle.kernel.outbound.CompleteResponse;
 import io.binnacle.kernel.outbound.OutboundException;
 import io.binnacle.spi.SpiException;
@@ -13,23 +14,23 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
-/// Asks the server of an API for the list of its resources, to find out whether it answers.
+/// Requests the list of an API's resources from its server, to find out whether the server answers.
 /// Thread-safe.
 final class DiscoveryProbe {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /// How long to wait for the first answer before other endpoints are asked too.
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  /// How long to wait for the first response before further requests are sent, which may go to
+  /// other endpoints.
+  private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
-  /// How many requests are sent in all: one of them must succeed. Another one may go to an endpoint
-  /// that has just vanished.
+  /// The maximum number of requests, of which one must succeed. The others may go to endpoints that
+  /// have just vanished.
   private static final int ATTEMPTS = 5;
 
-  private static final long LONGEST_RESPONSE = 8 << 20;
+  private static final long MAX_RESPONSE_BYTES = 8 << 20;
 
-  /// The user for requests that every server must answer.
+  /// The user in these requests, whom every server must allow.
   static final UserInfo USER = UserInfo.of("system:kube-aggregator", UserInfo.MASTERS);
 
   private final ServerConnections connections;
@@ -40,9 +41,9 @@ final class DiscoveryProbe {
 
   /// Sends requests until one succeeds.
   ///
-  /// @param start starts threads for further requests
+  /// @param starter starts the requests, each on a thread of its own
   /// @return why the last one failed; empty if one succeeded
-  Optional<String> failure(RemoteApiService apiService, Consumer<Runnable> start)
+  Optional<String> probe(RemoteApiService apiService, TaskScope.TaskStarter starter)
       throws InterruptedException {
     BlockingQueue<Optional<String>> results = new LinkedBlockingQueue<>();
     Runnable attempt =
@@ -55,13 +56,13 @@ final class DiscoveryProbe {
             results.add(result);
           }
         };
-    start.accept(attempt);
-    Optional<Optional<String>> first = poll(results, PATIENCE);
+    starter.start(attempt);
+    Optional<Optional<String>> first = poll(results, FIRST_RESPONSE_TIMEOUT);
     if (first.isPresent() && first.get().isEmpty()) {
       return Optional.empty();
     }
     for (int i = 1; i < ATTEMPTS; i++) {
-      start.accept(attempt);
+      starter.start(attempt);
     }
     Optional<String> last = first.orElse(Optional.empty());
     for (int i = first.isPresent() ? 1 : 0; i < ATTEMPTS; i++) {
@@ -92,7 +93,7 @@ final class DiscoveryProbe {
       CompleteResponse response =
           connections
               .of(apiService)
-              .probe(apiService.path(), headers(USER), address, LONGEST_RESPONSE, TIMEOUT);
+              .probe(apiService.path(), headers(USER), address, MAX_RESPONSE_BYTES, TIMEOUT);
       return response.status() / 100 == 2
           ? Optional.empty()
           : Optional.of(failing(url, "bad status from " + url + ": " + response.status()));

@@ -3,7 +3,7 @@ package io.binnacle.kernel.aggregation;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.exchange.Header;
-import io.binnacle.kernel.namespace.RemoteObjects;
+import io.binnacle.kernel.namespace.RemoteObjectDeleter;
 import io.binnacle.kernel.outbound.CompleteResponse;
 import io.binnacle.kernel.outbound.UrlPath;
 import io.binnacle.spi.ErrorKind;
@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Deletes the objects that the servers of aggregated APIs have in a namespace. Thread-safe.
-final class NamespaceCleaner implements RemoteObjects {
+final class NamespaceCleaner implements RemoteObjectDeleter {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final long LONGEST_RESPONSE = 16 << 20;
+  private static final long MAX_RESPONSE_BYTES = 16 << 20;
   private static final String PARTIAL_LIST =
       "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
@@ -55,7 +55,7 @@ final class NamespaceCleaner implements RemoteObjects {
     Map<GroupVersionResource, List<ObjectValue>> objects = new HashMap<>();
     List<String> failures = new ArrayList<>();
     List<String> staleVersions = new ArrayList<>();
-    Set<String> done = new HashSet<>();
+    Set<String> visited = new HashSet<>();
     for (RemoteApiService apiService : preferredFirst()) {
       ApiDocuments documents = catalog.published(apiService);
       if (documents.isStale()) {
@@ -65,7 +65,7 @@ final class NamespaceCleaner implements RemoteObjects {
       try {
         for (ObjectValue resource : DiscoveryDownload.objects(documents.resources())) {
           String name = resource.text("resource").orElse("");
-          if (isDeletable(resource) && done.add(name + "." + apiService.group())) {
+          if (isDeletable(resource) && visited.add(name + "." + apiService.group())) {
             List<ObjectValue> remaining =
                 new Collection(apiService, name, namespace, user).delete(verbs(resource));
             if (!remaining.isEmpty()) {
@@ -147,7 +147,7 @@ final class NamespaceCleaner implements RemoteObjects {
                   UrlPath.escape(decodedPath) + query,
                   headers,
                   connections.address(apiService.service()),
-                  LONGEST_RESPONSE,
+                  MAX_RESPONSE_BYTES,
                   TIMEOUT);
       if (response.status() == NOT_FOUND || response.status() == METHOD_NOT_ALLOWED) {
         return Optional.empty();
@@ -174,7 +174,7 @@ final class NamespaceCleaner implements RemoteObjects {
     }
   }
 
-  private static SpiException failure(String why) {
-    return new SpiException(ErrorKind.UNAVAILABLE, "NAMESPACE", why);
+  private static SpiException failure(String reason) {
+    return new SpiException(ErrorKind.UNAVAILABLE, "NAMESPACE", reason);
   }
 }

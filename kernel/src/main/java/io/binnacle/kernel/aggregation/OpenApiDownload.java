@@ -14,21 +14,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Fetches what a server's OpenAPI documents say of an API. Confined to one thread, and to one
-/// APIService.
+/// Fetches the parts of a server's OpenAPI documents that describe one API. Confined to one thread,
+/// and to one APIService.
 final class OpenApiDownload {
   private static final String INDEX = "/openapi/v3";
   private static final String VERSION_2 = "/openapi/v2";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final long LONGEST_RESPONSE = 64 << 20;
+  private static final long MAX_RESPONSE_BYTES = 64 << 20;
   private static final UserInfo USER = UserInfo.of("system:aggregator");
 
   private final ServerConnections connections;
 
   /// The hash of the last OpenAPI 2 document, and the API's part of it.
-  private Optional<Known> known = Optional.empty();
+  private Optional<CachedPart> cached = Optional.empty();
 
-  private record Known(String hash, Optional<OpenApi2> part) {}
+  private record CachedPart(String hash, Optional<OpenApi2> part) {}
 
   OpenApiDownload(ServerConnections connections) {
     this.connections = connections;
@@ -37,7 +37,7 @@ final class OpenApiDownload {
   /// Returns the path of the API's OpenAPI 3 document with its hash; empty if the server has none.
   ///
   /// @throws SpiException if the server does not answer
-  Optional<String> version3(RemoteApiService apiService) throws SpiException {
+  Optional<String> findOpenApi3Path(RemoteApiService apiService) throws SpiException {
     CompleteResponse response = get(apiService, INDEX);
     if (response.status() != 200) {
       return Optional.empty();
@@ -45,27 +45,27 @@ final class OpenApiDownload {
     String path = INDEX + apiService.path();
     return read(response)
         .flatMap(index -> index.text("paths", apiService.path().substring(1), "serverRelativeURL"))
-        // The address of another document would lead clients astray.
+        // Ignores the address of any other document, which would mislead clients.
         .filter(address -> address.equals(path) || address.startsWith(path + "?"));
   }
 
   /// Returns the API's part of the OpenAPI 2 document; empty if the server has none.
   ///
   /// @throws SpiException if the server does not answer
-  Optional<OpenApi2> version2(RemoteApiService apiService) throws SpiException {
+  Optional<OpenApi2> fetchOpenApi2(RemoteApiService apiService) throws SpiException {
     List<Header> condition =
-        known.map(last -> List.of(new Header("If-None-Match", last.hash()))).orElse(List.of());
+        cached.map(last -> List.of(new Header("If-None-Match", last.hash()))).orElse(List.of());
     CompleteResponse response = get(apiService, VERSION_2, condition.toArray(Header[]::new));
-    if (response.status() == 304 && known.isPresent()) {
-      return known.get().part();
+    if (response.status() == 304 && cached.isPresent()) {
+      return cached.get().part();
     }
-    known = Optional.empty();
+    cached = Optional.empty();
     if (response.status() != 200) {
       return Optional.empty();
     }
     Optional<OpenApi2> part =
-        read(response).flatMap(document -> OpenApi2.of(PartOfOpenApi2.of(document, apiService)));
-    response.header("ETag").ifPresent(hash -> known = Optional.of(new Known(hash, part)));
+        read(response).flatMap(document -> OpenApi2.of(OpenApi2Filter.of(document, apiService)));
+    response.header("ETag").ifPresent(hash -> cached = Optional.of(new CachedPart(hash, part)));
     return part;
   }
 
@@ -75,7 +75,7 @@ final class OpenApiDownload {
     headers.add(new Header("Accept", "application/json"));
     headers.addAll(List.of(more));
     InetSocketAddress address = connections.address(apiService.service());
-    return connections.of(apiService).get(path, headers, address, LONGEST_RESPONSE, TIMEOUT);
+    return connections.of(apiService).get(path, headers, address, MAX_RESPONSE_BYTES, TIMEOUT);
   }
 
   private static Optional<ObjectValue> read(CompleteResponse response) {

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Collects what discovery and OpenAPI show of the APIs of other servers. Thread-safe.
+/// Keeps the discovery and OpenAPI documents of all aggregated APIs. Thread-safe.
 final class RemoteApiCatalog implements Supplier<RemoteApis> {
-  /// OpenAPI prefers the definitions of the first.
+  /// By priority: if OpenAPI definitions have the same name, that of the first API is used.
   private static final Comparator<RemoteApiService> ORDER =
       Comparator.<RemoteApiService>comparingInt(one -> -one.priority().group())
           .thenComparing(RemoteApiService::name);
@@ -33,19 +33,19 @@ final class RemoteApiCatalog implements Supplier<RemoteApis> {
     return current;
   }
 
-  /// Returns what is known of the API of an APIService.
+  /// Returns the last documents of an APIService's API.
   ApiDocuments documents(RemoteApiService apiService) {
     return documents.getOrDefault(apiService.name(), ApiDocuments.UNKNOWN);
   }
 
-  /// Returns what clients are told of the API of an APIService: that its resources are unknown
-  /// while the server is not available.
+  /// Returns the documents of an APIService's API as clients see them: without resources while the
+  /// server is not available.
   ApiDocuments published(RemoteApiService apiService) {
-    ApiDocuments known = documents(apiService);
-    return apiService.isAvailable() ? known : known.asStale();
+    ApiDocuments apiDocuments = documents(apiService);
+    return apiService.isAvailable() ? apiDocuments : apiDocuments.asStale();
   }
 
-  /// Replaces what is known of the API of an APIService.
+  /// Replaces the documents of an APIService's API.
   void put(RemoteApiService apiService, ApiDocuments newDocuments) {
     documents.put(apiService.name(), newDocuments);
     update();
@@ -55,28 +55,29 @@ final class RemoteApiCatalog implements Supplier<RemoteApis> {
     List<RemoteApiService> remote = new ArrayList<>(apiServices.remote().values());
     remote.sort(ORDER);
     documents.keySet().retainAll(remote.stream().map(RemoteApiService::name).toList());
-    RemoteApis now =
+    RemoteApis updated =
         new RemoteApis(
             current.generation(), remote.stream().map(this::version).toList(), localPriorities());
-    if (!now.equals(current)) {
-      current = new RemoteApis(now.generation() + 1, now.versions(), now.localPriorities());
+    if (!updated.equals(current)) {
+      current =
+          new RemoteApis(updated.generation() + 1, updated.versions(), updated.localPriorities());
     }
   }
 
   private RemoteVersion version(RemoteApiService apiService) {
-    ApiDocuments known = published(apiService);
+    ApiDocuments apiDocuments = published(apiService);
     return new RemoteVersion(
         apiService.group(),
         apiService.version(),
         apiService.priority(),
-        known.resources(),
-        known.isStale(),
-        known.openApi3(),
-        known.openApi2());
+        apiDocuments.resources(),
+        apiDocuments.isStale(),
+        apiDocuments.openApi3(),
+        apiDocuments.openApi2());
   }
 
-  /// Returns the priorities of the APIs that this server serves, by `group/version`, as far as they
-  /// are not the usual ones.
+  /// Returns the priorities of the APIs that this server serves, by `group/version`, where they
+  /// differ from the defaults.
   private Map<String, ApiPriority> localPriorities() {
     Map<String, ApiPriority> priorities = new HashMap<>();
     for (ObjectValue apiService : apiServices.all().values()) {

@@ -26,15 +26,15 @@ record RemoteApiService(
 
   /// A port of a Service.
   record ServicePort(String namespace, String name, int port) {
-    /// Returns the name for which the server's certificate must be.
+    /// Returns the host name for which the server's certificate must be valid.
     String hostName() {
       return name + "." + namespace + ".svc";
     }
   }
 
-  /// Returns the registration of another server; empty if this server serves the API itself. That
-  /// is always so for the core group, which the cluster cannot work without, and for APIServices,
-  /// by which a registration can be undone.
+  /// Returns the registration of another server; empty if this server serves the API itself. This
+  /// server always serves the core group and the group of APIServices itself: without the first the
+  /// cluster cannot work, and without the second a wrong registration could not be removed.
   static Optional<RemoteApiService> of(ObjectValue apiService) {
     ObjectValue spec = apiService.object("spec").orElse(ObjectValue.empty());
     String group = spec.text("group").orElse("");
@@ -71,14 +71,16 @@ record RemoteApiService(
     return "/apis/" + group + "/" + version;
   }
 
-  /// Returns whether another state of the APIService leads to the same server.
+  /// Returns whether another state of the APIService names the same server and verifies it in the
+  /// same way.
   boolean hasServerOf(RemoteApiService other) {
     return service.equals(other.service)
         && caBundle.equals(other.caBundle)
         && skipsVerification == other.skipsVerification;
   }
 
-  /// Returns whether another state of the APIService differs in its condition at most.
+  /// Returns whether another state of the APIService has the same specification; its condition may
+  /// differ.
   boolean hasSpecOf(RemoteApiService other) {
     return priority.equals(other.priority) && hasServerOf(other);
   }

@@ -10,7 +10,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/// Writes the headers by which this server names the user of a request to other servers. Pure.
+/// Writes the headers `X-Remote-User`, `X-Remote-Group` and so on, in which this server tells other
+/// servers the user of a request. Pure.
 final class RemoteUserHeaders {
   private static final String PREFIX = "x-remote-";
   private static final String USER = "X-Remote-User";
@@ -22,8 +23,8 @@ final class RemoteUserHeaders {
 
   private RemoteUserHeaders() {}
 
-  /// Returns the headers of a request without those by which the client may have named a user.
-  static Headers without(Headers headers) {
+  /// Returns the headers of a request without those `X-Remote-` headers that the client has sent.
+  static Headers removeFrom(Headers headers) {
     Map<String, List<String>> others = new HashMap<>(headers.byName());
     others.keySet().removeIf(name -> name.startsWith(PREFIX));
     return new Headers(others);

@@ -43,9 +43,9 @@ final class ServerConnections {
   /// @throws SpiException if the CA certificates of the APIService cannot be used
   PersistentProxy of(RemoteApiService apiService) throws SpiException {
     Credentials credentials = identity.credentials();
-    Entry known = byName.get(apiService.name());
-    if (known != null && known.isCurrent(apiService, credentials)) {
-      return known.connections();
+    Entry cached = byName.get(apiService.name());
+    if (cached != null && cached.isCurrent(apiService, credentials)) {
+      return cached.connections();
     }
     PersistentProxy connections =
         new PersistentProxy(
@@ -66,9 +66,9 @@ final class ServerConnections {
     if (bundle.isEmpty()) {
       return ClientTls.context(Optional.empty(), presented);
     }
-    Optional<String> fault = CaBundleCheck.fault(bundle);
-    if (fault.isPresent()) {
-      throw SpiException.misconfigured(fault.get());
+    Optional<String> error = CaBundleCheck.error(bundle);
+    if (error.isPresent()) {
+      throw SpiException.misconfigured(error.get());
     }
     return ClientTls.context(Optional.of(CaBundleCheck.parsableCertificates(bundle)), presented);
   }

@@ -1,6 +1,6 @@
 /// Aggregated APIs: API groups that other servers serve and APIServices register. Passes requests
-/// on to these servers, watches whether they can be reached, and fetches what discovery and OpenAPI
-/// show of them.
+/// on to these servers, checks whether they can be reached, and fetches their discovery and OpenAPI
+/// documents.
 @NullMarked
 package io.binnacle.kernel.aggregation;
 

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Compares two objects of one type and returns the sets of removed, modified and added fields, as
-/// `TypedValue.Compare` of structured-merge-diff. Allocates nothing for parts that are equal, since
-/// most of them are.
+/// `TypedValue.Compare` of structured-merge-diff does. Allocates nothing for parts that are equal,
+/// since most of them are.
 final class CompareWalker {
   private CompareWalker() {}
 
@@ -226,9 +226,9 @@ final class CompareWalker {
     if (below == null) {
       return found;
     }
-    Difference all = found == null ? new Difference(Change.NONE) : found;
-    all.addChild(map.pathElementOf(name), below);
-    return all;
+    Difference result = found == null ? new Difference(Change.NONE) : found;
+    result.addChild(map.pathElementOf(name), below);
+    return result;
   }
 
   private static @Nullable Difference compareLists(
@@ -261,11 +261,11 @@ final class CompareWalker {
   /// duplicates.
   private static Map<PathElement, List<Value>> byElement(TypeDef.ListDef list, ListValue items)
       throws SchemaMismatchException {
-    Map<PathElement, List<Value>> all = new TreeMap<>();
+    Map<PathElement, List<Value>> result = new TreeMap<>();
     for (Value item : items) {
-      all.computeIfAbsent(list.pathElementOf(item), _ -> new ArrayList<>(1)).add(item);
+      result.computeIfAbsent(list.pathElementOf(item), _ -> new ArrayList<>(1)).add(item);
     }
-    return all;
+    return result;
   }
 
   /// Compares the items that have the same path element. There should be one on each side;
@@ -283,9 +283,9 @@ final class CompareWalker {
       if (Values.equal(new ListValue(before), new ListValue(after))) {
         return found;
       }
-      Difference all = found == null ? new Difference(Change.NONE) : found;
-      all.mark(element, Change.MODIFIED);
-      return all;
+      Difference result = found == null ? new Difference(Change.NONE) : found;
+      result.mark(element, Change.MODIFIED);
+      return result;
     }
     Value old = before.isEmpty() || manyBefore ? null : before.getFirst();
     Value changed = after.isEmpty() || manyAfter ? null : after.getFirst();
@@ -294,16 +294,16 @@ final class CompareWalker {
     if (below == null && !manyBefore && !manyAfter) {
       return found;
     }
-    Difference all = found == null ? new Difference(Change.NONE) : found;
+    Difference result = found == null ? new Difference(Change.NONE) : found;
     if (below != null) {
-      all.addChild(element, below);
+      result.addChild(element, below);
     }
     if (manyBefore) {
-      all.mark(element, Change.REMOVED);
+      result.mark(element, Change.REMOVED);
     }
     if (manyAfter) {
-      all.mark(element, Change.ADDED);
+      result.mark(element, Change.ADDED);
     }
-    return all;
+    return result;
   }
 }

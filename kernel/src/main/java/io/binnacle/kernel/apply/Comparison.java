@@ -1,7 +1,7 @@
 package io.binnacle.kernel.apply;
 
-/// The differences between two objects of a type, as `typed.Comparison` of structured-merge-diff.
-/// No field is in more than one of the sets.
+/// The differences between two objects of a type (`typed.Comparison` of structured-merge-diff). No
+/// field is in more than one of the sets.
 ///
 /// @param removed fields that only the first object has
 /// @param modified fields that both have, with different values

@@ -116,15 +116,16 @@ public final class FieldManager {
           && isNormalized(live, entries)) {
         return ManagedFields.withEntries(content, new ListValue(entries));
       }
-      ManagedFields managed = decodeOrEmpty(entries);
+      ManagedFields managed = ManagedFields.decodeOrEmpty(entries);
       update(managed, before, after, changes, manager, now);
       return ManagedFields.withEntries(content, managed.encode());
     } catch (SchemaMismatchException _) {
       // The object does not match its schema. Validation will report that.
       return content;
     } catch (ApiException _) {
-      // A webhook that converts does not answer. The update needs it only to tell whose fields it
-      // changes in another version. Upstream forgets all managers then, until 1.37.
+      // A conversion webhook does not answer. The update needs it only to find which managers of
+      // other versions own the changed fields, so the managers stay as they were. Upstream removes
+      // all managers in this case, until 1.37.
       return ManagedFields.withEntries(content, new ListValue(ManagedFields.entries(live)));
     }
   }
@@ -242,8 +243,8 @@ public final class FieldManager {
       ManagedFields managed, ObjectValue live, TypedObject before, Instant now) {
     try {
       TypedObject empty = toTyped(zero);
-      Comparison all = updater.compare(empty, before);
-      update(managed, empty, before, all, BEFORE_FIRST_APPLY, now);
+      Comparison additions = updater.compare(empty, before);
+      update(managed, empty, before, additions, BEFORE_FIRST_APPLY, now);
     } catch (SchemaMismatchException mismatch) {
       throw internalError(
           "failed to create manager for existing fields: failed to convert new object ("
@@ -277,7 +278,7 @@ public final class FieldManager {
         throw conflict;
       }
       LastAppliedAnnotation.ignoreClientSideConflicts(before, apiVersion, conflict);
-      result = updater.apply(before, patch, apiVersion, managed.fields(), self, true);
+      result = updater.apply(before, patch, apiVersion, managed.fields(), self, /* force= */ true);
     }
     managed.fields().clear();
     managed.fields().putAll(result.managers());
@@ -373,15 +374,6 @@ public final class FieldManager {
       return !ManagedFields.decode(entries).isEmpty();
     } catch (MalformedFieldsException _) {
       return false;
-    }
-  }
-
-  /// Decodes entries; returns no managers if an entry is malformed.
-  private static ManagedFields decodeOrEmpty(List<Value> entries) {
-    try {
-      return ManagedFields.decode(entries);
-    } catch (MalformedFieldsException _) {
-      return ManagedFields.empty();
     }
   }
 

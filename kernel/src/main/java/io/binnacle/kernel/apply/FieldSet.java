@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A set of field paths, as `fieldpath.Set` of structured-merge-diff: a tree of path elements, some
+/// A set of field paths (`fieldpath.Set` of structured-merge-diff): a tree of path elements, some
 /// of which are members themselves. Immutable.
 ///
 /// An element can be a member, have members below it, or both. Members and children are sorted by
@@ -162,12 +162,12 @@ public final class FieldSet {
 
   /// Returns this set without the members of the other. Fields below those members stay.
   public FieldSet difference(FieldSet other) {
-    return without(other, false);
+    return without(other, /* recursive= */ false);
   }
 
   /// Returns this set without the members of the other and all fields below them.
   public FieldSet recursiveDifference(FieldSet other) {
-    return without(other, true);
+    return without(other, /* recursive= */ true);
   }
 
   private FieldSet without(FieldSet other, boolean recursive) {

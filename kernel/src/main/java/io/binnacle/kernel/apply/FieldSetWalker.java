@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Returns the field set of an object, as `TypedValue.ToFieldSet` of structured-merge-diff: its
-/// leaves, list items and map members.
+/// Computes the field set of an object, as `TypedValue.ToFieldSet` of structured-merge-diff does:
+/// the paths of its leaves, list items and map members.
 final class FieldSetWalker {
   private FieldSetWalker() {}
 

@@ -14,7 +14,7 @@ public final class FieldsV1 {
 
   /// Encodes a field set.
   public static ObjectValue encode(FieldSet set) {
-    return encode(set, false);
+    return encode(set, /* isMember= */ false);
   }
 
   private static ObjectValue encode(FieldSet set, boolean isMember) {

@@ -39,10 +39,6 @@ public final class ManagedFields {
     return new ManagedFields(new LinkedHashMap<>(), new HashMap<>());
   }
 
-  ManagedFields copy() {
-    return new ManagedFields(new LinkedHashMap<>(fields), new HashMap<>(times));
-  }
-
   /// Decodes entries of `metadata.managedFields`.
   static ManagedFields decode(List<Value> entries) throws MalformedFieldsException {
     ManagedFields managed = empty();
@@ -53,6 +49,15 @@ public final class ManagedFields {
       managed.decode(entry, i);
     }
     return managed;
+  }
+
+  /// Decodes entries; returns no managers if an entry is malformed.
+  static ManagedFields decodeOrEmpty(List<Value> entries) {
+    try {
+      return decode(entries);
+    } catch (MalformedFieldsException _) {
+      return empty();
+    }
   }
 
   private void decode(ObjectValue entry, int position) throws MalformedFieldsException {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Merges applied configurations into objects, and computes the managers of an object after an
-/// update or an apply, as `merge.Updater` of structured-merge-diff. Pure.
+/// update or an apply, as `merge.Updater` of structured-merge-diff does. Pure.
 ///
 /// @param converter converts between the versions of the kind
 /// @param resetFields the fields that the endpoint resets
@@ -40,7 +40,7 @@ record MergeUpdater(VersionConverter converter, ResetFields resetFields, FieldSe
       throws SchemaMismatchException {
     Map<ManagerId, VersionedSet> newManagers = withServedVersions(live, managers);
     try {
-      updateManagers(live, updated, changes, apiVersion, newManagers, manager, true);
+      updateManagers(live, updated, changes, apiVersion, newManagers, manager, /* force= */ true);
     } catch (ConflictException forced) {
       throw new IllegalStateException("a forced change has no conflicts", forced);
     }

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Merges an applied configuration into an object, as `TypedValue.Merge` of structured-merge-diff:
-/// replaces leaves, merges structs, maps and associative lists, and removes nothing. Unchanged
-/// parts stay the same instances.
+/// Merges an applied configuration into an object, as `TypedValue.Merge` of structured-merge-diff
+/// does: replaces leaves, merges structs, maps and associative lists, and removes nothing.
+/// Unchanged parts stay the same instances.
 final class MergingWalker {
   private MergingWalker() {}
 

@@ -3,9 +3,9 @@ package io.binnacle.kernel.apply;
 import io.binnacle.kernel.apply.PathElement.FieldName;
 import org.jspecify.annotations.Nullable;
 
-/// Adds fields that a field set only implies, as `EnsureNamedFieldsAreMembers` of
-/// structured-merge-diff. A set with `.spec.replicas` usually omits `.spec`, since a struct always
-/// has its fields. Code that removes the fields of a set needs both.
+/// Adds the fields that a field set only implies, as `EnsureNamedFieldsAreMembers` of
+/// structured-merge-diff does. A set with `.spec.replicas` usually omits `.spec`, since a struct
+/// always has its fields. Code that removes the fields of a set needs both.
 final class NamedFields {
   private NamedFields() {}
 
@@ -18,21 +18,21 @@ final class NamedFields {
     }
     TypeDef.MapDef map = type == null ? null : type.asMap();
     TypeDef.ListDef list = type == null ? null : type.asList();
-    FieldSet.Builder all = new FieldSet.Builder();
-    set.members().forEach(all::addMember);
+    FieldSet.Builder result = new FieldSet.Builder();
+    set.members().forEach(result::addMember);
     for (int i = 0; i < set.parentCount(); i++) {
       PathElement parent = set.parentAt(i);
       TypeDef below = null;
       if (parent instanceof FieldName(String name) && map != null) {
         if (map.field(name) != null) {
-          all.addMember(parent);
+          result.addMember(parent);
         }
         below = map.member(name);
       } else if (parent instanceof PathElement.Key && list != null) {
         below = list.element();
       }
-      all.addBelow(parent, ensureMembers(set.childAt(i), below));
+      result.addBelow(parent, ensureMembers(set.childAt(i), below));
     }
-    return all.build();
+    return result.build();
   }
 }

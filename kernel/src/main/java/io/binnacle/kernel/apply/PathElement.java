@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// An element of a field path, as `fieldpath.PathElement` of structured-merge-diff. Elements are
+/// An element of a field path (`fieldpath.PathElement` of structured-merge-diff). Elements are
 /// ordered: first field names, then keys, values and indexes. Immutable.
 public sealed interface PathElement extends Comparable<PathElement> {
 

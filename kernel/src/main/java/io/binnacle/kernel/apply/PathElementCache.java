@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Caches deserialized path elements: objects of a kind have much the same fields, and every write
 /// reads them. Thread-safe.
 final class PathElementCache {
-  /// There is a limit, since clients choose the names. At the limit the cache starts anew, so that
-  /// one client with many names does not end it for all.
+  /// The cache has a limit, since clients choose the names. When it is full, it is cleared, so that
+  /// a client with many names does not fill it for good.
   private static final int MAX_ENTRIES = 16_384;
 
   private static final int MAX_KEY_LENGTH = 128;
@@ -18,9 +18,9 @@ final class PathElementCache {
   private PathElementCache() {}
 
   static Optional<PathElement> get(String key) throws MalformedFieldsException {
-    Optional<PathElement> known = BY_KEY.get(key);
-    if (known != null) {
-      return known;
+    Optional<PathElement> cached = BY_KEY.get(key);
+    if (cached != null) {
+      return cached;
     }
     Optional<PathElement> element = PathElement.deserializeUncached(key);
     if (key.length() <= MAX_KEY_LENGTH) {

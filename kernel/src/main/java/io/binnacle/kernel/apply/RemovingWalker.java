@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Removes the fields of a set from an object, as `TypedValue.RemoveItems` of
-/// structured-merge-diff. An object or a list that becomes empty is replaced by null, and so is an
-/// atomic one, from which no single fields can be removed.
+/// Removes the fields of a set from an object, as `TypedValue.RemoveItems` of structured-merge-diff
+/// does. An object or a list that becomes empty is replaced by null, and so is an atomic one, from
+/// which no single fields can be removed.
 final class RemovingWalker {
   private RemovingWalker() {}
 

@@ -29,12 +29,13 @@ public sealed interface ResetFields {
     }
   }
 
-  /// Matches field paths by their beginning, as `fieldpath.SetMatcher` of structured-merge-diff.
+  /// Matches field paths by their beginning, as `fieldpath.SetMatcher` of structured-merge-diff
+  /// does.
   ///
   /// @param wildcard whether everything from here on matches
   /// @param members matchers of the next path element
   record SetMatcher(boolean wildcard, List<MemberMatcher> members) {
-    static final SetMatcher WILDCARD = new SetMatcher(true, List.of());
+    static final SetMatcher WILDCARD = new SetMatcher(/* wildcard= */ true, List.of());
 
     public SetMatcher {
       members = List.copyOf(members);
@@ -48,7 +49,8 @@ public sealed interface ResetFields {
             names[i].equals("*")
                 ? Optional.empty()
                 : Optional.of(new PathElement.FieldName(names[i]));
-        matcher = new SetMatcher(false, List.of(new MemberMatcher(element, matcher)));
+        matcher =
+            new SetMatcher(/* wildcard= */ false, List.of(new MemberMatcher(element, matcher)));
       }
       return matcher;
     }
@@ -72,7 +74,7 @@ public sealed interface ResetFields {
           merged.add(member);
         }
       }
-      return new SetMatcher(false, merged);
+      return new SetMatcher(/* wildcard= */ false, merged);
     }
 
     FieldSet filter(FieldSet set) {

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Translates `managedFields` between an object and its `scale` subresource: who owns the number of
-/// replicas in one owns it in the other. As `managedfields.ScaleHandler` of apimachinery. Immutable
-/// and thread-safe.
+/// Translates `managedFields` between an object and its `scale` subresource, as
+/// `managedfields.ScaleHandler` of apimachinery does: a manager that owns the number of replicas in
+/// one of them owns it in the other too. Immutable and thread-safe.
 public final class ScaleHandler {
   private static final String SCALE = "autoscaling/v1";
   private static final List<String> REPLICAS = List.of("spec", "replicas");
@@ -58,7 +58,7 @@ public final class ScaleHandler {
   ///
   /// @param entries `managedFields` of the object
   public ListValue toSubresource(List<Value> entries) {
-    ManagedFields parent = decodeOrEmpty(entries);
+    ManagedFields parent = ManagedFields.decodeOrEmpty(entries);
     ManagedFields scale = ManagedFields.empty();
     parent
         .fields()
@@ -77,8 +77,8 @@ public final class ScaleHandler {
   /// @param entries `managedFields` of the object before the write
   /// @param scaleEntries `managedFields` of the Scale after the write
   public ListValue toParent(List<Value> entries, List<Value> scaleEntries) {
-    ManagedFields parent = decodeOrEmpty(entries);
-    ManagedFields scale = decodeOrEmpty(scaleEntries);
+    ManagedFields parent = ManagedFields.decodeOrEmpty(entries);
+    ManagedFields scale = ManagedFields.decodeOrEmpty(scaleEntries);
     ManagedFields result = ManagedFields.empty();
     parent
         .fields()
@@ -120,14 +120,6 @@ public final class ScaleHandler {
     String time = from.times().get(id);
     if (time != null) {
       to.times().put(id, time);
-    }
-  }
-
-  private static ManagedFields decodeOrEmpty(List<Value> entries) {
-    try {
-      return ManagedFields.decode(entries);
-    } catch (MalformedFieldsException _) {
-      return ManagedFields.empty();
     }
   }
 }

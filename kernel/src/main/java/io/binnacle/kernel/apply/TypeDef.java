@@ -165,29 +165,29 @@ public sealed interface TypeDef {
 
     /// Returns the type of a member; null if the schema does not have it.
     @Nullable TypeDef member(String name) {
-      StructField known = fields().get(name);
-      return known == null ? element : known.type();
+      StructField field = fields().get(name);
+      return field == null ? element : field.type();
     }
 
     /// Returns the path element of a member.
     PathElement pathElementOf(String name) {
-      StructField known = fields().get(name);
-      return known == null ? new FieldName(name) : known.element();
+      StructField field = fields().get(name);
+      return field == null ? new FieldName(name) : field.element();
     }
 
     /// Returns the value that a key field has if it is missing.
     Optional<Value> defaultOf(String name) {
-      StructField known = fields().get(name);
-      return known == null ? Optional.empty() : known.defaultValue();
+      StructField field = fields().get(name);
+      return field == null ? Optional.empty() : field.defaultValue();
     }
 
     private Map<String, StructField> fields() {
-      Map<String, StructField> known = fields;
-      if (known == null) {
-        known = fieldSupplier.get();
-        fields = known;
+      Map<String, StructField> loaded = fields;
+      if (loaded == null) {
+        loaded = fieldSupplier.get();
+        fields = loaded;
       }
-      return known;
+      return loaded;
     }
 
     @Override
@@ -206,7 +206,7 @@ public sealed interface TypeDef {
     /// @param atomic whether objects are replaced as a whole; lists always are
     public UntypedDef(boolean atomic) {
       this.map = MapDef.ofMembers(this, atomic);
-      this.list = new ListDef(this, true, List.of());
+      this.list = new ListDef(this, /* atomic= */ true, List.of());
     }
 
     /// Makes the type of values whose schema specifies members or items, but not the type.

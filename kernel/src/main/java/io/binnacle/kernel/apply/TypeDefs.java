@@ -5,8 +5,8 @@ import io.binnacle.kernel.apply.TypeDef.MapDef.StructField;
 import io.binnacle.kernel.schema.AnySchema;
 import io.binnacle.kernel.schema.Field;
 import io.binnacle.kernel.schema.JsonPresence;
-import io.binnacle.kernel.schema.ListSchema.ListType;
 import io.binnacle.kernel.schema.ListSchema;
+import io.binnacle.kernel.schema.ListSchema.ListType;
 import io.binnacle.kernel.schema.MapSchema;
 import io.binnacle.kernel.schema.ScalarSchema;
 import io.binnacle.kernel.schema.ScalarType;
@@ -29,11 +29,11 @@ public final class TypeDefs {
 
   /// For untyped values that are replaced as a whole, such as `RawExtension` (`__untyped_atomic_`
   /// upstream).
-  private final TypeDef untypedAtomic = new TypeDef.UntypedDef(true);
+  private final TypeDef untypedAtomic = new TypeDef.UntypedDef(/* atomic= */ true);
 
   /// For untyped values such as `JSON`, of which objects are merged by members and lists are
   /// replaced (`__untyped_deduced_` upstream).
-  private final TypeDef untypedDeduced = new TypeDef.UntypedDef(false);
+  private final TypeDef untypedDeduced = new TypeDef.UntypedDef(/* atomic= */ false);
 
   /// Returns the type of the objects that a schema describes.
   public VersionConverter.ObjectType objectType(StructSchema schema) {
@@ -47,16 +47,16 @@ public final class TypeDefs {
   }
 
   private Map<String, StructField> fields(StructSchema struct) {
-    Map<String, StructField> all = HashMap.newHashMap(struct.fields().size());
+    Map<String, StructField> fields = HashMap.newHashMap(struct.fields().size());
     for (Field field : struct.fields()) {
       TypeDef type =
           field.granular() && field.schema() instanceof StructSchema granular
-              ? TypeDef.MapDef.ofStruct(() -> fields(granular), false)
+              ? TypeDef.MapDef.ofStruct(() -> fields(granular), /* atomic= */ false)
               : of(field.schema());
-      all.put(
+      fields.put(
           field.name(), new StructField(new FieldName(field.name()), type, defaultValue(field)));
     }
-    return all;
+    return fields;
   }
 
   /// Returns the default that OpenAPI publishes: the one in the comments of the Go type, or the

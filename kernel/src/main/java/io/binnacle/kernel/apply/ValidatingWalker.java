@@ -34,12 +34,12 @@ final class ValidatingWalker {
 
   /// Returns the errors as one message; empty if the value is valid.
   static String errors(TypeDef type, Value value) {
-    return new ValidatingWalker(true).check(type, value);
+    return new ValidatingWalker(/* acceptsNulls= */ true).check(type, value);
   }
 
   /// Returns the errors of a value that a CEL expression created, where a null fits no type.
   static String errorsOfCelValue(TypeDef type, Value value) {
-    return new ValidatingWalker(false).check(type, value);
+    return new ValidatingWalker(/* acceptsNulls= */ false).check(type, value);
   }
 
   private String check(TypeDef type, Value value) {
@@ -86,7 +86,8 @@ final class ValidatingWalker {
     }
   }
 
-  /// Reports a null as CEL's own type, which structured-merge-diff does not know.
+  /// Reports a null in upstream's words: it passes CEL's null, which structured-merge-diff does not
+  /// recognize as one and prints in these forms.
   private void reportNull(TypeDef type) {
     report(
         switch (type) {

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Compares and formats values as package `value` of structured-merge-diff. Numbers are equal if
-/// their amounts are, whatever their notation. Values of different types are ordered: numbers,
-/// strings, booleans, lists, maps, null.
+/// Compares and formats values as the package `value` of structured-merge-diff does. Integers and
+/// floats of the same amount are equal. Values of different types are ordered: numbers, strings,
+/// booleans, lists, maps, null.
 final class Values {
   private Values() {}
 
@@ -133,7 +133,7 @@ final class Values {
   static String text(Value value) {
     return switch (value) {
       case NumberValue.IntegerNumber integer -> Long.toString(integer.number());
-      case NumberValue.FloatNumber floating -> GoFloat.text(floating.number());
+      case NumberValue.FloatNumber floating -> GoFloat.format(floating.number());
       case TextValue text -> FieldError.quote(text.text());
       case BoolValue flag -> Boolean.toString(flag.flag());
       case NullValue _ -> "null";

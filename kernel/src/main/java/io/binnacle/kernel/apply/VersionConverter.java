@@ -4,7 +4,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
 /// Converts objects of a kind between its served versions, as `merge.Converter` of
-/// structured-merge-diff. Server-side apply needs this, since each manager can own fields in
+/// structured-merge-diff does. Server-side apply needs this, since each manager can own fields in
 /// another version. Pure.
 public interface VersionConverter {
 

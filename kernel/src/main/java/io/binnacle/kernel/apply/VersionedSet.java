@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// The fields that a manager owns, named as in one API version (`fieldpath.VersionedSet` of
 /// structured-merge-diff). Immutable.
 final class VersionedSet {
-  static final VersionedSet EMPTY = new VersionedSet(FieldSet.EMPTY, "", false, null);
+  static final VersionedSet EMPTY =
+      new VersionedSet(FieldSet.EMPTY, "", /* isApplied= */ false, null);
 
   private final FieldSet fields;
   private final String apiVersion;
@@ -22,11 +23,11 @@ final class VersionedSet {
   }
 
   static VersionedSet forApply(FieldSet fields, String apiVersion) {
-    return of(fields, apiVersion, true);
+    return of(fields, apiVersion, /* isApplied= */ true);
   }
 
   static VersionedSet forUpdate(FieldSet fields, String apiVersion) {
-    return of(fields, apiVersion, false);
+    return of(fields, apiVersion, /* isApplied= */ false);
   }
 
   /// @param apiVersion the API version in which the fields have these names
@@ -63,11 +64,11 @@ final class VersionedSet {
   /// Returns the fields encoded as `FieldsV1`: in the form from which they were decoded, if there
   /// is one.
   ObjectValue fieldsV1() {
-    ObjectValue known = fieldsV1;
-    if (known == null) {
-      known = FieldsV1.encode(fields);
-      fieldsV1 = known;
+    ObjectValue encoded = fieldsV1;
+    if (encoded == null) {
+      encoded = FieldsV1.encode(fields);
+      fieldsV1 = encoded;
     }
-    return known;
+    return encoded;
   }
 }

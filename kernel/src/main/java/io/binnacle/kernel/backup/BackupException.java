@@ -21,13 +21,13 @@ public final class BackupException extends SpiException {
   }
 
   /// Returns the error for a damaged backup.
-  static IOException damaged(String what) {
-    return asIoException(new BackupException(ErrorKind.CORRUPT, what));
+  static IOException damaged(String message) {
+    return asIoException(new BackupException(ErrorKind.CORRUPT, message));
   }
 
   /// Returns the error for a key that is missing, not needed, wrong or malformed.
-  static BackupException keyError(String what) {
-    return new BackupException(ErrorKind.CALLER, what);
+  static BackupException keyError(String message) {
+    return new BackupException(ErrorKind.CALLER, message);
   }
 
   static IOException asIoException(BackupException failure) {

@@ -40,9 +40,9 @@ public record BackupHeader(Instant created, long revision, String store, String 
   ///
   /// @param encryption checks the key; empty for a backup that is not encrypted
   /// @param digest the SHA-256 of the header's bytes
-  record ParsedHeader(BackupHeader header, Optional<KeyProof> encryption, Bytes digest) {}
+  record ParsedHeader(BackupHeader header, Optional<KeyCheck> encryption, Bytes digest) {}
 
-  byte[] encode(Optional<KeyProof> encryption) throws IOException {
+  byte[] encode(Optional<KeyCheck> encryption) throws IOException {
     ByteArrayOutputStream rest = new ByteArrayOutputStream();
     DataOutputStream data = new DataOutputStream(rest);
     data.writeLong(created.toEpochMilli());
@@ -54,11 +54,14 @@ public record BackupHeader(Instant created, long revision, String store, String 
       data.write(encryption.get().salt().toArray());
       data.write(encryption.get().checkValue().toArray());
     }
-    ByteBuffer all = ByteBuffer.allocate(FIXED_BYTES + rest.size() + Integer.BYTES);
-    all.put(MAGIC).putShort((short) FORMAT_VERSION).putShort((short) (rest.size() + Integer.BYTES));
-    all.put(rest.toByteArray());
-    all.putInt(crc(all.array(), all.position()));
-    return all.array();
+    ByteBuffer encoded = ByteBuffer.allocate(FIXED_BYTES + rest.size() + Integer.BYTES);
+    encoded
+        .put(MAGIC)
+        .putShort((short) FORMAT_VERSION)
+        .putShort((short) (rest.size() + Integer.BYTES));
+    encoded.put(rest.toByteArray());
+    encoded.putInt(crc(encoded.array(), encoded.position()));
+    return encoded.array();
   }
 
   static ParsedHeader read(InputStream in, Sha256Checksum checksum) throws IOException {
@@ -104,7 +107,7 @@ public record BackupHeader(Instant created, long revision, String store, String 
     }
     return new ParsedHeader(
         header,
-        encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyProof.read(data)),
+        encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyCheck.read(data)),
         Sha256Checksum.sha256(whole));
   }
 

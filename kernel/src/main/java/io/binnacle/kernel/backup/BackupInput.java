@@ -45,16 +45,16 @@ public final class BackupInput extends InputStream {
       }
       return new FrameSeal.Plain(parsed.digest());
     }
-    KeyProof proof = parsed.encryption().get();
+    KeyCheck keyCheck = parsed.encryption().get();
     if (key.isEmpty()) {
       throw BackupException.asIoException(
           BackupException.keyError("it is encrypted; its key is needed"));
     }
-    if (!key.get().matches(proof)) {
+    if (!key.get().matches(keyCheck)) {
       throw BackupException.asIoException(
           BackupException.keyError("the key is not the one that it was encrypted with"));
     }
-    return new FrameSeal.Encrypted(parsed.digest(), key.get().contentKey(proof.salt()));
+    return new FrameSeal.Encrypted(parsed.digest(), key.get().contentKey(keyCheck.salt()));
   }
 
   public BackupHeader header() {

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.backup;
 
-import io.binnacle.kernel.file.ByteOrderMark;
 import io.binnacle.kernel.file.FileErrors;
+import io.binnacle.kernel.file.TextDecoder;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class BackupKey {
   private static final int LENGTH = 32;
   private static final String CONTENT_PURPOSE = "binnacle backup 1 content";
-  private static final String PROOF_PURPOSE = "binnacle backup 1 proof";
+  private static final String KEY_CHECK_PURPOSE = "binnacle backup 1 proof";
 
   private final SecretKey secret;
 
@@ -77,7 +77,7 @@ public final class BackupKey {
 
   /// Returns the text of a key file without byte order mark, white space and quotes.
   private static String text(byte[] content) {
-    return ByteOrderMark.decode(content, StandardCharsets.ISO_8859_1)
+    return TextDecoder.decode(content, StandardCharsets.ISO_8859_1)
         .replaceAll("\\s", "")
         .replaceAll("^([\"'])(.*)\\1$", "$2");
   }
@@ -111,18 +111,19 @@ public final class BackupKey {
     }
   }
 
-  KeyProof newProof(RandomGenerator random) {
-    byte[] salt = new byte[KeyProof.SALT_BYTES];
+  KeyCheck newKeyCheck(RandomGenerator random) {
+    byte[] salt = new byte[KeyCheck.SALT_BYTES];
     random.nextBytes(salt);
-    return new KeyProof(Bytes.wrap(salt), Bytes.wrap(checkValue(salt)));
+    return new KeyCheck(Bytes.wrap(salt), Bytes.wrap(checkValue(salt)));
   }
 
-  boolean matches(KeyProof proof) {
-    return MessageDigest.isEqual(checkValue(proof.salt().toArray()), proof.checkValue().toArray());
+  boolean matches(KeyCheck keyCheck) {
+    return MessageDigest.isEqual(
+        checkValue(keyCheck.salt().toArray()), keyCheck.checkValue().toArray());
   }
 
   private byte[] checkValue(byte[] salt) {
-    return derive(salt, PROOF_PURPOSE, KeyProof.CHECK_VALUE_BYTES);
+    return derive(salt, KEY_CHECK_PURPOSE, KeyCheck.CHECK_VALUE_BYTES);
   }
 
   /// Returns the key that encrypts the backup with this salt.

@@ -30,12 +30,12 @@ public final class BackupOutput extends OutputStream {
       OutputStream out, BackupHeader header, Optional<BackupKey> key, RandomGenerator random)
       throws IOException {
     this.out = out;
-    Optional<KeyProof> proof = key.map(known -> known.newProof(random));
-    byte[] encoded = header.encode(proof);
+    Optional<KeyCheck> keyCheck = key.map(known -> known.newKeyCheck(random));
+    byte[] encoded = header.encode(keyCheck);
     var digest = Sha256Checksum.sha256(encoded);
     this.seal =
-        key.isPresent() && proof.isPresent()
-            ? new FrameSeal.Encrypted(digest, key.get().contentKey(proof.get().salt()))
+        key.isPresent() && keyCheck.isPresent()
+            ? new FrameSeal.Encrypted(digest, key.get().contentKey(keyCheck.get().salt()))
             : new FrameSeal.Plain(digest);
     send(encoded);
   }

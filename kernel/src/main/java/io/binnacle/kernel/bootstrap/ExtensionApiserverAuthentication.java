@@ -14,16 +14,20 @@ import java.util.List;
 import java.util.Map;
 
 /// The ConfigMap `extension-apiserver-authentication`. Schedulers, controller managers and metrics
-/// servers read there by which certificates they recognize clients, and by which they recognize the
-/// API server, which names the user of a request in its headers.
+/// servers read from it which CAs sign the certificates of clients and of the API server, and in
+/// which headers the API server names the user of a request.
 ///
-/// @param clientAuthority the certificate of the CA that signs client certificates, as PEM
+/// @param clientAuthorities the certificates of the CAs that sign client certificates, each as PEM
 /// @param frontProxyAuthority the certificate of the CA that signs the API server's certificate for
 ///   the servers of aggregated APIs, as PEM
-public record ExtensionApiserverAuthentication(String clientAuthority, String frontProxyAuthority)
-    implements BootstrapObjects {
+public record ExtensionApiserverAuthentication(
+    List<String> clientAuthorities, String frontProxyAuthority) implements BootstrapObjects {
   private static final String CLIENT_AUTHORITY = "client-ca-file";
   private static final String FRONT_PROXY_AUTHORITY = "requestheader-client-ca-file";
+
+  public ExtensionApiserverAuthentication {
+    clientAuthorities = List.copyOf(clientAuthorities);
+  }
 
   /// The entries that are lists, each with the name that this server uses.
   private static final List<Map.Entry<String, String>> NAMES =
@@ -37,21 +41,24 @@ public record ExtensionApiserverAuthentication(String clientAuthority, String fr
   @Override
   public List<ObjectValue> bootstrapObjects() {
     return List.of(
-        withOurs(
+        withOwnEntries(
             SystemConfigMap.of(
                 "extension-apiserver-authentication",
                 CLIENT_AUTHORITY,
-                Value.of(clientAuthority))));
+                Value.of(clientAuthorities.getFirst()))));
   }
 
-  /// Adds this server's CAs and names. The existing ones stay, since other servers may have others.
+  /// Adds this server's CAs and names. Existing ones stay, since they may belong to other servers.
   @Override
   public ObjectValue reconcile(ObjectValue wanted, ObjectValue existing) {
-    return withOurs(existing);
+    return withOwnEntries(existing);
   }
 
-  private ObjectValue withOurs(ObjectValue configMap) {
-    ObjectValue result = withAuthority(configMap, CLIENT_AUTHORITY, clientAuthority);
+  private ObjectValue withOwnEntries(ObjectValue configMap) {
+    ObjectValue result = configMap;
+    for (String authority : clientAuthorities) {
+      result = withAuthority(result, CLIENT_AUTHORITY, authority);
+    }
     result = withAuthority(result, FRONT_PROXY_AUTHORITY, frontProxyAuthority);
     for (Map.Entry<String, String> entry : NAMES) {
       result = withName(result, entry.getKey(), entry.getValue());

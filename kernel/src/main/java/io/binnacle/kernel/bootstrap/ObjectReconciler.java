@@ -16,7 +16,6 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,16 +106,17 @@ public final class ObjectReconciler {
     long deadline = System.nanoTime() + CONFLICT_TIMEOUT.toNanos();
     boolean logged = false;
     while (true) {
-      Response answer = createOrUpdate(object, source);
-      if (isRefusedByWebhook(answer)) {
-        // The server must start with a broken webhook, or its configuration could not be removed.
+      Response response = createOrUpdate(object, source);
+      if (isRefusedByWebhook(response)) {
+        // The server must start even with a broken webhook. Otherwise the webhook's configuration
+        // could not be removed.
         LOG.atError()
             .addKeyValue("object", path(object))
-            .addKeyValue("cause", text(answer))
+            .addKeyValue("cause", text(response))
             .log("cannot create or update a required object: an admission webhook prevents it");
         return;
       }
-      switch (answer.status()) {
+      switch (response.status()) {
         case 200, 201 -> {
           return;
         }
@@ -124,10 +124,11 @@ public final class ObjectReconciler {
           // The store has no quorum: wait for as long as it takes.
         }
         case 507 -> {
-          // The server must start with a full store, or nothing could be deleted from it.
+          // The server must start even with a full store. Otherwise nothing could be deleted from
+          // it.
           LOG.atError()
               .addKeyValue("object", path(object))
-              .addKeyValue("cause", text(answer))
+              .addKeyValue("cause", text(response))
               .log("cannot create or update a required object: the store is full");
           return;
         }
@@ -135,25 +136,25 @@ public final class ObjectReconciler {
         // just created this Service.
         case 409, 422 -> {
           if (System.nanoTime() - deadline >= 0) {
-            throw refused(answer, path(object));
+            throw refused(response, path(object));
           }
           if (!logged) {
             logged = true;
             LOG.atInfo()
                 .addKeyValue("object", path(object))
-                .addKeyValue("answer", text(answer))
+                .addKeyValue("answer", text(response))
                 .log("cannot create a required object yet; another server may be creating it");
           }
         }
-        default -> throw refused(answer, path(object));
+        default -> throw refused(response, path(object));
       }
       Thread.sleep(PAUSE);
     }
   }
 
   /// Whether a webhook refused the request or could not be called.
-  private static boolean isRefusedByWebhook(Response answer) {
-    return answer.status() / 100 != 2 && text(answer).contains("webhook \"");
+  private static boolean isRefusedByWebhook(Response response) {
+    return response.status() / 100 != 2 && text(response).contains("webhook \"");
   }
 
   /// Creates or updates the objects, without waiting.
@@ -161,12 +162,12 @@ public final class ObjectReconciler {
   /// @return the error; empty when all succeeded
   public Optional<String> tryReconcile(BootstrapObjects source) throws SpiException {
     for (ObjectValue object : source.bootstrapObjects()) {
-      Response answer = createOrUpdate(object, source);
-      for (int attempts = 1; attempts < MAX_ATTEMPTS && answer.status() == 409; attempts++) {
-        answer = createOrUpdate(object, source);
+      Response response = createOrUpdate(object, source);
+      for (int attempts = 1; attempts < MAX_ATTEMPTS && response.status() == 409; attempts++) {
+        response = createOrUpdate(object, source);
       }
-      if (answer.status() / 100 != 2) {
-        return Optional.of(text(answer));
+      if (response.status() / 100 != 2) {
+        return Optional.of(text(response));
       }
     }
     return Optional.empty();
@@ -180,11 +181,11 @@ public final class ObjectReconciler {
         ObjectValue.of(
             "resourceVersion", Value.of(object.text("metadata", "resourceVersion").orElse("")));
     byte[] options = JsonWriter.write(ObjectValue.of("preconditions", version));
-    Response answer = send("DELETE", path(withType), () -> options);
-    int status = answer.status();
+    Response response = send("DELETE", path(withType), () -> options);
+    int status = response.status();
     // 404: another server has deleted it. 409: it was changed, and is kept.
     if (status / 100 != 2 && status != 404 && status != 409) {
-      throw refused(answer, path(withType));
+      throw refused(response, path(withType));
     }
   }
 
@@ -315,10 +316,6 @@ public final class ObjectReconciler {
   }
 
   private static byte[] body(Response response) {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    if (response instanceof Response.Content content) {
-      content.chunks().forEach(body::writeBytes);
-    }
-    return body.toByteArray();
+    return response instanceof Response.Content content ? content.body().toArray() : new byte[0];
   }
 }

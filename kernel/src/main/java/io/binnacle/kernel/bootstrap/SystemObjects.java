@@ -22,6 +22,20 @@ public record SystemObjects(String serviceAddress, int securePort) implements Bo
 
   @Override
   public List<ObjectValue> bootstrapObjects() {
+    List<ObjectValue> objects = new ArrayList<>(ofFile());
+    objects.add(kubernetesService());
+    return objects;
+  }
+
+  @Override
+  public ObjectValue reconcile(ObjectValue wanted, ObjectValue existing) {
+    return FlowControlObjects.isOne(wanted)
+        ? new FlowControlObjects().reconcile(wanted, existing)
+        : existing;
+  }
+
+  /// The objects of `objects.yaml`.
+  static List<ObjectValue> ofFile() {
     List<ObjectValue> objects = new ArrayList<>();
     if (readFile() instanceof ListValue list) {
       for (Value item : list) {
@@ -30,7 +44,6 @@ public record SystemObjects(String serviceAddress, int securePort) implements Bo
         }
       }
     }
-    objects.add(kubernetesService());
     return objects;
   }
 

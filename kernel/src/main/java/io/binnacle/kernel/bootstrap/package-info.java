@@ -1,4 +1,4 @@
-/// What exists in every cluster after its start.
+/// Creates the objects that must exist in every cluster.
 @NullMarked
 package io.binnacle.kernel.bootstrap;
 

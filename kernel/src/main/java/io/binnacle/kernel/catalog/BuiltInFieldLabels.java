@@ -93,12 +93,12 @@ final class BuiltInFieldLabels {
     if (key.equals("batch/v1/Job")) {
       return fieldOfJob(label);
     }
-    FieldLabels known = BY_KIND.get(key);
-    if (known != null) {
-      if (known.labels().contains(label)) {
+    FieldLabels fieldLabels = BY_KIND.get(key);
+    if (fieldLabels != null) {
+      if (fieldLabels.labels().contains(label)) {
         return label;
       }
-      throw ApiErrors.badRequest(known.refusal() + label);
+      throw ApiErrors.badRequest(fieldLabels.refusal() + label);
     }
     if (label.equals("metadata.name") || label.equals("metadata.namespace")) {
       return label;
@@ -106,7 +106,8 @@ final class BuiltInFieldLabels {
     throw ApiErrors.badRequest(
         "\""
             + label
-            + "\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\"");
+            + "\" is not a known field selector: only \"metadata.name\","
+            + " \"metadata.namespace\"");
   }
 
   private static String fieldOfJob(String label) {

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.catalog;
 
+import io.binnacle.kernel.conversion.BuiltInConversions;
 import io.binnacle.kernel.conversion.Conversion;
-import io.binnacle.kernel.conversion.Conversions;
 import io.binnacle.kernel.defaults.BuiltInDefaults;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
@@ -25,7 +25,6 @@ import io.binnacle.kernel.validation.FinalizerRules;
 import io.binnacle.kernel.validation.MetadataRules;
 import io.binnacle.kernel.validation.MetadataUpdateRules;
 import io.binnacle.kernel.warning.BuiltInWarnings;
-import io.binnacle.kernel.warning.UnenforcedKindWarnings;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -34,8 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A built-in resource in one of its versions. Takes its strategy, defaults, validation and so on
-/// from the tables in the packages of these names.
+/// A built-in resource in one of its versions. Its strategy, defaults, validation and so on come
+/// from the tables in the packages `strategy`, `defaults`, `validation` and others.
 final class BuiltInResource implements ServedResource {
   /// The warnings for deprecated resources.
   private static final Map<String, String> DEPRECATIONS =
@@ -83,7 +82,7 @@ final class BuiltInResource implements ServedResource {
     this.defaults = tables.defaults();
     this.storageRoundTrip = new StorageRoundTrip(definition.address().group(), schema);
     this.equality = new SemanticEquality(schema);
-    this.conversion = Conversions.of(definition.address());
+    this.conversion = BuiltInConversions.of(definition.address());
     this.tablePrinter = tables.printers().printer(name);
     this.scalePrinter = tables.printers().printer("scale");
     this.storageConversion =
@@ -117,7 +116,7 @@ final class BuiltInResource implements ServedResource {
   }
 
   @Override
-  public Optional<ObjectValue> customResourceDefinition() {
+  public Optional<StoredDefinition> customResourceDefinition() {
     return Optional.empty();
   }
 
@@ -242,11 +241,6 @@ final class BuiltInResource implements ServedResource {
   public List<String> updateWarnings(ObjectUpdate update) {
     return BuiltInWarnings.onUpdate(
         name, update.subresource(), update.object(), update.comparable());
-  }
-
-  @Override
-  public List<String> unenforcedWarnings(ObjectValue object) {
-    return UnenforcedKindWarnings.of(name, object);
   }
 
   @Override

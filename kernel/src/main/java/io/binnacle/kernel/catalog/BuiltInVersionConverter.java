@@ -12,14 +12,14 @@ import java.util.Optional;
 /// in each, as upstream.
 final class BuiltInVersionConverter implements VersionConverter {
   private final BuiltInResource resource;
-  private final Map<GroupVersionKind, BuiltInResource> all;
+  private final Map<GroupVersionKind, BuiltInResource> byKind;
   private final ObjectType type;
 
   /// @param resource the resource in the version of the request's path, which most objects have
-  /// @param all the built-in resources by kind
-  BuiltInVersionConverter(BuiltInResource resource, Map<GroupVersionKind, BuiltInResource> all) {
+  /// @param byKind the built-in resources by kind
+  BuiltInVersionConverter(BuiltInResource resource, Map<GroupVersionKind, BuiltInResource> byKind) {
     this.resource = resource;
-    this.all = all;
+    this.byKind = byKind;
     this.type = type(resource);
   }
 
@@ -54,7 +54,7 @@ final class BuiltInVersionConverter implements VersionConverter {
   private Optional<BuiltInResource> resourceIn(String apiVersion) {
     GroupVersionKind kind = GroupVersionKind.of(apiVersion, resource.definition().kind().kind());
     return kind.group().equals(resource.definition().kind().group())
-        ? Optional.ofNullable(all.get(kind))
+        ? Optional.ofNullable(byKind.get(kind))
             .filter(other -> other.storageAddress().equals(resource.storageAddress()))
         : Optional.empty();
   }

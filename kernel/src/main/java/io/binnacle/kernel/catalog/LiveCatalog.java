@@ -39,7 +39,7 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
   }
 
   /// Replaces the custom resources.
-  public void serve(Collection<? extends ServedResource> customResources) {
+  public void replaceCustomResources(Collection<? extends ServedResource> customResources) {
     current.updateAndGet(catalog -> catalog.withCustomResources(customResources));
     listeners.forEach(Runnable::run);
   }

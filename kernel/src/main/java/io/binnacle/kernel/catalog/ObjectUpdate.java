@@ -7,8 +7,8 @@ import io.binnacle.spi.value.ObjectValue;
 /// @param subresource the subresource that the request writes; empty for the object itself
 /// @param object the object after the update
 /// @param shown the object as error messages print it
-/// @param comparable the stored object, for comparisons with the changed one: equal values are
-///   written alike, such as `1000m` for `1` if the changed object has `1000m`
+/// @param comparable the stored object in the notation of the changed one, so that the two can be
+///   compared: `1` becomes `1000m` where the changed object has `1000m`
 /// @param old the stored object
 public record ObjectUpdate(
     String subresource,

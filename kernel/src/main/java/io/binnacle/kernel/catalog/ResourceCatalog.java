@@ -66,14 +66,23 @@ public final class ResourceCatalog {
     byGroup.forEach((group, versions) -> groups.put(group, List.copyOf(versions.keySet())));
   }
 
-  /// Returns the catalog of the built-in resources. Reads their tables from files in the jar, so
-  /// call it once.
+  /// Made on first use: all servers in a process share it.
+  private static final class BuiltIn {
+    static final ResourceCatalog CATALOG = readBuiltIn();
+  }
+
+  /// Returns the catalog of the built-in resources.
   public static ResourceCatalog builtIn() {
+    return BuiltIn.CATALOG;
+  }
+
+  /// Reads the tables of the built-in resources from files in the jar.
+  private static ResourceCatalog readBuiltIn() {
     List<ResourceDefinition> definitions = BuiltInResourceDefinitions.all();
     Map<GroupVersionKind, BuiltInResource> byKind = new HashMap<>();
     BuiltInResource.Tables tables =
         new BuiltInResource.Tables(
-            new BuiltInStrategies(ServiceAddressRules::faults),
+            new BuiltInStrategies(ServiceAddressRules::errors),
             new BuiltInDefaults(),
             BuiltInPrinterColumns.printers(),
             definitions.stream()

@@ -32,9 +32,9 @@ public interface ServedResource {
   GroupVersionKind storageKind();
 
   /// Returns the CustomResourceDefinition; empty for built-in resources.
-  Optional<ObjectValue> customResourceDefinition();
+  Optional<StoredDefinition> customResourceDefinition();
 
-  /// Returns what is particular to the kind when its objects are written.
+  /// Returns the rules for writing objects that are particular to the kind.
   Strategy strategy();
 
   /// Returns the Go type of its objects; empty for custom resources, which have no protobuf format
@@ -65,8 +65,8 @@ public interface ServedResource {
   /// empty values.
   ObjectValue afterStorage(ObjectValue object);
 
-  /// Returns the stored object, for comparisons with a changed one: equal values are written alike,
-  /// such as `1000m` for `1` if the changed object has `1000m`.
+  /// Returns the stored object in the notation of a changed one, so that the two can be compared:
+  /// `1` becomes `1000m` where the changed object has `1000m`.
   ///
   /// @param changeable the part of the changed object that the request may change
   ObjectValue alignNotation(ObjectValue stored, ObjectValue changeable);
@@ -97,14 +97,11 @@ public interface ServedResource {
   /// Returns warnings about valid but questionable values in a changed object.
   List<String> updateWarnings(ObjectUpdate update);
 
-  /// Returns warnings about fields and kinds that this server stores but does not enforce.
-  List<String> unenforcedWarnings(ObjectValue object);
-
   /// Returns the warning for every request; empty if the version is not deprecated.
   Optional<String> deprecationWarning();
 
-  /// Returns what performs server-side apply and tracks the owners of fields, for the resource and
-  /// its subresources.
+  /// Returns the field managers of the resource and its subresources, which perform server-side
+  /// apply and track the owners of fields.
   FieldManagers fieldManagers();
 
   /// Returns the printer of `kubectl get`.

@@ -36,14 +36,18 @@ public record AdmissionVariables(
 
   /// Returns the variables of the `matchConditions` of a webhook.
   public static AdmissionVariables ofWebhook() {
-    return ofPolicy(false);
+    return ofPolicy(/* hasParams= */ false);
   }
 
   /// Returns the variables of the `matchConditions` of a policy, which cannot use `variables`.
   ///
   /// @param hasParams whether the policy has a `paramKind`
   public static AdmissionVariables ofPolicy(boolean hasParams) {
-    return new AdmissionVariables(hasParams, true, false, new PolicyVariables.Undeclared());
+    return new AdmissionVariables(
+        hasParams,
+        /* hasAuthorizer= */ true,
+        /* hasPatchTypes= */ false,
+        new PolicyVariables.Undeclared());
   }
 
   /// Returns these variables with those that the policy defines.
@@ -53,22 +57,23 @@ public record AdmissionVariables(
 
   /// Returns these variables for an expression that creates a patch.
   public AdmissionVariables forPatches() {
-    return new AdmissionVariables(hasParams, hasAuthorizer, true, variables);
+    return new AdmissionVariables(hasParams, hasAuthorizer, /* hasPatchTypes= */ true, variables);
   }
 
   /// Returns these variables without `authorizer`.
   public AdmissionVariables withoutAuthorizer() {
-    return new AdmissionVariables(hasParams, false, hasPatchTypes, variables);
+    return new AdmissionVariables(hasParams, /* hasAuthorizer= */ false, hasPatchTypes, variables);
   }
 
   /// Returns the environment to compile expressions in.
   public Environment environment() {
-    Map<String, DeclaredType> all = declarations(ScalarTypes.DYN, ScalarTypes.DYN);
+    Map<String, DeclaredType> declarations = declarations(ScalarTypes.DYN, ScalarTypes.DYN);
     if (hasAuthorizer) {
-      all.put("authorizer.requestResource", simpleType("kubernetes.authorization.ResourceCheck"));
+      declarations.put(
+          "authorizer.requestResource", simpleType("kubernetes.authorization.ResourceCheck"));
     }
     return Environment.of(
-        all, hasPatchTypes ? Environment.Extra.PATCH_TYPES : Environment.Extra.NONE);
+        declarations, hasPatchTypes ? Environment.Extra.PATCH_TYPES : Environment.Extra.NONE);
   }
 
   /// Returns the environment to check expressions in for objects of one kind. Like upstream's, it
@@ -81,21 +86,21 @@ public record AdmissionVariables(
   }
 
   private Map<String, DeclaredType> declarations(DeclaredType object, DeclaredType params) {
-    Map<String, DeclaredType> all = new HashMap<>();
-    all.put("object", object);
-    all.put("oldObject", object);
-    all.put("namespaceObject", NAMESPACE);
-    all.put("request", REQUEST);
+    Map<String, DeclaredType> declarations = new HashMap<>();
+    declarations.put("object", object);
+    declarations.put("oldObject", object);
+    declarations.put("namespaceObject", NAMESPACE);
+    declarations.put("request", REQUEST);
     if (hasAuthorizer) {
-      all.put("authorizer", simpleType("kubernetes.authorization.Authorizer"));
+      declarations.put("authorizer", simpleType("kubernetes.authorization.Authorizer"));
     }
     if (hasParams) {
-      all.put("params", params);
+      declarations.put("params", params);
     }
     if (variables instanceof PolicyVariables.Declared(Map<String, DeclaredType> types)) {
-      all.put("variables", DeclaredType.ObjectType.of("kubernetes.variables", types));
+      declarations.put("variables", DeclaredType.ObjectType.of("kubernetes.variables", types));
     }
-    return all;
+    return declarations;
   }
 
   private static DeclaredType simpleType(String type) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Estimates the costs of calls to the functions of Kubernetes' CEL libraries, as upstream's
-/// `library.CostEstimator`. The costs at run time are in `step.ActualCallCosts`.
+/// `library.CostEstimator` does. The costs at run time are in `step.ActualCallCosts`.
 ///
 /// @param sizes the estimated sizes of values
 record CallCostEstimator(SizeEstimates sizes) {

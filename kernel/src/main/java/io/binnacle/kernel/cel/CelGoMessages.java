@@ -46,19 +46,19 @@ final class CelGoMessages {
   private CelGoMessages() {}
 
   /// Returns the errors of parsing an expression.
-  static List<ErrorListing.Fault> syntaxFaults(String text, List<CelIssue> issues) {
-    List<ErrorListing.Fault> faults = new ArrayList<>(SyntaxErrors.of(text));
+  static List<ErrorListing.LocatedError> syntaxErrors(String text, List<CelIssue> issues) {
+    List<ErrorListing.LocatedError> errors = new ArrayList<>(SyntaxErrors.of(text));
     for (CelIssue issue : issues) {
       String message = issue.getMessage();
       if (TOO_DEEP.matcher(message).matches()) {
-        if (faults.stream().noneMatch(fault -> fault.line() < 0)) {
-          faults.add(ErrorListing.Fault.withoutPosition("max recursion depth exceeded"));
+        if (errors.stream().noneMatch(error -> error.line() < 0)) {
+          errors.add(ErrorListing.LocatedError.withoutPosition("max recursion depth exceeded"));
         }
       } else if (!SYNTAX_ERROR.matcher(message).matches()) {
-        faults.add(fault(issue, message(text, issue)));
+        errors.add(error(issue, message(text, issue)));
       }
     }
-    return faults;
+    return errors;
   }
 
   private static String message(String text, CelIssue issue) {
@@ -78,15 +78,16 @@ final class CelGoMessages {
     return integer.group(2).isEmpty() ? "invalid int literal" : "invalid uint literal";
   }
 
-  private static ErrorListing.Fault fault(CelIssue issue, String message) {
+  private static ErrorListing.LocatedError error(CelIssue issue, String message) {
     CelSourceLocation location = issue.getSourceLocation();
     return CelSourceLocation.NONE.equals(location)
-        ? ErrorListing.Fault.withoutPosition(message)
-        : new ErrorListing.Fault(location.getLine(), location.getColumn(), message);
+        ? ErrorListing.LocatedError.withoutPosition(message)
+        : new ErrorListing.LocatedError(location.getLine(), location.getColumn(), message);
   }
 
   /// Returns the errors of checking the types of an expression.
-  static List<ErrorListing.Fault> typeFaults(List<CelIssue> issues, CelAbstractSyntaxTree tree) {
+  static List<ErrorListing.LocatedError> typeErrors(
+      List<CelIssue> issues, CelAbstractSyntaxTree tree) {
     Map<Long, CelExpr> byId = ExpressionTrees.byId(tree.getExpr());
     Set<Long> hidden = new HashSet<>();
     for (CelIssue issue : issues) {
@@ -98,7 +99,7 @@ final class CelGoMessages {
             .forEach(part -> ExpressionTrees.walk(part, inner -> hidden.add(inner.id())));
       }
     }
-    List<ErrorListing.Fault> faults = new ArrayList<>();
+    List<ErrorListing.LocatedError> errors = new ArrayList<>();
     for (CelIssue issue : issues) {
       String message = issue.getMessage();
       if (hidden.contains(issue.getExprId())) {
@@ -110,20 +111,20 @@ final class CelGoMessages {
       if (overload.matches()) {
         CelExpr call = byId.get(issue.getExprId());
         if (call != null && Set.of("_&&_", "_||_").contains(overload.group(2))) {
-          faults.addAll(
+          errors.addAll(
               nonBooleanOperands(
                   call, TypeText.split(withoutParentheses(overload.group(3))), tree));
         } else {
           String unknownAsDyn = TYPE_VARIABLE.matcher(overload.group(1)).replaceAll("dyn");
-          faults.add(fault(issue, withCelGoTypes(unknownAsDyn)));
+          errors.add(error(issue, withCelGoTypes(unknownAsDyn)));
         }
       } else if (unresolved.matches()) {
-        faults.add(fault(issue, "unexpected failed resolution of '" + unresolved.group(1) + "'"));
+        errors.add(error(issue, "unexpected failed resolution of '" + unresolved.group(1) + "'"));
       } else if (!UNRESOLVED_FIELD_TYPE.matcher(message).matches()) {
-        faults.add(fault(issue, withCelGoTypes(message)));
+        errors.add(error(issue, withCelGoTypes(message)));
       }
     }
-    return faults;
+    return errors;
   }
 
   private static boolean isUndeclared(CelIssue issue) {
@@ -135,19 +136,19 @@ final class CelGoMessages {
   }
 
   /// Returns an error for each operand of a logical operator that is not a boolean.
-  private static List<ErrorListing.Fault> nonBooleanOperands(
+  private static List<ErrorListing.LocatedError> nonBooleanOperands(
       CelExpr call, List<String> types, CelAbstractSyntaxTree tree) {
-    List<ErrorListing.Fault> faults = new ArrayList<>();
+    List<ErrorListing.LocatedError> errors = new ArrayList<>();
     for (int i = 0; i < types.size(); i++) {
       if (!ACCEPTED_AS_BOOL.contains(types.get(i))) {
-        faults.add(
-            ExpressionTrees.fault(
+        errors.add(
+            ExpressionTrees.error(
                 tree,
                 call.call().args().get(i),
                 withCelGoTypes("expected type 'bool' but found '" + types.get(i) + "'")));
       }
     }
-    return faults;
+    return errors;
   }
 
   /// Replaces the names of types in a message by those of cel-go.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// An argument or the receiver of a call whose cost is estimated, as `checker.AstNode` of cel-go.
+/// An argument or the receiver of a call whose cost is estimated (`checker.AstNode` in cel-go).
 ///
 /// @param path the path of the value from a variable; empty if it has none
 /// @param expression the expression; empty if the node stands for the elements of a list

@@ -130,30 +130,30 @@ public final class Environment {
     CelParser parser = extra == Extra.BIND_MACRO ? PARSER_WITH_BIND : PARSER;
     CelValidationResult parsed = parser.parse(text, "<input>");
     if (parsed.hasError()) {
-      return refused(text, CelGoMessages.syntaxFaults(text, parsed.getErrors()));
+      return refused(text, CelGoMessages.syntaxErrors(text, parsed.getErrors()));
     }
     try {
       CelAbstractSyntaxTree raw = parsed.getAst();
-      List<ErrorListing.Fault> faults = LiteralChecks.tooLargeFloats(raw);
-      if (!faults.isEmpty()) {
-        return refused(text, faults);
+      List<ErrorListing.LocatedError> errors = LiteralChecks.tooLargeFloats(raw);
+      if (!errors.isEmpty()) {
+        return refused(text, errors);
       }
       CelValidationResult checked = checker(text, raw).check(raw);
       if (checked.hasError()) {
-        return refused(text, CelGoMessages.typeFaults(checked.getErrors(), raw));
+        return refused(text, CelGoMessages.typeErrors(checked.getErrors(), raw));
       }
       CelAbstractSyntaxTree tree = checked.getAst();
-      faults = LiteralChecks.faults(tree);
-      return faults.isEmpty()
+      errors = LiteralChecks.errors(tree);
+      return errors.isEmpty()
           ? new Compilation.Compiled(new Program(tree, variables))
-          : refused(text, faults);
+          : refused(text, errors);
     } catch (CelValidationException impossible) {
       throw new IllegalStateException("no errors, but no syntax tree either", impossible);
     }
   }
 
-  private static Compilation refused(String text, List<ErrorListing.Fault> faults) {
-    return new Compilation.Refused(ErrorListing.of(text, faults));
+  private static Compilation refused(String text, List<ErrorListing.LocatedError> errors) {
+    return new Compilation.Refused(ErrorListing.of(text, errors));
   }
 
   /// Converts a type for the type checker.
@@ -194,19 +194,19 @@ public final class Environment {
 
   /// Finds the object types of variables and of patches for the type checker.
   ///
-  /// @param known the object types in the types of the variables
+  /// @param declared the object types in the types of the variables
   /// @param identifiers the identifiers in the expression; empty if it cannot create a patch
   @SuppressWarnings("Immutable")
-  private record ObjectTypes(Map<String, CelType> known, Set<String> identifiers)
+  private record ObjectTypes(Map<String, CelType> declared, Set<String> identifiers)
       implements CelTypeProvider {
     @Override
     public ImmutableCollection<CelType> types() {
-      return ImmutableList.copyOf(known.values());
+      return ImmutableList.copyOf(declared.values());
     }
 
     @Override
     public Optional<CelType> findType(String name) {
-      CelType type = known.get(name);
+      CelType type = declared.get(name);
       return type == null && !identifiers.isEmpty()
           ? MutationTypes.find(name, identifiers)
           : Optional.ofNullable(type);

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Estimates the cost of evaluating an expression from the possible sizes of its variables, as
-/// `checker.Cost` of cel-go with the costs of Kubernetes' functions. Each instance estimates one
-/// expression.
+/// `checker.Cost` of cel-go does with the costs of Kubernetes' functions. Each instance estimates
+/// one expression.
 final class ExpressionCostEstimator {
   private static final Range NEW_LIST = Range.exactly(10);
   private static final Range NEW_MAP = Range.exactly(30);
@@ -51,7 +51,8 @@ final class ExpressionCostEstimator {
   private final CallCostEstimator callEstimator;
   private final Map<String, Deque<Local>> locals = new HashMap<>();
 
-  // What is known so far of the values of the expression's parts, by the ids of the parts.
+  // The paths and sizes found so far for the values of the expression's parts, by the ids of the
+  // parts.
   private final Map<Long, List<String>> paths = new HashMap<>();
   private final Map<Long, Range> knownSizes = new HashMap<>();
   private final Map<Long, Entries> entries = new HashMap<>();
@@ -257,7 +258,7 @@ final class ExpressionCostEstimator {
       cost = cost.plus(cost(item));
       element = element.union(size(item).orElse(Range.UNKNOWN));
     }
-    entries.put(e.id(), new Entries(true, Range.ONE, element));
+    entries.put(e.id(), new Entries(/* isList= */ true, Range.ONE, element));
     return cost;
   }
 
@@ -270,7 +271,7 @@ final class ExpressionCostEstimator {
       key = key.union(size(entry.key()).orElse(Range.UNKNOWN));
       value = value.union(size(entry.value()).orElse(Range.UNKNOWN));
     }
-    entries.put(e.id(), new Entries(false, key, value));
+    entries.put(e.id(), new Entries(/* isList= */ false, key, value));
     return cost;
   }
 
@@ -300,7 +301,7 @@ final class ExpressionCostEstimator {
     boolean isList = isList(fold.iterRange());
     push(fold.iterVar(), loopVariable(fold.iterRange(), isList && !hasTwoVariables, isList));
     if (hasTwoVariables) {
-      push(fold.iterVar2(), loopVariable(fold.iterRange(), true, isList));
+      push(fold.iterVar2(), loopVariable(fold.iterRange(), /* isValue= */ true, isList));
     }
     Range iterationCost = cost(fold.loopCondition()).plus(cost(fold.loopStep()));
     pop(fold.iterVar());

@@ -77,7 +77,7 @@ final class ExpressionTrees {
   }
 
   /// Makes an error with the position of a part of an expression.
-  static ErrorListing.Fault fault(CelAbstractSyntaxTree tree, CelExpr part, String message) {
+  static ErrorListing.LocatedError error(CelAbstractSyntaxTree tree, CelExpr part, String message) {
     CelSource source = tree.getSource();
     Integer offset = source.getPositionsMap().get(part.id());
     if (offset != null && isNegativeNumber(part)) {
@@ -92,8 +92,8 @@ final class ExpressionTrees {
             ? CelSourceLocation.NONE
             : source.getOffsetLocation(offset).orElse(CelSourceLocation.NONE);
     return CelSourceLocation.NONE.equals(location)
-        ? ErrorListing.Fault.withoutPosition(message)
-        : new ErrorListing.Fault(location.getLine(), location.getColumn(), message);
+        ? ErrorListing.LocatedError.withoutPosition(message)
+        : new ErrorListing.LocatedError(location.getLine(), location.getColumn(), message);
   }
 
   private static boolean isNegativeNumber(CelExpr part) {

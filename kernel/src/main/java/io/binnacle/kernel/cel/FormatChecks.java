@@ -5,16 +5,16 @@ import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
+import io.binnacle.kernel.cel.library.FormatClauses;
 import io.binnacle.kernel.cel.library.FormatClauses.Clause;
 import io.binnacle.kernel.cel.library.FormatClauses.FormatException;
-import io.binnacle.kernel.cel.library.FormatClauses;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Checks a call of `format` whose format string is a literal, as cel-go's `stringFormatValidator`:
-/// the static type of each argument must fit its clause, such as `%d`. Each instance checks one
-/// call.
+/// Checks a call of `format` whose format string is a literal, as cel-go's `stringFormatValidator`
+/// does: the static type of each argument must fit its clause, such as `%d`. Each instance checks
+/// one call.
 final class FormatChecks implements FormatClauses.Arguments {
   private static final Set<CelKind> PRINTABLE =
       Set.of(
@@ -36,17 +36,17 @@ final class FormatChecks implements FormatClauses.Arguments {
   private int usedArguments;
 
   /// The part of the call to which an error belongs.
-  private CelExpr faultyPart;
+  private CelExpr invalidPart;
 
   private FormatChecks(CelAbstractSyntaxTree tree, CelExpr call, List<CelExpr> arguments) {
     this.tree = tree;
     this.arguments = arguments;
-    faultyPart = call;
+    invalidPart = call;
   }
 
   /// Returns the error of a call of `format`. Empty if there is none, or if the format string or
   /// the list of arguments is not a literal.
-  static Optional<ErrorListing.Fault> fault(CelAbstractSyntaxTree tree, CelExpr e) {
+  static Optional<ErrorListing.LocatedError> error(CelAbstractSyntaxTree tree, CelExpr e) {
     CelExpr.CelCall call = e.call();
     boolean isLiteral =
         call.target()
@@ -74,7 +74,7 @@ final class FormatChecks implements FormatClauses.Arguments {
     } catch (FormatException malformed) {
       message = String.valueOf(malformed.getMessage());
     }
-    return Optional.of(ExpressionTrees.fault(tree, checks.faultyPart, message));
+    return Optional.of(ExpressionTrees.error(tree, checks.invalidPart, message));
   }
 
   @Override
@@ -122,7 +122,7 @@ final class FormatChecks implements FormatClauses.Arguments {
   private void check(CelExpr argument, char verb, Set<CelKind> kinds) throws FormatException {
     CelType type = tree.getType(argument.id()).orElseThrow();
     if (type.kind() != CelKind.DYN && !kinds.contains(type.kind())) {
-      faultyPart = argument;
+      invalidPart = argument;
       throw FormatClauses.wrongType(verb, TypeText.erasedName(type));
     }
   }

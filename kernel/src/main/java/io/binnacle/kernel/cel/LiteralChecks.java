@@ -24,32 +24,32 @@ final class LiteralChecks {
 
   /// Returns an error for each float literal that is too large. cel-java reads them as infinite,
   /// and cel-go refuses them.
-  static List<ErrorListing.Fault> tooLargeFloats(CelAbstractSyntaxTree tree) {
-    List<ErrorListing.Fault> faults = new ArrayList<>();
+  static List<ErrorListing.LocatedError> tooLargeFloats(CelAbstractSyntaxTree tree) {
+    List<ErrorListing.LocatedError> errors = new ArrayList<>();
     ExpressionTrees.walk(
         tree.getExpr(),
         part -> {
           if (part.getKind() == CelExpr.ExprKind.Kind.CONSTANT
               && part.constant().getKind() == CelConstant.Kind.DOUBLE_VALUE
               && Double.isInfinite(part.constant().doubleValue())) {
-            faults.add(ExpressionTrees.fault(tree, part, "invalid double literal"));
+            errors.add(ExpressionTrees.error(tree, part, "invalid double literal"));
           }
         });
-    return faults;
+    return errors;
   }
 
   /// Returns the errors of all other literals.
-  static List<ErrorListing.Fault> faults(CelAbstractSyntaxTree tree) {
-    List<ErrorListing.Fault> faults = new ArrayList<>();
+  static List<ErrorListing.LocatedError> errors(CelAbstractSyntaxTree tree) {
+    List<ErrorListing.LocatedError> errors = new ArrayList<>();
     checkArguments(
-        tree, "duration", value -> !(Conversions.toDuration(value) instanceof CelError), faults);
+        tree, "duration", value -> !(Conversions.toDuration(value) instanceof CelError), errors);
     checkArguments(
-        tree, "timestamp", value -> !(Conversions.toTimestamp(value) instanceof CelError), faults);
+        tree, "timestamp", value -> !(Conversions.toTimestamp(value) instanceof CelError), errors);
     checkArguments(
         tree,
         "matches",
-        value -> value instanceof CelString(String text) && GoPattern.fault(text).isEmpty(),
-        faults);
+        value -> value instanceof CelString(String text) && GoPattern.error(text).isEmpty(),
+        errors);
     Set<Long> inFormatCalls = new HashSet<>();
     ExpressionTrees.walk(
         tree.getExpr(),
@@ -63,14 +63,14 @@ final class LiteralChecks {
         tree.getExpr(),
         part -> {
           if (part.getKind() == CelExpr.ExprKind.Kind.LIST && !inFormatCalls.contains(part.id())) {
-            checkList(tree, part.list(), faults);
+            checkList(tree, part.list(), errors);
           }
         });
     ExpressionTrees.walk(
         tree.getExpr(),
         part -> {
           if (part.getKind() == CelExpr.ExprKind.Kind.MAP && !inFormatCalls.contains(part.id())) {
-            checkMap(tree, part.map(), faults);
+            checkMap(tree, part.map(), errors);
           }
         });
     ExpressionTrees.walk(
@@ -78,17 +78,17 @@ final class LiteralChecks {
         part -> {
           if (part.getKind() == CelExpr.ExprKind.Kind.CALL
               && part.call().function().equals("format")) {
-            FormatChecks.fault(tree, part).ifPresent(faults::add);
+            FormatChecks.error(tree, part).ifPresent(errors::add);
           }
         });
-    return faults;
+    return errors;
   }
 
   private static void checkArguments(
       CelAbstractSyntaxTree tree,
       String function,
       Predicate<CelValue> isValid,
-      List<ErrorListing.Fault> faults) {
+      List<ErrorListing.LocatedError> errors) {
     ExpressionTrees.walk(
         tree.getExpr(),
         part -> {
@@ -98,14 +98,14 @@ final class LiteralChecks {
             CelExpr first = part.call().args().getFirst();
             if (first.getKind() == CelExpr.ExprKind.Kind.CONSTANT
                 && !isValid.test(Planner.literal(first.constant()))) {
-              faults.add(ExpressionTrees.fault(tree, first, "invalid " + function + " argument"));
+              errors.add(ExpressionTrees.error(tree, first, "invalid " + function + " argument"));
             }
           }
         });
   }
 
   private static void checkList(
-      CelAbstractSyntaxTree tree, CelExpr.CelList list, List<ErrorListing.Fault> faults) {
+      CelAbstractSyntaxTree tree, CelExpr.CelList list, List<ErrorListing.LocatedError> errors) {
     Optional<CelType> first = Optional.empty();
     for (int i = 0; i < list.elements().size(); i++) {
       CelExpr element = list.elements().get(i);
@@ -113,18 +113,18 @@ final class LiteralChecks {
       if (first.isEmpty()) {
         first = Optional.of(type);
       } else if (!equal(first.get(), type)) {
-        faults.add(mismatch(tree, element, first.get(), type));
+        errors.add(mismatch(tree, element, first.get(), type));
         return;
       }
     }
   }
 
   private static void checkMap(
-      CelAbstractSyntaxTree tree, CelExpr.CelMap map, List<ErrorListing.Fault> faults) {
+      CelAbstractSyntaxTree tree, CelExpr.CelMap map, List<ErrorListing.LocatedError> errors) {
     Optional<CelType> keys = Optional.empty();
     Optional<CelType> values = Optional.empty();
     for (CelExpr.CelMap.Entry entry : map.entries()) {
-      CelType key = type(tree, entry.key(), false);
+      CelType key = type(tree, entry.key(), /* optional= */ false);
       CelType value = type(tree, entry.value(), entry.optionalEntry());
       if (keys.isEmpty()) {
         keys = Optional.of(key);
@@ -132,10 +132,10 @@ final class LiteralChecks {
         continue;
       }
       if (!equal(keys.get(), key)) {
-        faults.add(mismatch(tree, entry.key(), keys.get(), key));
+        errors.add(mismatch(tree, entry.key(), keys.get(), key));
       }
       if (!equal(values.orElseThrow(), value)) {
-        faults.add(mismatch(tree, entry.value(), values.orElseThrow(), value));
+        errors.add(mismatch(tree, entry.value(), values.orElseThrow(), value));
       }
     }
   }
@@ -149,9 +149,9 @@ final class LiteralChecks {
     return TypeText.format(left).equals(TypeText.format(right));
   }
 
-  private static ErrorListing.Fault mismatch(
+  private static ErrorListing.LocatedError mismatch(
       CelAbstractSyntaxTree tree, CelExpr element, CelType expected, CelType found) {
-    return ExpressionTrees.fault(
+    return ExpressionTrees.error(
         tree,
         element,
         "expected type '"

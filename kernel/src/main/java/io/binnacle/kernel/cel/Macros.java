@@ -68,9 +68,9 @@ final class Macros {
         name,
         arguments,
         (f, target, args) -> {
-          Optional<CelExpr> fault = checkNames(f, args.subList(0, arguments - 1), SIMPLE_NAME);
-          if (fault.isPresent()) {
-            return fault;
+          Optional<CelExpr> error = checkNames(f, args.subList(0, arguments - 1), SIMPLE_NAME);
+          if (error.isPresent()) {
+            return error;
           }
           return comprehension(f, target, args, arguments - 1, quantifier.fold(f, args.getLast()));
         });
@@ -103,16 +103,16 @@ final class Macros {
       CelMacroExprFactory f, List<CelExpr> arguments, String message) {
     for (CelExpr argument : arguments) {
       if (argument.getKind() != CelExpr.ExprKind.Kind.IDENT) {
-        return fault(f, argument, message);
+        return error(f, argument, message);
       }
     }
     if (arguments.size() == 2 && name(arguments.getFirst()).equals(name(arguments.getLast()))) {
-      return fault(
+      return error(
           f, arguments.getLast(), "duplicate variable name: " + name(arguments.getFirst()));
     }
     for (CelExpr argument : arguments) {
       if (Set.of(f.getAccumulatorVarName(), "__result__").contains(name(argument))) {
-        return fault(f, argument, "iteration variable overwrites accumulator variable");
+        return error(f, argument, "iteration variable overwrites accumulator variable");
       }
     }
     return Optional.empty();
@@ -122,7 +122,7 @@ final class Macros {
     return identifier.ident().name();
   }
 
-  private static Optional<CelExpr> fault(CelMacroExprFactory f, CelExpr at, String message) {
+  private static Optional<CelExpr> error(CelMacroExprFactory f, CelExpr at, String message) {
     return Optional.of(f.reportError(CelIssue.formatError(f.getSourceLocation(at), message)));
   }
 
@@ -134,7 +134,7 @@ final class Macros {
       CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
     CelExpr part = args.getFirst();
     if (part.getKind() != CelExpr.ExprKind.Kind.SELECT) {
-      return fault(f, part, "invalid argument to has() macro");
+      return error(f, part, "invalid argument to has() macro");
     }
     return Optional.of(f.newSelect(part.select().operand(), part.select().field(), true));
   }
@@ -185,9 +185,9 @@ final class Macros {
 
   private static Optional<CelExpr> map(
       CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
-    Optional<CelExpr> fault = checkNames(f, args.subList(0, 1), IDENTIFIER);
-    if (fault.isPresent()) {
-      return fault;
+    Optional<CelExpr> error = checkNames(f, args.subList(0, 1), IDENTIFIER);
+    if (error.isPresent()) {
+      return error;
     }
     Optional<CelExpr> predicate = args.size() == 3 ? Optional.of(args.get(1)) : Optional.empty();
     return comprehension(
@@ -196,9 +196,9 @@ final class Macros {
 
   private static Optional<CelExpr> filter(
       CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
-    Optional<CelExpr> fault = checkNames(f, args.subList(0, 1), IDENTIFIER);
-    if (fault.isPresent()) {
-      return fault;
+    Optional<CelExpr> error = checkNames(f, args.subList(0, 1), IDENTIFIER);
+    if (error.isPresent()) {
+      return error;
     }
     CelExpr next = append(f, args.getFirst());
     return comprehension(
@@ -236,9 +236,9 @@ final class Macros {
 
   private static Optional<CelExpr> transform(
       CelMacroExprFactory f, CelExpr target, List<CelExpr> args, CelExpr start, CelExpr next) {
-    Optional<CelExpr> fault = checkNames(f, args.subList(0, 2), SIMPLE_NAME);
-    if (fault.isPresent()) {
-      return fault;
+    Optional<CelExpr> error = checkNames(f, args.subList(0, 2), SIMPLE_NAME);
+    if (error.isPresent()) {
+      return error;
     }
     Optional<CelExpr> predicate = args.size() == 4 ? Optional.of(args.get(2)) : Optional.empty();
     return comprehension(f, target, args, 2, accumulate(f, start, next, predicate));
@@ -255,7 +255,7 @@ final class Macros {
       CelMacroExprFactory f, CelExpr target, List<CelExpr> args, String macro) {
     CelExpr variable = args.getFirst();
     if (variable.getKind() != CelExpr.ExprKind.Kind.IDENT) {
-      return fault(f, variable, macro + "() variable name must be a simple identifier");
+      return error(f, variable, macro + "() variable name must be a simple identifier");
     }
     CelExpr value = f.newReceiverCall("value", f.copy(target));
     CelExpr mapped = binding(f, name(variable), value, args.getLast());
@@ -270,15 +270,15 @@ final class Macros {
   private static Optional<CelExpr> sortBy(
       CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
     if (!SORTABLE.contains(target.getKind())) {
-      return fault(
+      return error(
           f,
           target,
           "sortBy can only be applied to a list, identifier, comprehension, call or select"
               + " expression");
     }
-    Optional<CelExpr> fault = checkNames(f, args.subList(0, 1), IDENTIFIER);
-    if (fault.isPresent()) {
-      return fault;
+    Optional<CelExpr> error = checkNames(f, args.subList(0, 1), IDENTIFIER);
+    if (error.isPresent()) {
+      return error;
     }
     CelExpr keys = map(f, f.newIdentifier(SORT_INPUT), args).orElseThrow();
     CelExpr sorted = f.newReceiverCall("@sortByAssociatedKeys", f.newIdentifier(SORT_INPUT), keys);
@@ -292,7 +292,7 @@ final class Macros {
     }
     CelExpr variable = args.getFirst();
     if (variable.getKind() != CelExpr.ExprKind.Kind.IDENT) {
-      return fault(f, variable, "cel.bind() variable names must be simple identifiers");
+      return error(f, variable, "cel.bind() variable names must be simple identifiers");
     }
     return Optional.of(binding(f, name(variable), args.get(1), args.getLast()));
   }

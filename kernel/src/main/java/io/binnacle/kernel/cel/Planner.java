@@ -160,7 +160,7 @@ final class Planner {
     Step field = new Constant(new CelString(e.select().field()));
     Attribute selected =
         Attribute.of(step(e.select().operand(), locals))
-            .with(new Qualifier(field, false, testsOnly));
+            .with(new Qualifier(field, /* isOptional= */ false, testsOnly));
     return testsOnly ? new Attribute.Presence(selected) : selected;
   }
 
@@ -242,10 +242,10 @@ final class Planner {
       case "_?_:_" ->
           new Attribute.Conditional(
               args.getFirst(), Attribute.of(args.get(1)), Attribute.of(args.getLast()));
-      case "_[_]" -> index(args.getFirst(), args.getLast(), false);
-      case "_?._", "_[?_]" -> index(args.getFirst(), args.getLast(), true);
-      case "or" -> new OptionalOr(args.getFirst(), args.getLast(), false);
-      case "orValue" -> new OptionalOr(args.getFirst(), args.getLast(), true);
+      case "_[_]" -> index(args.getFirst(), args.getLast(), /* isOptional= */ false);
+      case "_?._", "_[?_]" -> index(args.getFirst(), args.getLast(), /* isOptional= */ true);
+      case "or" -> new OptionalOr(args.getFirst(), args.getLast(), /* unwraps= */ false);
+      case "orValue" -> new OptionalOr(args.getFirst(), args.getLast(), /* unwraps= */ true);
       case "@not_strictly_false" -> new Call.NotStrictlyFalse(args.getFirst());
       case "@in" -> {
         Optional<Step> membership =
@@ -259,12 +259,12 @@ final class Planner {
   }
 
   private static Step index(Step from, Step key, boolean isOptional) throws PlanningException {
-    Optional<String> fault =
-        key instanceof Constant(CelValue value) ? Qualifier.fault(value) : Optional.empty();
-    if (fault.isPresent()) {
-      throw new PlanningException(fault.get());
+    Optional<String> error =
+        key instanceof Constant(CelValue value) ? Qualifier.error(value) : Optional.empty();
+    if (error.isPresent()) {
+      throw new PlanningException(error.get());
     }
-    return Attribute.of(from).with(new Qualifier(key, isOptional, false));
+    return Attribute.of(from).with(new Qualifier(key, isOptional, /* testsPresence= */ false));
   }
 
   private static Step call(String function, String overload, List<Step> args)

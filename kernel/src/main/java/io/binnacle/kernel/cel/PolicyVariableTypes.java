@@ -5,8 +5,9 @@ import java.util.Map;
 
 /// The types of the variables that an admission policy has defined so far. Confined to one thread.
 public final class PolicyVariableTypes {
-  /// How deep lists and maps may be nested in a type. A deeper one counts as any type: each
-  /// variable can put the one before it into a list, and code that works on types is recursive.
+  /// The maximum depth of nested lists and maps in a type. A deeper type is replaced by `dyn`,
+  /// since code that works on types is recursive, and each variable can put the previous one into
+  /// another list.
   private static final int MAX_LEVELS = 100;
 
   private final Map<String, DeclaredType> types = new HashMap<>();
@@ -28,8 +29,9 @@ public final class PolicyVariableTypes {
     return new AdmissionVariables.PolicyVariables.Declared(types);
   }
 
-  /// Returns the variables that an expression can refer to: those whose names stand in it. If each
-  /// expression had all variables, a policy would cost the square of their number.
+  /// Returns the variables whose names occur in an expression, which are all that it can refer to.
+  /// Declaring all variables for each expression would take time proportional to the square of
+  /// their number.
   public AdmissionVariables.PolicyVariables in(String expression) {
     Map<String, DeclaredType> named = new HashMap<>();
     for (String identifier : MutationTypes.identifiers(expression)) {

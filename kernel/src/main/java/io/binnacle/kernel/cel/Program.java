@@ -1,14 +1,18 @@
 package io.binnacle.kernel.cel;
 
 import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelReference;
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
 import io.binnacle.kernel.cel.step.Evaluator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// A CEL expression that has been parsed and type-checked. Immutable.
 public final class Program {
@@ -63,6 +67,36 @@ public final class Program {
         .anyMatch(variable::equals);
   }
 
+  /// A field that is read by its name, as in `variable.field` and `variable.?field`.
+  public record Selection(String variable, String field) {}
+
+  /// Returns the fields of variables that the expression reads by name.
+  public Set<Selection> selections() {
+    Set<Selection> found = new HashSet<>();
+    ExpressionTrees.walk(
+        tree.getExpr(),
+        part -> {
+          switch (part.getKind()) {
+            case SELECT -> addSelection(found, part.select().operand(), part.select().field());
+            case CALL -> {
+              List<CelExpr> arguments = part.call().args();
+              if (part.call().function().equals("_?._")
+                  && arguments.get(1).getKind() == CelExpr.ExprKind.Kind.CONSTANT) {
+                addSelection(found, arguments.get(0), arguments.get(1).constant().stringValue());
+              }
+            }
+            default -> {}
+          }
+        });
+    return Set.copyOf(found);
+  }
+
+  private static void addSelection(Set<Selection> found, CelExpr operand, String field) {
+    if (operand.getKind() == CelExpr.ExprKind.Kind.IDENT) {
+      found.add(new Selection(operand.ident().name(), field));
+    }
+  }
+
   /// Estimates the highest cost of an expression in `x-kubernetes-validations`, as an unsigned
   /// number. Like upstream, assumes that every variable has the type of `self`.
   public long validationRuleCost() {
@@ -85,7 +119,7 @@ public final class Program {
     /// The program can be evaluated.
     record Ready(Evaluator evaluator) implements Instantiation {}
 
-    /// The program has a fault that the type checker does not find, such as `int('a')`.
+    /// The program has an error that the type checker does not find, such as `int('a')`.
     record Failed(String error) implements Instantiation {}
   }
 

@@ -2,7 +2,7 @@ package io.binnacle.kernel.cel;
 
 import java.math.BigDecimal;
 
-/// The bounds of an estimated size or cost, as cel-go's `SizeEstimate` and `CostEstimate`. They are
+/// The bounds of an estimated size or cost (`SizeEstimate` and `CostEstimate` in cel-go). They are
 /// unsigned 64-bit numbers. A result that would overflow becomes [#LARGEST].
 record Range(long min, long max) {
   /// The largest unsigned 64-bit number.

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Converts structural schemas to CEL types, as upstream's `SchemaDeclType`. The limits of a type
-/// are those of its schema, or else follow from the largest possible request.
+/// Converts structural schemas to CEL types, as upstream's `SchemaDeclType` does. The limits of a
+/// type are those of its schema, or else follow from the largest possible request.
 public final class SchemaTypes {
   /// The largest size of a request in bytes.
   public static final long LARGEST_REQUEST = 3L << 20;
@@ -37,15 +37,15 @@ public final class SchemaTypes {
               .orElse(MAX_STRING_LENGTH);
       return Optional.of(new DeclaredType.SimpleType("dyn", max, 1));
     }
-    ObjectValue whole = isResource ? ValueSchema.withMetadata(schema) : schema;
-    return switch (whole.text("type").orElse("")) {
-      case "array" -> whole.object("items").flatMap(items -> list(whole, items));
+    ObjectValue fullSchema = isResource ? ValueSchema.withMetadata(schema) : schema;
+    return switch (fullSchema.text("type").orElse("")) {
+      case "array" -> fullSchema.object("items").flatMap(items -> list(fullSchema, items));
       case "object" ->
-          whole
+          fullSchema
               .object("additionalProperties")
-              .map(values -> map(whole, values))
-              .orElseGet(() -> Optional.of(object(whole)));
-      case "string" -> Optional.of(string(whole));
+              .map(values -> map(fullSchema, values))
+              .orElseGet(() -> Optional.of(object(fullSchema)));
+      case "string" -> Optional.of(string(fullSchema));
       case "boolean" -> Optional.of(ScalarTypes.BOOL);
       case "number" -> Optional.of(ScalarTypes.DOUBLE);
       case "integer" -> Optional.of(ScalarTypes.INT);

@@ -34,14 +34,14 @@ final class SyntaxErrors {
   private static final Pattern KEYWORD_AS_NAME =
       Pattern.compile("no viable alternative at input '.(true|false|null)'");
 
-  private final List<ErrorListing.Fault> faults = new ArrayList<>();
+  private final List<ErrorListing.LocatedError> errors = new ArrayList<>();
 
   private SyntaxErrors() {}
 
-  static List<ErrorListing.Fault> of(String text) {
-    SyntaxErrors errors = new SyntaxErrors();
-    errors.parse(text);
-    return errors.faults;
+  static List<ErrorListing.LocatedError> of(String text) {
+    SyntaxErrors finder = new SyntaxErrors();
+    finder.parse(text);
+    return finder.errors;
   }
 
   private void parse(String text) {
@@ -75,19 +75,19 @@ final class SyntaxErrors {
         String message,
         RecognitionException cause) {
       String text =
-          faults.size() < MAX_ERRORS
+          errors.size() < MAX_ERRORS
               ? KEYWORD_AS_NAME
                   .matcher(message)
                   .replaceAll("mismatched input '$1' expecting IDENTIFIER")
               : "More than " + MAX_ERRORS + " syntax errors";
-      faults.add(new ErrorListing.Fault(line, column, "Syntax error: " + text));
-      if (faults.size() > MAX_ERRORS) {
+      errors.add(new ErrorListing.LocatedError(line, column, "Syntax error: " + text));
+      if (errors.size() > MAX_ERRORS) {
         throw cancellation();
       }
     }
   }
 
-  /// Recovers from errors as cel-go, and ends parsing after too many recoveries.
+  /// Recovers from errors as cel-go does, and ends parsing after too many recoveries.
   private static final class LimitedRecovery extends DefaultErrorStrategy {
     private int recoveries;
 
@@ -126,8 +126,8 @@ final class SyntaxErrors {
     @Override
     public void enterEveryRule(ParserRuleContext context) {
       if (depths.merge(context.getRuleIndex(), 1, Integer::sum) > MAX_DEPTH) {
-        faults.add(
-            ErrorListing.Fault.withoutPosition(
+        errors.add(
+            ErrorListing.LocatedError.withoutPosition(
                 "expression recursion limit exceeded: " + MAX_DEPTH));
         throw cancellation();
       }

@@ -80,6 +80,12 @@ public final class LoopbackClient implements ControllerClient {
   }
 
   @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+      throws SpiException {
+    return objects.followBeforeResponse(resource, observer);
+  }
+
+  @Override
   public ObjectValue create(GroupVersionResource resource, String namespace, ObjectValue object)
       throws ApiFailure {
     return send("POST", path(resource, namespace), Query.none(), JSON, object);
@@ -142,13 +148,13 @@ public final class LoopbackClient implements ControllerClient {
         labelSelector.isEmpty()
             ? Query.none()
             : new Query(Map.of("labelSelector", List.of(labelSelector)));
-    List<ObjectValue> found = new ArrayList<>();
+    List<ObjectValue> fetched = new ArrayList<>();
     for (Value item : read(path(resource, namespace), query).items("items")) {
       if (item instanceof ObjectValue object) {
-        found.add(object);
+        fetched.add(object);
       }
     }
-    return found;
+    return fetched;
   }
 
   private ObjectValue read(String path, Query query) throws ApiFailure {
@@ -200,13 +206,13 @@ public final class LoopbackClient implements ControllerClient {
       return JsonReader.readStored(body);
     }
     Status status = failureOf(response.status(), body);
-    throw new ApiFailure(FailureStatus.errorKind(status), status);
+    throw new ApiFailure(StatusDecoder.errorKind(status), status);
   }
 
   private static Status failureOf(int code, byte[] body) {
     try {
       if (JsonReader.read(body) instanceof ObjectValue status) {
-        return FailureStatus.decode(code, status);
+        return StatusDecoder.decode(code, status);
       }
     } catch (MalformedException e) {
       // Some errors are plain text, or empty if this thread was interrupted.
@@ -216,11 +222,12 @@ public final class LoopbackClient implements ControllerClient {
   }
 
   private static byte[] bytes(Response response) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     if (response instanceof Response.Content content) {
-      content.chunks().forEach(bytes::writeBytes);
-    } else if (response instanceof Response.Proxied proxied) {
-      // An aggregated API has answered.
+      return content.body().toArray();
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    if (response instanceof Response.Proxied proxied) {
+      // The server of an aggregated API has answered.
       try (ProxiedBody body = proxied.body()) {
         for (List<byte[]> part = body.next(); !part.isEmpty(); part = body.next()) {
           part.forEach(bytes::writeBytes);

@@ -1,4 +1,4 @@
-/// The server's client of itself, used by controllers and other plugins.
+/// The server's client for its own API, which controllers and other plugins use.
 @NullMarked
 package io.binnacle.kernel.client;
 

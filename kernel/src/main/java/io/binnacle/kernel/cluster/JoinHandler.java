@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// A token is valid for one node. Before the response, the node's name is written into the token's
 /// Secret, and only if the Secret is unchanged: if several nodes use a token at the same time, only
-/// one can join. That node may repeat the request, since the first attempt may have failed half
-/// way. Its node key identifies it.
+/// one can join. That node may repeat the request, since its first attempt may have failed halfway.
+/// Its node key identifies it.
 ///
 /// The token, which is in the body, is all that authenticates the request.
 public final class JoinHandler implements PathHandler {
@@ -47,7 +47,7 @@ public final class JoinHandler implements PathHandler {
 
   private final Optional<Membership> membership;
   private final ControllerClient client;
-  private final JoinTokens tokens;
+  private final JoinTokenSecrets tokens;
   private final Path certificates;
 
   /// @param membership the store's members; empty for a store that is not replicated
@@ -57,7 +57,7 @@ public final class JoinHandler implements PathHandler {
       Optional<Membership> membership, ControllerClient client, Path certificates, Clock clock) {
     this.membership = membership;
     this.client = client;
-    this.tokens = new JoinTokens(client, clock);
+    this.tokens = new JoinTokenSecrets(client, clock);
     this.certificates = certificates;
   }
 
@@ -107,16 +107,16 @@ public final class JoinHandler implements PathHandler {
     return request.body().read();
   }
 
-  private JoinTokens.ValidToken authenticate(JoinRequest join, RawRequest request) {
-    JoinTokens.Verification result;
+  private JoinTokenSecrets.ValidToken authenticate(JoinRequest join, RawRequest request) {
+    JoinTokenSecrets.Verification result;
     try {
       result = tokens.verify(join.token());
     } catch (SpiException e) {
       throw ApiErrors.unavailable("cannot verify the token now: " + e.getMessage(), RETRY_SECONDS);
     }
     return switch (result) {
-      case JoinTokens.ValidToken valid -> valid;
-      case JoinTokens.InvalidToken invalid -> {
+      case JoinTokenSecrets.ValidToken valid -> valid;
+      case JoinTokenSecrets.InvalidToken invalid -> {
         logRefusal(join, request, invalid.reason());
         throw ApiErrors.unauthorized();
       }
@@ -134,11 +134,11 @@ public final class JoinHandler implements PathHandler {
   /// Binds the token to the joining node.
   ///
   /// @throws ApiException 409 when another node joined with it
-  private void useToken(JoinRequest join, RawRequest request) throws SpiException {
+  private void bindToken(JoinRequest join, RawRequest request) throws SpiException {
     for (int i = 0; i < MAX_ATTEMPTS; i++) {
-      JoinTokens.ValidToken token = authenticate(join, request);
-      String node = JoinTokens.joinedNode(token);
-      if (JoinTokens.wasUsedBy(token, join)) {
+      JoinTokenSecrets.ValidToken token = authenticate(join, request);
+      String node = JoinTokenSecrets.joinedNode(token);
+      if (JoinTokenSecrets.wasUsedBy(token, join)) {
         return;
       }
       if (!node.isEmpty()) {
@@ -149,11 +149,11 @@ public final class JoinHandler implements PathHandler {
                 + "\" already; it is for one node: make another with \"binnacle member token\"");
       }
       try {
-        client.update(SECRETS, NO_SUBRESOURCE, JoinTokens.bindToNode(token, join));
+        client.update(SECRETS, NO_SUBRESOURCE, JoinTokenSecrets.bindToNode(token, join));
         return;
       } catch (ControllerClient.ApiFailure e) {
-        boolean changed = e.status().code() == 409 || e.status().code() == 404;
-        if (!changed) {
+        boolean isConflict = e.status().code() == 409 || e.status().code() == 404;
+        if (!isConflict) {
           throw ApiErrors.unavailable(
               "cannot mark the token as used now: " + e.getMessage(), RETRY_SECONDS);
         }
@@ -190,7 +190,7 @@ public final class JoinHandler implements PathHandler {
     }
     ObjectValue.Builder files = ObjectValue.builder();
     SharedPkiFiles.read(certificates).forEach(files::put);
-    useToken(join, request);
+    bindToken(join, request);
     LOG.atInfo()
         .addKeyValue("name", join.name())
         .addKeyValue("peerAddress", join.peerAddress())

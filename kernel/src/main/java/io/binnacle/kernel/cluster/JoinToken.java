@@ -30,7 +30,7 @@ public record JoinToken(String id, String secret) {
   static final String EXPIRATION = "expiration";
 
   private static final Pattern FORM = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
-  private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+  private static final String CHARACTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
   private static final int ID_LENGTH = 6;
   private static final int SECRET_LENGTH = 16;
 
@@ -42,7 +42,7 @@ public record JoinToken(String id, String secret) {
   private static String randomText(RandomGenerator random, int length) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < length; i++) {
-      text.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+      text.append(CHARACTERS.charAt(random.nextInt(CHARACTERS.length())));
     }
     return text.toString();
   }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.cluster;
 
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -19,14 +20,20 @@ public final class JoinTokenCleaner {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final GroupVersionKind SECRET = new GroupVersionKind("", "v1", "Secret");
 
-  private final JoinTokens tokens;
+  private final JoinTokenSecrets secrets;
   private final ObjectReconciler reconciler;
   private final BooleanSupplier isLeader;
+  private final ServerTime time;
 
   /// @param isLeader whether this server is the leader: only the leader deletes tokens
   public JoinTokenCleaner(
-      ObjectReconciler reconciler, ObjectReader objects, BooleanSupplier isLeader, Clock clock) {
-    this.tokens = new JoinTokens(objects, clock);
+      ObjectReconciler reconciler,
+      ObjectReader objects,
+      BooleanSupplier isLeader,
+      Clock clock,
+      ServerTime time) {
+    this.secrets = new JoinTokenSecrets(objects, clock);
+    this.time = time;
     this.reconciler = reconciler;
     this.isLeader = isLeader;
   }
@@ -35,7 +42,7 @@ public final class JoinTokenCleaner {
   public void run() throws InterruptedException {
     while (true) {
       deleteExpired();
-      Thread.sleep(INTERVAL);
+      time.pause(INTERVAL);
     }
   }
 
@@ -45,7 +52,7 @@ public final class JoinTokenCleaner {
       return;
     }
     try {
-      for (ObjectValue secret : tokens.expiredSecrets()) {
+      for (ObjectValue secret : secrets.expiredSecrets()) {
         reconciler.deleteIfUnchanged(SECRET, secret);
         LOG.atInfo()
             .addKeyValue("secret", secret.text("metadata", "name").orElse(""))

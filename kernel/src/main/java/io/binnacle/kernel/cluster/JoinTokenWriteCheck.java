@@ -23,7 +23,8 @@ public final class JoinTokenWriteCheck {
     this.authorization = authorization;
   }
 
-  /// Checks an object before it is stored, unless only fields of the garbage collector change.
+  /// Checks an object before it is stored, unless the request changes only fields that the garbage
+  /// collector sets.
   ///
   /// @throws ApiException 403 when the object is the Secret of a join token and the user lacks the
   ///   permission

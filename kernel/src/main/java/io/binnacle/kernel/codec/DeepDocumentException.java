@@ -1,7 +1,7 @@
 package io.binnacle.kernel.codec;
 
-/// Thrown when a document may be too deep for the stack of the current thread. Callers can then
-/// process the document on a [LargeStackThread].
+/// Thrown when a document may be nested too deeply for the stack of the current thread. Callers can
+/// then process the document on a [LargeStackThread].
 public final class DeepDocumentException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -44,7 +44,7 @@ public final class GoFloat {
   }
 
   /// Formats a finite float, in scientific notation if its exponent is below -4 or above 5.
-  public static String text(double number) {
+  public static String format(double number) {
     if (number == 0) {
       return 1 / number < 0 ? "-0" : "0";
     }

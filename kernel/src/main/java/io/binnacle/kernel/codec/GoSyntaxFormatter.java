@@ -48,7 +48,7 @@ public final class GoSyntaxFormatter {
       }
       case TextValue string -> text.append(FieldError.quote(string.text()));
       case NumberValue.IntegerNumber integer -> text.append(integer.number());
-      case NumberValue.FloatNumber floating -> text.append(GoFloat.text(floating.number()));
+      case NumberValue.FloatNumber floating -> text.append(GoFloat.format(floating.number()));
       case BoolValue flag -> text.append(flag.flag());
       case NullValue _ -> text.append("<nil>");
     }

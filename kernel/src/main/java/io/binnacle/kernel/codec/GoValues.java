@@ -19,7 +19,7 @@ public final class GoValues {
   public static String errorText(Value value) {
     return switch (value) {
       case TextValue text -> FieldError.quote(text.text());
-      case NumberValue.FloatNumber number -> GoFloat.text(number.number());
+      case NumberValue.FloatNumber number -> GoFloat.format(number.number());
       default -> json(value);
     };
   }
@@ -84,7 +84,7 @@ public final class GoValues {
       }
       case TextValue plain -> text.append(plain.text());
       case NumberValue.IntegerNumber integer -> text.append(integer.number());
-      case NumberValue.FloatNumber number -> text.append(GoFloat.text(number.number()));
+      case NumberValue.FloatNumber number -> text.append(GoFloat.format(number.number()));
       case BoolValue flag -> text.append(flag.flag());
       case NullValue _ -> text.append("<nil>");
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The hash of a name decides its slot. A new name replaces the one in its slot, so lookups stay
 /// fast whatever names clients choose. Thread-safe: a race only creates another String.
-final class JsonNameCache {
+public final class JsonNameCache {
   private static final int SLOTS = 4096;
   private static final int MAX_NAME_LENGTH = 48;
 
@@ -16,7 +16,7 @@ final class JsonNameCache {
   private JsonNameCache() {}
 
   /// Returns the cached String that equals the name; caches the name if there is none.
-  static String intern(String name) {
+  public static String intern(String name) {
     if (name.length() > MAX_NAME_LENGTH) {
       return name;
     }

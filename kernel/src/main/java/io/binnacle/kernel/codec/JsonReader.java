@@ -122,7 +122,7 @@ public final class JsonReader {
           reader.depth >= maxDepth - 1 ? TOO_DEEP : "a number has too many digits");
     } catch (JsonProcessingException e) {
       // Go's scanner reads ahead and reports another position than Jackson does.
-      Optional<String> goMessage = JsonSyntaxChecker.fault(json);
+      Optional<String> goMessage = JsonSyntaxChecker.error(json);
       throw new MalformedException(goMessage.orElseGet(e::getOriginalMessage));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -9,7 +9,7 @@ final class JsonSyntaxChecker {
   private static final String BEGINNING = "looking for beginning of value";
 
   private final byte[] json;
-  private int at;
+  private int position;
   private int depth;
 
   private JsonSyntaxChecker(byte[] json) {
@@ -17,7 +17,7 @@ final class JsonSyntaxChecker {
   }
 
   /// Returns the first error; empty if Go would accept the document.
-  static Optional<String> fault(byte[] json) {
+  static Optional<String> error(byte[] json) {
     JsonSyntaxChecker checker = new JsonSyntaxChecker(json);
     try {
       checker.checkValue();
@@ -25,23 +25,23 @@ final class JsonSyntaxChecker {
       return checker.atEnd()
           ? Optional.empty()
           : Optional.of(checker.unexpectedByte("after top-level value").message);
-    } catch (Fault fault) {
-      return Optional.of(fault.message);
+    } catch (SyntaxException e) {
+      return Optional.of(e.message);
     }
   }
 
   /// Thrown to end the scan at the first error.
-  private static final class Fault extends Exception {
+  private static final class SyntaxException extends Exception {
     private static final long serialVersionUID = 1L;
     private final String message;
 
-    Fault(String message) {
+    SyntaxException(String message) {
       super(message, null, false, false);
       this.message = message;
     }
   }
 
-  private void checkValue() throws Fault {
+  private void checkValue() throws SyntaxException {
     skipWhitespace();
     int c = next();
     switch (c) {
@@ -61,7 +61,7 @@ final class JsonSyntaxChecker {
       case 'n' -> checkLiteral("null");
       default -> {
         if (c != '-' && !isDigit(c)) {
-          at--;
+          position--;
           throw unexpectedByte(BEGINNING);
         }
         checkNumber(c);
@@ -69,17 +69,17 @@ final class JsonSyntaxChecker {
     }
   }
 
-  private void descend() throws Fault {
+  private void descend() throws SyntaxException {
     if (++depth > JsonReader.MAX_DEPTH) {
-      throw new Fault(JsonReader.TOO_DEEP);
+      throw new SyntaxException(JsonReader.TOO_DEEP);
     }
   }
 
-  private void checkObject() throws Fault {
+  private void checkObject() throws SyntaxException {
     String beginningOfKey = "looking for beginning of object key string";
     skipWhitespace();
     if (peek() == '}') {
-      at++;
+      position++;
       return;
     }
     while (true) {
@@ -93,15 +93,15 @@ final class JsonSyntaxChecker {
       if (next() == '}') {
         return;
       }
-      at--;
+      position--;
       expect(',', "after object key:value pair");
     }
   }
 
-  private void checkList() throws Fault {
+  private void checkList() throws SyntaxException {
     skipWhitespace();
     if (peek() == ']') {
-      at++;
+      position++;
       return;
     }
     while (true) {
@@ -110,19 +110,19 @@ final class JsonSyntaxChecker {
       if (next() == ']') {
         return;
       }
-      at--;
+      position--;
       expect(',', "after array element");
     }
   }
 
-  private void checkString() throws Fault {
+  private void checkString() throws SyntaxException {
     while (true) {
       int c = next();
       if (c == '"') {
         return;
       }
       if (c < 0x20) {
-        at--;
+        position--;
         throw unexpectedByte("in string literal");
       }
       if (c == '\\') {
@@ -131,28 +131,28 @@ final class JsonSyntaxChecker {
     }
   }
 
-  private void checkEscape() throws Fault {
+  private void checkEscape() throws SyntaxException {
     int c = next();
     if (c == 'u') {
       for (int i = 0; i < 4; i++) {
         if (Character.digit(next(), 16) < 0) {
-          at--;
+          position--;
           throw unexpectedByte("in \\u hexadecimal character escape");
         }
       }
     } else if ("bfnrt\\/\"".indexOf(c) < 0) {
-      at--;
+      position--;
       throw unexpectedByte("in string escape code");
     }
   }
 
-  private void checkLiteral(String word) throws Fault {
+  private void checkLiteral(String word) throws SyntaxException {
     for (int i = 1; i < word.length(); i++) {
       expect(word.charAt(i), "in literal " + word + " (expecting '" + word.charAt(i) + "')");
     }
   }
 
-  private void checkNumber(int first) throws Fault {
+  private void checkNumber(int first) throws SyntaxException {
     int c = first;
     if (c == '-') {
       c = expectDigit("in numeric literal");
@@ -161,24 +161,24 @@ final class JsonSyntaxChecker {
       skipDigits();
     }
     if (peek() == '.') {
-      at++;
+      position++;
       expectDigit("after decimal point in numeric literal");
       skipDigits();
     }
     if (peek() == 'e' || peek() == 'E') {
-      at++;
+      position++;
       if (peek() == '+' || peek() == '-') {
-        at++;
+        position++;
       }
       expectDigit("in exponent of numeric literal");
       skipDigits();
     }
   }
 
-  private int expectDigit(String where) throws Fault {
+  private int expectDigit(String where) throws SyntaxException {
     int c = next();
     if (!isDigit(c)) {
-      at--;
+      position--;
       throw unexpectedByte(where);
     }
     return c;
@@ -186,7 +186,7 @@ final class JsonSyntaxChecker {
 
   private void skipDigits() {
     while (isDigit(peek())) {
-      at++;
+      position++;
     }
   }
 
@@ -196,37 +196,37 @@ final class JsonSyntaxChecker {
 
   private void skipWhitespace() {
     while (" \t\r\n".indexOf(peek()) >= 0) {
-      at++;
+      position++;
     }
   }
 
   private boolean atEnd() {
-    return at == json.length;
+    return position == json.length;
   }
 
   /// Returns the next byte without consuming it; -1 at the end.
   private int peek() {
-    return atEnd() ? -1 : json[at] & 0xff;
+    return atEnd() ? -1 : json[position] & 0xff;
   }
 
-  private int next() throws Fault {
+  private int next() throws SyntaxException {
     if (atEnd()) {
-      throw new Fault(UNEXPECTED_END);
+      throw new SyntaxException(UNEXPECTED_END);
     }
-    return json[at++] & 0xff;
+    return json[position++] & 0xff;
   }
 
-  private void expect(int wanted, String where) throws Fault {
-    if (next() != wanted) {
-      at--;
+  private void expect(int expected, String where) throws SyntaxException {
+    if (next() != expected) {
+      position--;
       throw unexpectedByte(where);
     }
   }
 
   /// Returns the error for an unexpected next byte.
-  private Fault unexpectedByte(String where) {
+  private SyntaxException unexpectedByte(String where) {
     int c = peek();
-    String shown =
+    String escaped =
         switch (c) {
           case '\'' -> "\\'";
           case '\\' -> "\\\\";
@@ -238,6 +238,6 @@ final class JsonSyntaxChecker {
                   ? "\\x%02x".formatted(c)
                   : c >= 0x80 && c < 0xa0 ? "\\u%04x".formatted(c) : Character.toString(c);
         };
-    return new Fault("invalid character '" + shown + "' " + where);
+    return new SyntaxException("invalid character '" + escaped + "' " + where);
   }
 }

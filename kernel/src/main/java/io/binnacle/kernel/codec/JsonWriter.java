@@ -45,7 +45,7 @@ public final class JsonWriter {
 
   /// Writes compact JSON without a line break at the end.
   public static byte[] write(Value value) {
-    JsonWriter writer = new JsonWriter(1024, false);
+    JsonWriter writer = new JsonWriter(1024, /* pretty= */ false);
     writer.writeValue(value);
     return Arrays.copyOf(writer.buffer, writer.length);
   }
@@ -57,7 +57,7 @@ public final class JsonWriter {
 
   /// Writes JSON indented by two spaces, for `?pretty=true`.
   public static byte[] pretty(Value value) {
-    JsonWriter writer = new JsonWriter(1024, true);
+    JsonWriter writer = new JsonWriter(1024, /* pretty= */ true);
     writer.writeValue(value);
     return Arrays.copyOf(writer.buffer, writer.length);
   }
@@ -66,7 +66,7 @@ public final class JsonWriter {
     switch (value) {
       case ObjectValue object -> writeObject(object);
       case ListValue list -> writeList(list);
-      case TextValue text -> writeText(text.text(), true);
+      case TextValue text -> writeText(text.text(), /* quoted= */ true);
       case NumberValue.IntegerNumber integer -> writeInteger(integer.number());
       case NumberValue.FloatNumber floating -> writeAscii(floating.text());
       case BoolValue flag -> writeBytes(flag.flag() ? TRUE : FALSE);
@@ -82,7 +82,7 @@ public final class JsonWriter {
         put(',');
       }
       writeLineBreak();
-      writeText(object.nameAt(i), true);
+      writeText(object.nameAt(i), /* quoted= */ true);
       put(':');
       if (pretty) {
         put(' ');
@@ -224,7 +224,7 @@ public final class JsonWriter {
   }
 
   private void writeAscii(String text) {
-    writeText(text, false);
+    writeText(text, /* quoted= */ false);
   }
 
   private void writeBytes(byte[] bytes) {

@@ -5,8 +5,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
-/// Runs recursive code on a thread with a large stack, for documents that are too deep for the
-/// stack of a request's thread. The thread ends with the call. Thread-safe.
+/// Runs recursive code on a thread with a large stack, for documents that are nested too deeply for
+/// the stack of a request's thread. Each call uses a new thread. Thread-safe.
 public final class LargeStackThread {
   /// Reserved address space; memory is used only as deep as the recursion goes.
   private static final long STACK_BYTES = 64L << 20;

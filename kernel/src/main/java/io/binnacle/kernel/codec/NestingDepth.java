@@ -7,25 +7,47 @@ public final class NestingDepth {
 
   private NestingDepth() {}
 
-  /// Returns whether a JSON or YAML document may be too deep for the stack of a request's thread.
+  /// Returns whether a JSON or YAML document may be nested too deeply for the stack of a request's
+  /// thread.
   public static boolean mayBeDeep(byte[] document) {
     boolean json = document.length > 0 && (document[0] == '{' || document[0] == '[');
-    return json ? isDeepJson(document) : mayBeDeepYaml(document);
+    return json ? mayBeDeepJson(document) : mayBeDeepYaml(document);
   }
 
-  private static boolean isDeepJson(byte[] json) {
+  /// Counts brackets outside of strings. A document that begins like JSON may be YAML, though,
+  /// which also has comments, single-quoted text and unquoted text. Brackets in them do not nest,
+  /// so a document that may have them is checked as YAML.
+  private static boolean mayBeDeepJson(byte[] json) {
     int levels = 0;
-    boolean quoted = false;
+    boolean unquoted = false;
     for (int i = 0; i < json.length && levels <= MAX_LEVELS; i++) {
-      switch (json[i]) {
-        case '"' -> quoted = !quoted;
-        case '\\' -> i++;
-        case '{', '[' -> levels += quoted ? 0 : 1;
-        case '}', ']' -> levels -= quoted ? 0 : 1;
-        default -> {}
+      byte b = json[i];
+      if (b == '\'' || b == '#' || (unquoted && (b == '"' || b == ':'))) {
+        return mayBeDeepYaml(json);
+      }
+      switch (b) {
+        case '"' -> i = endOfString(json, i + 1);
+        case '{', '[' -> levels++;
+        case '}', ']' -> {
+          levels--;
+          unquoted = false;
+        }
+        case ',' -> unquoted = false;
+        case ':', ' ', '\t', '\r', '\n' -> {}
+        default -> unquoted = true;
       }
     }
     return levels > MAX_LEVELS;
+  }
+
+  /// Returns the position of the quote that ends a string. Large objects are mostly strings, so a
+  /// fast loop skips them.
+  private static int endOfString(byte[] json, int start) {
+    int i = start;
+    while (i < json.length && json[i] != '"') {
+      i += json[i] == '\\' ? 2 : 1;
+    }
+    return i;
   }
 
   /// Uses an upper bound of the number of levels, since only a parser can tell brackets from text:

@@ -19,7 +19,7 @@ final class ProtobufFieldReader {
   /// The number of enclosing messages.
   private final int depth;
 
-  private int at;
+  private int position;
   private int number;
   private int type;
 
@@ -29,14 +29,14 @@ final class ProtobufFieldReader {
 
   private ProtobufFieldReader(byte[] bytes, int start, int end, int depth) {
     this.bytes = bytes;
-    this.at = start;
+    this.position = start;
     this.end = end;
     this.depth = depth;
   }
 
   /// Moves to the next field; returns false at the end of the message.
   boolean next() throws MalformedException {
-    if (at >= end) {
+    if (position >= end) {
       return false;
     }
     long tag = readRawVarint();
@@ -63,28 +63,28 @@ final class ProtobufFieldReader {
 
   double readDouble() throws MalformedException {
     expect(FIXED64);
-    int start = take(Double.BYTES);
+    int start = advance(Double.BYTES);
     return ByteBuffer.wrap(bytes, start, Double.BYTES).order(ByteOrder.LITTLE_ENDIAN).getDouble();
   }
 
   byte[] readBytes() throws MalformedException {
     expect(DELIMITED);
     int length = readLength();
-    int start = take(length);
+    int start = advance(length);
     return Arrays.copyOfRange(bytes, start, start + length);
   }
 
   String readText() throws MalformedException {
     expect(DELIMITED);
     int length = readLength();
-    int start = take(length);
+    int start = advance(length);
     return new String(bytes, start, length, StandardCharsets.UTF_8);
   }
 
   ProtobufFieldReader readMessage() throws MalformedException {
     expect(DELIMITED);
     int length = readLength();
-    int start = take(length);
+    int start = advance(length);
     if (depth >= JsonReader.MAX_DEPTH) {
       throw new MalformedException(JsonReader.TOO_DEEP);
     }
@@ -94,43 +94,44 @@ final class ProtobufFieldReader {
   void skip() throws MalformedException {
     switch (type) {
       case VARINT -> readRawVarint();
-      case FIXED64 -> take(8);
-      case DELIMITED -> take(readLength());
-      case FIXED32 -> take(4);
+      case FIXED64 -> advance(8);
+      case DELIMITED -> advance(readLength());
+      case FIXED32 -> advance(4);
       default -> throw new MalformedException("proto: illegal wireType " + type);
     }
   }
 
-  private void expect(int wanted) throws MalformedException {
-    if (type != wanted) {
+  private void expect(int expected) throws MalformedException {
+    if (type != expected) {
       throw new MalformedException("proto: wrong wireType = " + type + " for field " + number);
     }
   }
 
   private int readLength() throws MalformedException {
     long length = readRawVarint();
-    if (length < 0 || length > end - at) {
+    if (length < 0 || length > end - position) {
       throw new MalformedException("unexpected EOF");
     }
     return (int) length;
   }
 
-  private int take(int count) throws MalformedException {
-    if (count > end - at) {
+  /// Moves past the next bytes, and returns the position of the first.
+  private int advance(int count) throws MalformedException {
+    if (count > end - position) {
       throw new MalformedException("unexpected EOF");
     }
-    int start = at;
-    at += count;
+    int start = position;
+    position += count;
     return start;
   }
 
   private long readRawVarint() throws MalformedException {
     long result = 0;
     for (int shift = 0; shift < 64; shift += 7) {
-      if (at >= end) {
+      if (position >= end) {
         throw new MalformedException("unexpected EOF");
       }
-      byte b = bytes[at++];
+      byte b = bytes[position++];
       result |= (long) (b & 0x7f) << shift;
       if (b >= 0) {
         return result;

@@ -10,7 +10,7 @@ import java.util.Arrays;
 /// message is written. The tag and the length before a field's content are its *head*. Confined to
 /// one thread.
 final class ProtobufFieldWriter {
-  private static final int FIRST_SIZE = 1 << 10;
+  private static final int INITIAL_SIZE = 1 << 10;
   private static final int VARINT = 0;
   private static final int FIXED64 = 1;
   private static final int DELIMITED = 2;
@@ -19,7 +19,7 @@ final class ProtobufFieldWriter {
   private int start;
 
   ProtobufFieldWriter() {
-    this(FIRST_SIZE);
+    this(INITIAL_SIZE);
   }
 
   /// @param size the expected number of bytes
@@ -98,11 +98,11 @@ final class ProtobufFieldWriter {
   private void writeVarint(long value) {
     int size = (Long.SIZE - Long.numberOfLeadingZeros(value | 1) + 6) / 7;
     reserve(size);
-    long left = value;
+    long remaining = value;
     for (int i = start; i < start + size - 1; i++) {
-      bytes[i] = (byte) ((left & 0x7f) | 0x80);
-      left >>>= 7;
+      bytes[i] = (byte) ((remaining & 0x7f) | 0x80);
+      remaining >>>= 7;
     }
-    bytes[start + size - 1] = (byte) left;
+    bytes[start + size - 1] = (byte) remaining;
   }
 }

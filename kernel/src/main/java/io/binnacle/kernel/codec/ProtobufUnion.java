@@ -3,7 +3,7 @@ package io.binnacle.kernel.codec;
 import io.binnacle.kernel.schema.StructSchema;
 import java.util.Optional;
 
-/// The types of those fields of `JSONSchemaProps` that hold a value of one type or another. In JSON
+/// The union types of `JSONSchemaProps`: their fields hold a value of either of two types. In JSON
 /// the field has the value itself; in protobuf it has a message with one field for each type.
 enum ProtobufUnion {
   /// `JSONSchemaPropsOrArray`: a schema (field 1) or a list of schemas (field 2).

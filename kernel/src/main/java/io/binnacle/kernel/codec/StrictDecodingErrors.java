@@ -22,7 +22,7 @@ final class StrictDecodingErrors {
   /// them.
   private final Set<Integer> unknownHashes;
 
-  private final Set<String> faults = new LinkedHashSet<>();
+  private final Set<String> errors = new LinkedHashSet<>();
 
   private StrictDecodingErrors(JsonParser parser, Set<String> unknown) {
     this.parser = parser;
@@ -35,7 +35,7 @@ final class StrictDecodingErrors {
   static List<String> find(JsonParser parser, Collection<String> unknown) throws IOException {
     StrictDecodingErrors finder = new StrictDecodingErrors(parser, Set.copyOf(unknown));
     finder.searchValue(parser.nextToken(), Path.ROOT);
-    return List.copyOf(finder.faults);
+    return List.copyOf(finder.errors);
   }
 
   private void searchValue(JsonToken token, Path path) throws IOException {
@@ -53,7 +53,7 @@ final class StrictDecodingErrors {
   }
 
   private void searchObject(Path path) throws IOException {
-    Set<String> seen = new HashSet<>();
+    Set<String> seenNames = new HashSet<>();
     for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
       Path member = path.member(name);
       JsonToken token = parser.nextToken();
@@ -61,7 +61,7 @@ final class StrictDecodingErrors {
         report("unknown field ", member);
         parser.skipChildren();
       } else {
-        if (!seen.add(name)) {
+        if (!seenNames.add(name)) {
           report("duplicate field ", member);
         }
         searchValue(token, member);
@@ -69,9 +69,9 @@ final class StrictDecodingErrors {
     }
   }
 
-  private void report(String fault, Path member) {
-    if (faults.size() < JsonReader.MAX_STRICT_ERRORS) {
-      faults.add(fault + FieldError.quote(member.toString()));
+  private void report(String error, Path member) {
+    if (errors.size() < JsonReader.MAX_STRICT_ERRORS) {
+      errors.add(error + FieldError.quote(member.toString()));
     }
   }
 
@@ -92,13 +92,13 @@ final class StrictDecodingErrors {
       return with("[" + index + "]");
     }
 
-    private Path with(String more) {
+    private Path with(String suffix) {
       // String.hashCode of `a + b` is that of `a`, times 31 for each char of `b`, plus that of `b`.
       int shifted = hash;
-      for (int i = 0; i < more.length(); i++) {
+      for (int i = 0; i < suffix.length(); i++) {
         shifted *= 31;
       }
-      return new Path(List.of(this), more, shifted + more.hashCode());
+      return new Path(List.of(this), suffix, shifted + suffix.hashCode());
     }
 
     @Override

@@ -8,19 +8,19 @@ final class UnpairedSurrogates {
 
   /// Replaces each unpaired surrogate by U+FFFD.
   static String replace(String text) {
-    int at = indexOfFirst(text);
-    if (at < 0) {
+    int position = indexOfFirst(text);
+    if (position < 0) {
       return text;
     }
-    StringBuilder whole = new StringBuilder(text);
-    for (int i = at; i < whole.length(); i++) {
-      if (isPair(whole, i)) {
+    StringBuilder result = new StringBuilder(text);
+    for (int i = position; i < result.length(); i++) {
+      if (isPair(result, i)) {
         i++;
-      } else if (Character.isSurrogate(whole.charAt(i))) {
-        whole.setCharAt(i, REPLACEMENT);
+      } else if (Character.isSurrogate(result.charAt(i))) {
+        result.setCharAt(i, REPLACEMENT);
       }
     }
-    return whole.toString();
+    return result.toString();
   }
 
   private static int indexOfFirst(String text) {
@@ -34,8 +34,8 @@ final class UnpairedSurrogates {
     return -1;
   }
 
-  private static boolean isPair(CharSequence text, int at) {
-    return at + 1 < text.length()
-        && Character.isSurrogatePair(text.charAt(at), text.charAt(at + 1));
+  private static boolean isPair(CharSequence text, int position) {
+    return position + 1 < text.length()
+        && Character.isSurrogatePair(text.charAt(position), text.charAt(position + 1));
   }
 }

@@ -31,8 +31,8 @@ final class YamlKeyOrder {
   }
 
   /// Compares two keys from their first difference, where neither has a letter: by the numbers that
-  /// begin there. If one of them begins with a zero in the middle of a longer number, both get a 1
-  /// in front, so that the zero counts as a digit.
+  /// begin there. If the difference is a zero within a longer number, both are compared with a 1 in
+  /// front, so that leading zeros count.
   private static boolean isLessFrom(int[] a, int[] b, int from) {
     long initial = (a[from] == '0' || b[from] == '0') && isWithinNumber(a, from) ? 1 : 0;
     int aEnd = endOfDigits(a, from);

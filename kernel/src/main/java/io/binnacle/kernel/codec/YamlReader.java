@@ -75,13 +75,13 @@ public final class YamlReader {
   }
 
   /// @param duplicates the paths of duplicate keys
-  /// @param faults errors of Go's strict decoder for duplicate keys, and for keys that a merge
+  /// @param errors the errors of Go's strict decoder for duplicate keys, and for keys that a merge
   ///   (`<<`) had already set
   /// @param nullKeyValues the values of null keys, which YAML allows and JSON does not
   /// @param aliasLimit limits the expansion of aliases
   private record DocumentReader(
       List<String> duplicates,
-      List<String> faults,
+      List<String> errors,
       List<Value> nullKeyValues,
       YamlAliasLimit aliasLimit) {
     Value readValue(YamlNode node, String path, int depth) throws MalformedException {
@@ -122,9 +122,9 @@ public final class YamlReader {
 
     /// Returns all errors as one, as Go's strict decoder does.
     List<String> strictErrors() {
-      return faults.isEmpty()
+      return errors.isEmpty()
           ? List.of()
-          : List.of("yaml: unmarshal errors:\n  " + String.join("\n  ", faults));
+          : List.of("yaml: unmarshal errors:\n  " + String.join("\n  ", errors));
     }
 
     /// Adds the keys and values of a mapping to `members`. Of equal keys the last one wins, whether
@@ -165,15 +165,15 @@ public final class YamlReader {
         duplicates.add(path);
       }
       if (members.put(name, value) != null) {
-        String shown = key instanceof TextValue ? FieldError.quote(name) : name;
-        faults.add("line " + (line + 1) + ": key " + shown + " already set in map");
+        String printedKey = key instanceof TextValue ? FieldError.quote(name) : name;
+        errors.add("line " + (line + 1) + ": key " + printedKey + " already set in map");
       }
     }
 
     private void merge(YamlNode merged, Map<String, Value> members, String path, int depth)
         throws MalformedException {
       if (merged instanceof YamlNode.Sequence sequence) {
-        // The first merged mapping takes precedence, so it comes last.
+        // The first merged mapping takes precedence, so it is merged last.
         for (YamlNode item : sequence.items().reversed()) {
           mergeMapping(item, members, path, depth);
         }
@@ -186,8 +186,8 @@ public final class YamlReader {
         throws MalformedException {
       YamlNode.Mapping mapping =
           switch (node) {
-            case YamlNode.Mapping itself -> itself;
-            case YamlNode.Alias(String _, YamlNode.Mapping named, int _) -> named;
+            case YamlNode.Mapping direct -> direct;
+            case YamlNode.Alias(String _, YamlNode.Mapping aliased, int _) -> aliased;
             default ->
                 throw new MalformedException(
                     "yaml: map merge requires map or sequence of maps as the value");

@@ -22,7 +22,11 @@ record YamlScalarAnalysis(
 
   static YamlScalarAnalysis of(String text) {
     if (text.isEmpty()) {
-      return new YamlScalarAnalysis(false, true, true, false);
+      return new YamlScalarAnalysis(
+          /* hasLineBreaks= */ false,
+          /* mayBePlain= */ true,
+          /* mayBeSingleQuoted= */ true,
+          /* mayBeBlock= */ false);
     }
     boolean hasIndicators = text.startsWith("---") || text.startsWith("...") || hasIndicator(text);
     boolean lineBreaks = false;

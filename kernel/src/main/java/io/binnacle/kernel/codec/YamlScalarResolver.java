@@ -190,12 +190,12 @@ final class YamlScalarResolver {
     BigInteger magnitude = BigInteger.ZERO;
     for (Map.Entry<String, Integer> base :
         Map.of("hex", 16, "bin", 2, "oct", 8, "dec", 10).entrySet()) {
-      String found = matcher.group(base.getKey());
-      if (found != null && found.length() > MAX_DIGITS) {
+      String matched = matcher.group(base.getKey());
+      if (matched != null && matched.length() > MAX_DIGITS) {
         return Optional.empty();
       }
-      if (found != null) {
-        magnitude = new BigInteger(found, base.getValue());
+      if (matched != null) {
+        magnitude = new BigInteger(matched, base.getValue());
       }
     }
     BigInteger number = matcher.group(1).equals("-") ? magnitude.negate() : magnitude;

@@ -57,12 +57,16 @@ public final class YamlWriter {
       case ListValue _ -> writeWord("[]", position);
       case TextValue text -> {
         writeSpaceAfterKey(position);
-        writeString(text.text(), position == Position.AFTER_KEY ? indent + INDENT : indent, false);
+        writeString(
+            text.text(),
+            position == Position.AFTER_KEY ? indent + INDENT : indent,
+            /* isKey= */ false);
       }
       case NumberValue.IntegerNumber integer ->
           writeWord(Long.toString(integer.number()), position);
       case NumberValue.FloatNumber real ->
-          writeWord(isUnsigned(real.text()) ? real.text() : GoFloat.text(real.number()), position);
+          writeWord(
+              isUnsigned(real.text()) ? real.text() : GoFloat.format(real.number()), position);
       case BoolValue flag -> writeWord(Boolean.toString(flag.flag()), position);
       case NullValue _ -> writeWord("null", position);
     }
@@ -103,12 +107,12 @@ public final class YamlWriter {
       atLineStart = false;
       String key = member.getKey();
       if (isSimpleKey(key)) {
-        writeString(key, indent, true);
+        writeString(key, indent, /* isKey= */ true);
         out.append(':');
         writeValue(member.getValue(), indent, Position.AFTER_KEY);
       } else {
         out.append("? ");
-        writeString(key, indent + INDENT, false);
+        writeString(key, indent + INDENT, /* isKey= */ false);
         beginLine(indent);
         out.append(": ");
         writeValue(member.getValue(), indent + INDENT, Position.LINE_START);
@@ -184,9 +188,9 @@ public final class YamlWriter {
           column++;
         }
       } else {
-        String shown = escaped(c, quotes);
-        out.append(shown);
-        column = breaks ? 0 : column + shown.codePointCount(0, shown.length());
+        String written = escaped(c, quotes);
+        out.append(written);
+        column = breaks ? 0 : column + written.codePointCount(0, written.length());
       }
       afterSpace = c == ' ';
       afterBreak = breaks;

@@ -16,8 +16,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/// A Lease whose holder runs certain controllers, as client-go's leader election writes it. Reads
-/// come from the cache. Thread-safe.
+/// The Lease for a group of controllers, which run on the server that holds it. Has the same fields
+/// as Leases of client-go's leader election. Reads come from the cache. Thread-safe.
 final class ControllerLease {
   static final String NAMESPACE = "kube-system";
 
@@ -39,7 +39,7 @@ final class ControllerLease {
   private final ControllerClient client;
   private final Clock clock;
 
-  /// @param identity this server's own, which stays the same when it restarts
+  /// @param identity the identity of this server, which stays the same when it restarts
   ControllerLease(String name, String identity, ControllerClient client, Clock clock) {
     this.name = name;
     this.identity = SERVER_PREFIX + identity;
@@ -115,8 +115,8 @@ final class ControllerLease {
   /// Takes the Lease.
   ///
   /// @param state what was read before
-  /// @return false when somebody else was faster
-  boolean take(State state) throws SpiException {
+  /// @return false if the Lease has changed since it was read
+  boolean tryAcquire(State state) throws SpiException {
     Instant now = clock.instant();
     long transitions =
         state.object().flatMap(lease -> lease.integer("spec", "leaseTransitions")).orElse(0L);
@@ -134,7 +134,7 @@ final class ControllerLease {
 
   /// Renews the Lease.
   ///
-  /// @return false when somebody else has changed it
+  /// @return false if the Lease has changed since it was read
   boolean renew(State state) throws SpiException {
     return write(
         state, specOf(state).with("renewTime", Value.of(MICRO_TIME.format(clock.instant()))));

@@ -10,56 +10,62 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the enabled controllers on one server at a time. Thread-safe.
+/// Runs the enabled controllers while this server holds their Leases. Thread-safe.
 public final class ControllerManager {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
   private static final String LEASE_PATH =
       "/apis/coordination.k8s.io/v1/namespaces/" + ControllerLease.NAMESPACE + "/leases/";
 
-  private final ControllerRuntime runtime;
+  private final ControllerDependencies dependencies;
   private final StoreLeadership leadership;
-  private final Map<String, List<EnabledController>> byLease = new LinkedHashMap<>();
+  private final Map<String, List<EnabledController>> controllersByLease = new LinkedHashMap<>();
   private final Map<String, ControllerLease> leases = new LinkedHashMap<>();
-  private final SharedInformers informers;
+  private final SharedInformerFactory informers;
   private final EventRecorder events;
 
   /// @param identity this server's name in Leases, which stays the same when it restarts
   public ControllerManager(
       List<EnabledController> controllers,
-      ControllerRuntime runtime,
+      ControllerDependencies dependencies,
       StoreLeadership leadership,
       String identity) {
-    this.runtime = runtime;
+    this.dependencies = dependencies;
     this.leadership = leadership;
-    this.informers = new SharedInformers(runtime.informerSource());
-    this.events = new EventRecorder(runtime.clock());
+    this.informers = new SharedInformerFactory(dependencies.informerSource());
+    this.events = new EventRecorder(dependencies.time());
     for (EnabledController controller : controllers) {
-      byLease.computeIfAbsent(controller.leaseName(), _ -> new ArrayList<>()).add(controller);
+      controllersByLease
+          .computeIfAbsent(controller.leaseName(), _ -> new ArrayList<>())
+          .add(controller);
       leases.computeIfAbsent(
           controller.leaseName(),
-          name -> new ControllerLease(name, identity, runtime.self(), runtime.clock()));
+          name ->
+              new ControllerLease(
+                  name, identity, dependencies.self(), dependencies.time().clock()));
     }
   }
 
-  /// Runs the controllers whenever it is this server's turn, until interrupted.
+  /// Runs the controllers of each Lease whenever this server holds it, until interrupted.
   public void run() throws InterruptedException {
     List<Thread> threads = new ArrayList<>();
-    events.writers().forEach(writer -> threads.add(start("event-writer", writer::run)));
+    events.writers().forEach(writer -> threads.add(startThread("event-writer", writer::run)));
     leases.forEach(
         (name, lease) ->
             threads.add(
-                start("lease-" + name, () -> elect(lease, byLease.getOrDefault(name, List.of())))));
+                startThread(
+                    "lease-" + name,
+                    () -> runElection(lease, controllersByLease.getOrDefault(name, List.of())))));
     try {
       for (Thread thread : threads) {
-        thread.join();
+        dependencies.time().join(thread);
       }
     } finally {
-      end(threads.reversed());
+      stopThreads(threads.reversed());
     }
   }
 
-  private void elect(ControllerLease lease, List<EnabledController> controllers)
+  private void runElection(ControllerLease lease, List<EnabledController> controllers)
       throws InterruptedException {
     List<Thread> running = new ArrayList<>();
     new LeaderElection(
@@ -68,17 +74,18 @@ public final class ControllerManager {
             () -> {
               informers.retain();
               for (EnabledController controller : controllers) {
-                RunningController instance =
-                    new RunningController(controller, runtime, informers, events);
-                running.add(start(controller.name(), instance::run));
+                ControllerRunner instance =
+                    new ControllerRunner(controller, dependencies, informers, events);
+                running.add(startThread(controller.name(), instance::run));
               }
             },
             () -> {
-              end(running);
+              stopThreads(running);
               running.clear();
               informers.release();
             },
-            runtime.metrics())
+            dependencies.metrics(),
+            dependencies.time())
         .run();
   }
 
@@ -87,20 +94,23 @@ public final class ControllerManager {
     void run() throws InterruptedException;
   }
 
-  private static Thread start(String name, Task task) {
+  private Thread startThread(String name, Task task) {
     return Thread.ofVirtual()
         .name(name)
         .start(
-            () -> {
-              try {
-                task.run();
-              } catch (InterruptedException ended) {
-                Thread.currentThread().interrupt();
-              }
-            });
+            dependencies
+                .time()
+                .asWork(
+                    () -> {
+                      try {
+                        task.run();
+                      } catch (InterruptedException ended) {
+                        Thread.currentThread().interrupt();
+                      }
+                    }));
   }
 
-  private static void end(List<Thread> threads) {
+  private static void stopThreads(List<Thread> threads) {
     boolean interrupted = Thread.interrupted();
     threads.forEach(Thread::interrupt);
     long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
@@ -109,7 +119,7 @@ public final class ControllerManager {
         if (!thread.join(Duration.ofNanos(Math.max(1, end - System.nanoTime())))) {
           LOG.atWarn()
               .addKeyValue("thread", thread.getName())
-              .log("a thread of the controllers did not stop in time");
+              .log("a controller thread did not stop in time");
         }
       } catch (InterruptedException e) {
         interrupted = true;
@@ -120,9 +130,9 @@ public final class ControllerManager {
     }
   }
 
-  /// Releases a Lease that another program asks for. To be called after each request that was
-  /// answered; returns at once for all but the reads of client-go's leader election, which has
-  /// `leader-election` in its user agent.
+  /// Asks the server that holds a Lease to release it, if another program reads the Lease to take
+  /// it. To be called after each answered request. Such programs use client-go's leader election,
+  /// which has `leader-election` in its user agent; for other requests the call returns at once.
   public void observeRead(String path, String userAgent) {
     if (!path.startsWith(LEASE_PATH) || !userAgent.contains("leader-election")) {
       return;
@@ -137,7 +147,7 @@ public final class ControllerManager {
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("lease", lease.name())
           .addKeyValue("cause", e.getMessage())
-          .log("cannot ask for the release of a Lease; the next read does so again");
+          .log("cannot ask for the release of a Lease; trying again at its next read");
     }
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.Function;
 ///
 /// @param name the name in the configuration
 /// @param leaseName the Lease whose holder runs it
-/// @param user the user as whom it acts
+/// @param user the user that it acts as
 /// @param fieldManager the program's name in `managedFields`
 /// @param eventComponent the name of the component in its Events
 /// @param creator creates an instance

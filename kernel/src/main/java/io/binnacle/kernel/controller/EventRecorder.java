@@ -1,15 +1,15 @@
 package io.binnacle.kernel.controller;
 
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Writes the Events of controllers in the background. Thread-safe.
 final class EventRecorder {
-  /// The store writes what comes at the same time to disk together.
+  /// Several writers work in parallel, so that the store can write several Events to disk together.
   private static final int WRITERS = 8;
 
   private final List<EventWriter> writers;
@@ -17,11 +17,11 @@ final class EventRecorder {
   /// Something that happened to an object.
   record Occurrence(ObjectValue regarding, EventType type, String reason, String message) {}
 
-  EventRecorder(Clock clock) {
-    this.writers = Stream.generate(() -> new EventWriter(clock)).limit(WRITERS).toList();
+  EventRecorder(ServerTime time) {
+    this.writers = Stream.generate(() -> new EventWriter(time)).limit(WRITERS).toList();
   }
 
-  /// Queues an Event, unless too many wait.
+  /// Queues an Event; drops it if the queue is full.
   ///
   /// @param component the name of the controller
   void record(ControllerClient client, String component, Occurrence occurrence) {
@@ -30,7 +30,7 @@ final class EventRecorder {
     writers.get(Math.floorMod(object, WRITERS)).add(client, component, occurrence);
   }
 
-  /// The writers, each of which runs on a thread of its own.
+  /// Returns the writers, each of which needs a thread of its own.
   List<EventWriter> writers() {
     return writers;
   }

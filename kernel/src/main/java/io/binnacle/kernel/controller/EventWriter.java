@@ -2,6 +2,7 @@ package io.binnacle.kernel.controller;
 
 import io.binnacle.kernel.controller.EventRecorder.Occurrence;
 import io.binnacle.kernel.name.NameRules;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
@@ -13,22 +14,25 @@ import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes Events one after the other, as client-go's recorder: repetitions raise the count of the
-/// first Event, and an object that causes too many gets none for a while.
+/// Writes queued Events one after the other, with the rules of client-go's `EventCorrelator`: a
+/// repetition raises the count of the first Event, and an object with too many Events gets no more
+/// for a while.
 final class EventWriter {
   private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
 
-  /// More than this is lost, so that slow writes cost no memory.
+  /// The capacity of the queue. Further Events are dropped.
   private static final int MAX_PENDING = 1000;
 
   private static final int MAX_REMEMBERED = 4096;
@@ -36,11 +40,11 @@ final class EventWriter {
   /// How many Events a controller can record about an object at once.
   private static final int BURST = 25;
 
-  /// After this time, one more is possible.
+  /// The time after which a controller can record one more.
   private static final long REFILL_SECONDS = 300;
 
-  /// Events about an object that differ in their message alone are combined when there are as many
-  /// within ten minutes.
+  /// Events about an object that differ only in their messages are combined if there are this many,
+  /// each within [#SIMILAR_SECONDS] of the one before.
   private static final int MAX_SIMILAR = 10;
 
   private static final long SIMILAR_SECONDS = 600;
@@ -48,28 +52,34 @@ final class EventWriter {
   private static final String COMBINED = "(combined from similar events): ";
 
   private final Clock clock;
-  private final BlockingQueue<Pending> pending = new ArrayBlockingQueue<>(MAX_PENDING);
-  private final Map<Repetition, Written> written = new LimitedMap<>();
-  private final Map<Similar, SimilarCount> similar = new LimitedMap<>();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition added;
+
+  /// The Events that wait to be written. Guarded by the lock.
+  private final Queue<PendingEvent> pending = new ArrayDeque<>();
+
+  private final Map<Repetition, WrittenEvent> written = new LimitedMap<>();
+  private final Map<SimilarEvents, SimilarCount> similar = new LimitedMap<>();
   private final Map<Source, Budget> budgets = new LimitedMap<>();
 
-  private record Pending(
+  private record PendingEvent(
       ControllerClient client, String component, Occurrence occurrence, Instant time) {}
 
   /// A controller and an object.
   private record Source(String component, String kind, ObjectKey key, String uid) {}
 
-  /// Events that may differ in their message.
-  private record Similar(Source source, EventType type, String reason) {}
+  /// Identifies Events that differ at most in their messages.
+  private record SimilarEvents(Source source, EventType type, String reason) {}
 
   private record SimilarCount(int count, Instant last) {}
 
-  /// Events that are repetitions of each other. Combined ones have the message [#COMBINED] here.
-  private record Repetition(Similar similar, String message) {}
+  /// Identifies Events that are repetitions of each other. For combined Events, the message is
+  /// [#COMBINED].
+  private record Repetition(SimilarEvents similar, String message) {}
 
-  private record Written(String name, long count) {}
+  private record WrittenEvent(String name, long count) {}
 
-  /// The Events that are still possible.
+  /// How many more Events a controller can record about an object.
   private record Budget(double remaining, Instant last) {}
 
   /// Forgets the entry that was added first when there are too many.
@@ -81,23 +91,34 @@ final class EventWriter {
     }
   }
 
-  EventWriter(Clock clock) {
-    this.clock = clock;
+  EventWriter(ServerTime time) {
+    this.clock = time.clock();
+    this.added = time.idleCondition(lock);
   }
 
-  /// Queues an Event, unless too many wait.
+  /// Queues an Event; drops it if the queue is full.
   ///
   /// @param component the name of the component that the Event shows
   void add(ControllerClient client, String component, Occurrence occurrence) {
-    if (!pending.offer(new Pending(client, component, occurrence, clock.instant()))) {
-      LOG.atDebug().addKeyValue("component", component).log("too many Events; one is lost");
+    lock.lock();
+    try {
+      if (pending.size() == MAX_PENDING) {
+        LOG.atDebug()
+            .addKeyValue("component", component)
+            .log("too many Events are waiting; dropped one");
+        return;
+      }
+      pending.add(new PendingEvent(client, component, occurrence, clock.instant()));
+      added.signal();
+    } finally {
+      lock.unlock();
     }
   }
 
   /// Writes Events until interrupted.
   void run() throws InterruptedException {
     while (true) {
-      Pending next = pending.take();
+      PendingEvent next = take();
       try {
         write(next);
       } catch (SpiException | RuntimeException e) {
@@ -110,7 +131,22 @@ final class EventWriter {
     }
   }
 
-  private void write(Pending event) throws SpiException {
+  private PendingEvent take() throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      while (true) {
+        PendingEvent next = pending.poll();
+        if (next != null) {
+          return next;
+        }
+        added.await();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void write(PendingEvent event) throws SpiException {
     ObjectValue regarding = event.occurrence().regarding();
     Source source =
         new Source(
@@ -118,24 +154,25 @@ final class EventWriter {
             regarding.text("kind").orElse(""),
             new ObjectKey(metadata(regarding, "namespace"), metadata(regarding, "name")),
             metadata(regarding, "uid"));
-    if (!spend(source, event.time())) {
+    if (!takeFromBudget(source, event.time())) {
       return;
     }
-    Similar group = new Similar(source, event.occurrence().type(), event.occurrence().reason());
+    SimilarEvents group =
+        new SimilarEvents(source, event.occurrence().type(), event.occurrence().reason());
     String message = event.occurrence().message();
     Repetition repetition = new Repetition(group, message);
-    if (!written.containsKey(repetition) && isOneTooMany(group, event.time())) {
+    if (!written.containsKey(repetition) && mustCombine(group, event.time())) {
       message = COMBINED + message;
       repetition = new Repetition(group, COMBINED);
     }
-    Written before = written.get(repetition);
-    if (before != null && repeat(event, before, source, message)) {
-      written.put(repetition, new Written(before.name(), before.count() + 1));
+    WrittenEvent before = written.get(repetition);
+    if (before != null && raiseCount(event, before, source, message)) {
+      written.put(repetition, new WrittenEvent(before.name(), before.count() + 1));
       return;
     }
     ObjectValue created =
         event.client().create(EVENTS, eventNamespace(source), eventOf(event, source, message));
-    written.put(repetition, new Written(metadata(created, "name"), 1));
+    written.put(repetition, new WrittenEvent(metadata(created, "name"), 1));
   }
 
   private static String metadata(ObjectValue object, String field) {
@@ -150,7 +187,7 @@ final class EventWriter {
   /// Takes one Event from the budget of a source.
   ///
   /// @return false when none is left
-  private boolean spend(Source source, Instant now) {
+  private boolean takeFromBudget(Source source, Instant now) {
     Budget before = budgets.getOrDefault(source, new Budget(BURST, now));
     double refilled =
         (double) ChronoUnit.MILLIS.between(before.last(), now) / 1000 / REFILL_SECONDS;
@@ -160,11 +197,11 @@ final class EventWriter {
     return isPossible;
   }
 
-  /// Counts a new message, and tells whether it must share an Event with others.
-  private boolean isOneTooMany(Similar group, Instant now) {
+  /// Counts a new message, and returns whether it must be combined with others into one Event.
+  private boolean mustCombine(SimilarEvents group, Instant now) {
     Optional<SimilarCount> before =
         Optional.ofNullable(similar.get(group))
-            .filter(known -> ChronoUnit.SECONDS.between(known.last(), now) <= SIMILAR_SECONDS);
+            .filter(recent -> ChronoUnit.SECONDS.between(recent.last(), now) <= SIMILAR_SECONDS);
     int count = before.map(SimilarCount::count).orElse(0) + 1;
     similar.put(group, new SimilarCount(count, now));
     return count >= MAX_SIMILAR;
@@ -173,8 +210,8 @@ final class EventWriter {
   /// Raises the count of an Event, and gives it the newest message.
   ///
   /// @return false when it no longer exists
-  private static boolean repeat(Pending event, Written before, Source source, String message)
-      throws SpiException {
+  private static boolean raiseCount(
+      PendingEvent event, WrittenEvent before, Source source, String message) throws SpiException {
     ObjectValue change =
         ObjectValue.builder()
             .put("message", message)
@@ -202,13 +239,14 @@ final class EventWriter {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  /// Returns a unique name. Not every name of an object can be part of one: it may be too long.
+  /// Returns a unique name. It begins with the object's name unless that makes it invalid, for
+  /// example too long.
   private static String nameOf(String regarding, long nanos) {
     String name = regarding + "." + Long.toHexString(nanos);
     return NameRules.dnsSubdomain(name).isEmpty() ? name : UUID.randomUUID().toString();
   }
 
-  private static ObjectValue eventOf(Pending event, Source source, String message) {
+  private static ObjectValue eventOf(PendingEvent event, Source source, String message) {
     Occurrence occurrence = event.occurrence();
     ObjectValue regarding = occurrence.regarding();
     ObjectValue.Builder reference = ObjectValue.builder().put("kind", source.kind());

@@ -3,6 +3,7 @@ package io.binnacle.kernel.controller;
 import io.binnacle.kernel.controller.ControllerLease.State;
 import io.binnacle.kernel.error.ShutdownLogging;
 import io.binnacle.kernel.metrics.WorkQueueMetrics;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -10,9 +11,10 @@ import org.slf4j.LoggerFactory;
 
 /// Decides whether this server runs the controllers of a Lease.
 ///
-/// In a cluster the leader of the store runs them, so that another server takes over as soon as the
-/// store has a new leader. The Lease shows that to other programs, such as kube-controller-manager:
-/// one that asks for the Lease gets it, and when it ends, a server takes the Lease back.
+/// In a cluster, the server that leads the store takes the Lease, so that another server takes over
+/// as soon as the store has a new leader. Other programs, such as kube-controller-manager, can run
+/// the controllers instead: the server releases the Lease to a program that asks for it, and takes
+/// it back when that program has stopped.
 final class LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -21,8 +23,8 @@ final class LeaderElection {
   /// Without a renewal for this time, the controllers end, since the Lease expires soon.
   private static final Duration RENEWAL_DEADLINE = Duration.ofSeconds(10);
 
-  /// The time that the former leader of the store gets to notice that it is none any more, and to
-  /// end its reconciliations.
+  /// The time that the former leader of the store has to notice that it no longer leads, and to
+  /// stop its controllers.
   private static final Duration HANDOVER = Duration.ofMillis(1500);
 
   private final ControllerLease lease;
@@ -30,8 +32,9 @@ final class LeaderElection {
   private final Runnable start;
   private final Runnable stop;
   private final WorkQueueMetrics metrics;
+  private final ServerTime time;
   private boolean isHeld;
-  private long renewed;
+  private long renewedAt;
 
   /// When this server became the leader of the store.
   private long leaderSince;
@@ -50,17 +53,19 @@ final class LeaderElection {
       StoreLeadership leadership,
       Runnable start,
       Runnable stop,
-      WorkQueueMetrics metrics) {
+      WorkQueueMetrics metrics,
+      ServerTime time) {
     this.lease = lease;
     this.leadership = leadership;
     this.start = start;
     this.stop = stop;
     this.metrics = metrics;
+    this.time = time;
   }
 
   /// Runs until interrupted; then ends the controllers and releases the Lease.
   void run() throws InterruptedException {
-    metrics.setHeld(lease.name(), false);
+    metrics.setHeld(lease.name(), /* isHeld= */ false);
     try {
       while (true) {
         try {
@@ -72,7 +77,7 @@ final class LeaderElection {
               .log("cannot read or write the Lease of controllers; trying again");
           endIfExpiring();
         }
-        Thread.sleep(POLL_INTERVAL);
+        time.pause(POLL_INTERVAL);
       }
     } finally {
       if (isHeld) {
@@ -88,7 +93,7 @@ final class LeaderElection {
   }
 
   private void step() throws SpiException {
-    long now = System.nanoTime();
+    long now = time.nanoTime();
     boolean isLeader = leadership.isLeader();
     if (isLeader && !wasLeader) {
       leaderSince = now;
@@ -96,33 +101,33 @@ final class LeaderElection {
     wasLeader = isLeader;
     State state = lease.read();
     if (isHeld) {
-      keep(state, isLeader, now);
-    } else if (isLeader && isFree(state, now) && lease.take(state)) {
+      renewOrEnd(state, isLeader, now);
+    } else if (isLeader && mayTake(state, now) && lease.tryAcquire(state)) {
       isHeld = true;
-      renewed = now;
-      metrics.setHeld(lease.name(), true);
+      renewedAt = now;
+      metrics.setHeld(lease.name(), /* isHeld= */ true);
       LOG.atInfo().addKeyValue("lease", lease.name()).log("running the controllers of a Lease");
       start.run();
     }
   }
 
-  private void keep(State state, boolean isLeader, long now) throws SpiException {
+  private void renewOrEnd(State state, boolean isLeader, long now) throws SpiException {
     if (!isLeader) {
       end("another server leads the store");
-    } else if (!lease.isOwn(state) && now - renewed > HANDOVER.toNanos()) {
+    } else if (!lease.isOwn(state) && now - renewedAt > HANDOVER.toNanos()) {
       end("somebody else has taken the Lease");
     } else if (lease.isReserved(state)) {
       end("another program has asked for the Lease");
       lease.release();
-    } else if (now - renewed >= RENEWAL_INTERVAL.toNanos() && lease.renew(state)) {
-      renewed = now;
+    } else if (now - renewedAt >= RENEWAL_INTERVAL.toNanos() && lease.renew(state)) {
+      renewedAt = now;
     } else {
       endIfExpiring();
     }
   }
 
   private void endIfExpiring() {
-    if (isHeld && System.nanoTime() - renewed > RENEWAL_DEADLINE.toNanos()) {
+    if (isHeld && time.nanoTime() - renewedAt > RENEWAL_DEADLINE.toNanos()) {
       end("the Lease could not be renewed");
     }
   }
@@ -130,7 +135,7 @@ final class LeaderElection {
   private void end(String reason) {
     isHeld = false;
     stop.run();
-    metrics.setHeld(lease.name(), false);
+    metrics.setHeld(lease.name(), /* isHeld= */ false);
     LOG.atInfo()
         .addKeyValue("lease", lease.name())
         .addKeyValue("reason", reason)
@@ -149,7 +154,7 @@ final class LeaderElection {
   }
 
   /// Whether this server, which leads the store, may take the Lease.
-  private boolean isFree(State state, long now) {
+  private boolean mayTake(State state, long now) {
     if (!state.renewTime().equals(seenRenewal)) {
       seenRenewal = state.renewTime();
       seenAt = now;

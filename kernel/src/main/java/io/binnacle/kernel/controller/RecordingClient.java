@@ -12,49 +12,50 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
-/// The client of one controller: notes what it writes in [OwnWrites], and records its Events.
-/// Thread-safe.
+/// The client that one controller uses. Adds the controller's writes to its [WriteExpectations] and
+/// its Events to the [EventRecorder]. Thread-safe.
 final class RecordingClient implements ControllerClient {
   private static final int NOT_FOUND = 404;
 
   private final ControllerClient requests;
-  private final OwnWrites writes;
-  private final SharedInformers informers;
+  private final WriteExpectations expectations;
+  private final SharedInformerFactory informers;
   private final EventRecorder events;
   private final String component;
-  private volatile boolean hasEnded;
+  private volatile boolean writesEnded;
 
   /// @param requests sends the requests as the user of the controller
   /// @param component the name of the component in its Events
   RecordingClient(
       ControllerClient requests,
-      OwnWrites writes,
-      SharedInformers informers,
+      WriteExpectations expectations,
+      SharedInformerFactory informers,
       EventRecorder events,
       String component) {
     this.requests = requests;
-    this.writes = writes;
+    this.expectations = expectations;
     this.informers = informers;
     this.events = events;
     this.component = component;
   }
 
   /// Refuses all writes from now on: another server may run the controller already, while a worker
-  /// here still goes on.
+  /// is still running here.
   void endWrites() {
-    hasEnded = true;
+    writesEnded = true;
   }
 
-  private void checkRunning() throws ApiFailure {
-    if (hasEnded) {
+  private void checkWritesAllowed() throws ApiFailure {
+    if (writesEnded) {
       throw new ApiFailure(
           ErrorKind.UNAVAILABLE,
           Status.failure(503, "ServiceUnavailable", "the controller no longer runs here"));
     }
   }
 
-  private ObjectValue changed(GroupVersionResource resource, ObjectKey key, ObjectValue object) {
-    writes.addChange(resource, key, object);
+  private ObjectValue expectChange(
+      GroupVersionResource resource, ObjectKey key, ObjectValue object) {
+    expectations.addChange(resource, key, object);
     return object;
   }
 
@@ -67,9 +68,9 @@ final class RecordingClient implements ControllerClient {
   @Override
   public ObjectValue create(GroupVersionResource resource, String namespace, ObjectValue object)
       throws ApiFailure {
-    checkRunning();
+    checkWritesAllowed();
     ObjectValue created = requests.create(resource, namespace, object);
-    writes.addCreation(resource, created);
+    expectations.addCreation(resource, created);
     return created;
   }
 
@@ -77,40 +78,40 @@ final class RecordingClient implements ControllerClient {
   public ObjectValue create(
       GroupVersionResource resource, ObjectKey key, String subresource, ObjectValue object)
       throws ApiFailure {
-    checkRunning();
-    // The response is not the object that is changed by it: a binding, for instance.
+    checkWritesAllowed();
+    // The response contains the subresource, such as a binding, and not the object that it changes.
     return requests.create(resource, key, subresource, object);
   }
 
   @Override
   public ObjectValue update(GroupVersionResource resource, String subresource, ObjectValue object)
       throws ApiFailure {
-    checkRunning();
-    return changed(resource, keyOf(object), requests.update(resource, subresource, object));
+    checkWritesAllowed();
+    return expectChange(resource, keyOf(object), requests.update(resource, subresource, object));
   }
 
   @Override
   public ObjectValue patch(
       GroupVersionResource resource, ObjectKey key, String subresource, Patch patch)
       throws ApiFailure {
-    checkRunning();
-    return changed(resource, key, requests.patch(resource, key, subresource, patch));
+    checkWritesAllowed();
+    return expectChange(resource, key, requests.patch(resource, key, subresource, patch));
   }
 
   @Override
   public ObjectValue apply(GroupVersionResource resource, String subresource, ObjectValue object)
       throws ApiFailure {
-    checkRunning();
+    checkWritesAllowed();
     // Apply creates an object that does not exist.
     ObjectValue applied = requests.apply(resource, subresource, object);
-    writes.addCreation(resource, applied);
+    expectations.addCreation(resource, applied);
     return applied;
   }
 
   @Override
   public void delete(GroupVersionResource resource, ObjectKey key, ObjectValue options)
       throws ApiFailure {
-    checkRunning();
+    checkWritesAllowed();
     Optional<String> uid =
         informers
             .find(resource)
@@ -120,11 +121,11 @@ final class RecordingClient implements ControllerClient {
       requests.delete(resource, key, options);
     } catch (ApiFailure e) {
       if (e.status().code() == NOT_FOUND) {
-        uid.ifPresent(known -> writes.addDeletion(resource, key, known));
+        uid.ifPresent(deleted -> expectations.addDeletion(resource, key, deleted));
       }
       throw e;
     }
-    uid.ifPresent(known -> writes.addDeletion(resource, key, known));
+    uid.ifPresent(deleted -> expectations.addDeletion(resource, key, deleted));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.controller;
 
-import io.binnacle.spi.ObjectReader;
+import io.binnacle.kernel.registry.ObjectHandle;
+import io.binnacle.kernel.registry.ObjectHandleObserver;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.ReconcileQueue;
@@ -25,16 +26,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The objects of one resource for all controllers. One thread reports the changes; reads take no
-/// lock.
-final class SharedInformer implements Informer, ObjectReader.Observer {
+/// The informer of one resource, which all controllers share. To save memory, it keeps an
+/// [ObjectHandle] of each object, and its value is created only when a controller reads it. One
+/// thread reports the changes; reads take no lock.
+final class SharedInformer implements Informer, ObjectHandleObserver {
   private static final Logger LOG = LoggerFactory.getLogger(SharedInformer.class);
 
   /// Sorts after every name of an object.
   private static final String AFTER_ALL_NAMES = "\uffff";
 
   private final GroupVersionResource resource;
-  private final ConcurrentNavigableMap<ObjectKey, ObjectValue> objects =
+  private final ConcurrentNavigableMap<ObjectKey, ObjectHandle> objects =
       new ConcurrentSkipListMap<>();
   private final Map<Function<?, ?>, ValueIndex> indexes = new ConcurrentHashMap<>();
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
@@ -49,8 +51,8 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
   private volatile long newestRevision;
   private volatile boolean synced;
 
-  /// The objects that have been reported since the last restart; null when none are to be reported
-  /// again.
+  /// The objects that have been reported since the source restarted; null unless it is reporting
+  /// all objects again.
   private @Nullable Set<ObjectKey> reported;
 
   SharedInformer(GroupVersionResource resource) {
@@ -73,28 +75,30 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
   /// The objects by the values that a function returns for them.
   private static final class ValueIndex implements Index {
     private final Function<ObjectValue, ? extends Collection<String>> values;
-    private final Map<String, ConcurrentNavigableMap<ObjectKey, ObjectValue>> byValue =
+    private final Map<String, ConcurrentNavigableMap<ObjectKey, ObjectHandle>> byValue =
         new ConcurrentHashMap<>();
 
     ValueIndex(Function<ObjectValue, ? extends Collection<String>> values) {
       this.values = values;
     }
 
-    /// Returns the values of an object; none if they cannot be computed, so that the defect of one
-    /// controller does not end the informer of all.
+    /// Returns the values of an object; none if they cannot be computed, so that an error of one
+    /// controller does not stop the informer for all.
     private Set<String> valuesOf(ObjectValue object) {
       try {
         return Set.copyOf(values.apply(object));
       } catch (RuntimeException defect) {
-        LOG.atError().setCause(defect).log("the index of a controller failed; it lacks an object");
+        LOG.atError()
+            .setCause(defect)
+            .log("the index function of a controller failed; the index lacks an object");
         return Set.of();
       }
     }
 
-    void replace(ObjectKey key, @Nullable ObjectValue before, @Nullable ObjectValue after) {
-      Set<String> current = after == null ? Set.of() : valuesOf(after);
+    void replace(ObjectKey key, @Nullable ObjectHandle before, @Nullable ObjectHandle after) {
+      Set<String> current = after == null ? Set.of() : valuesOf(after.value());
       if (before != null) {
-        for (String value : valuesOf(before)) {
+        for (String value : valuesOf(before.value())) {
           if (!current.contains(value)) {
             byValue.computeIfPresent(
                 value,
@@ -110,10 +114,10 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
           byValue.compute(
               value,
               (_, found) -> {
-                ConcurrentNavigableMap<ObjectKey, ObjectValue> all =
+                ConcurrentNavigableMap<ObjectKey, ObjectHandle> entries =
                     found == null ? new ConcurrentSkipListMap<>() : found;
-                all.put(key, after);
-                return all;
+                entries.put(key, after);
+                return entries;
               });
         }
       }
@@ -121,26 +125,44 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
 
     @Override
     public List<ObjectValue> get(String value) {
-      ConcurrentNavigableMap<ObjectKey, ObjectValue> found = byValue.get(value);
-      return found == null ? List.of() : List.copyOf(found.values());
+      ConcurrentNavigableMap<ObjectKey, ObjectHandle> found = byValue.get(value);
+      return found == null ? List.of() : list(found);
+    }
+  }
+
+  private static List<ObjectValue> list(Map<ObjectKey, ObjectHandle> objects) {
+    return ObjectHandle.valuesOf(List.copyOf(objects.values()));
+  }
+
+  /// An object that was reported with its value.
+  private record ReportedObject(ObjectKey key, ObjectValue value) implements ObjectHandle {
+    @Override
+    public long revision() {
+      return SharedInformer.revision(value);
     }
   }
 
   @Override
   public void changed(ObjectKey key, ObjectValue object) {
+    changed(new ReportedObject(key, object));
+  }
+
+  @Override
+  public void changed(ObjectHandle object) {
+    ObjectKey key = object.key();
     lock.lock();
     try {
       if (reported != null) {
         reported.add(key);
       }
-      ObjectValue before = objects.put(key, object);
+      ObjectHandle before = objects.put(key, object);
       // After a restart, objects that have not changed are reported again.
-      if (before == null || revision(before) != revision(object)) {
+      if (before == null || before.revision() != object.revision()) {
         indexes.values().forEach(index -> index.replace(key, before, object));
         notifySubscribers(Optional.ofNullable(before), Optional.of(object));
       }
-      // Last, since who waits for it reads the indexes next.
-      newestRevision = Math.max(newestRevision, revision(object));
+      // Set after the indexes: threads that wait for this revision read them next.
+      newestRevision = Math.max(newestRevision, object.revision());
       signal();
     } finally {
       lock.unlock();
@@ -155,7 +177,7 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
   public void removed(ObjectKey key) {
     lock.lock();
     try {
-      ObjectValue before = objects.remove(key);
+      ObjectHandle before = objects.remove(key);
       if (before != null) {
         indexes.values().forEach(index -> index.replace(key, before, null));
         notifySubscribers(Optional.of(before), Optional.empty());
@@ -166,8 +188,12 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
     }
   }
 
-  private void notifySubscribers(Optional<ObjectValue> before, Optional<ObjectValue> after) {
-    subscriptions.forEach(subscription -> subscription.notify(before, after));
+  private void notifySubscribers(Optional<ObjectHandle> before, Optional<ObjectHandle> after) {
+    if (!subscriptions.isEmpty()) {
+      Optional<ObjectValue> former = before.map(ObjectHandle::value);
+      Optional<ObjectValue> current = after.map(ObjectHandle::value);
+      subscriptions.forEach(subscription -> subscription.notify(former, current));
+    }
   }
 
   private void signal() {
@@ -212,7 +238,7 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
     try {
       objects
           .values()
-          .forEach(object -> subscription.notify(Optional.empty(), Optional.of(object)));
+          .forEach(object -> subscription.notify(Optional.empty(), Optional.of(object.value())));
       subscriptions.add(subscription);
     } finally {
       lock.unlock();
@@ -281,17 +307,16 @@ final class SharedInformer implements Informer, ObjectReader.Observer {
 
   @Override
   public Optional<ObjectValue> get(ObjectKey key) {
-    return Optional.ofNullable(objects.get(key));
+    return Optional.ofNullable(objects.get(key)).map(ObjectHandle::value);
   }
 
   @Override
   public List<ObjectValue> list(String namespace) {
-    return List.copyOf(
+    return list(
         namespace.isEmpty()
-            ? objects.values()
-            : objects
-                .subMap(new ObjectKey(namespace, ""), new ObjectKey(namespace, AFTER_ALL_NAMES))
-                .values());
+            ? objects
+            : objects.subMap(
+                new ObjectKey(namespace, ""), new ObjectKey(namespace, AFTER_ALL_NAMES)));
   }
 
   @Override

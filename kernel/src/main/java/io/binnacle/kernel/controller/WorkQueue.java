@@ -2,6 +2,8 @@ package io.binnacle.kernel.controller;
 
 import io.binnacle.kernel.metrics.WorkQueueMetrics.QueueState;
 import io.binnacle.kernel.metrics.WorkQueueMetrics.Recorder;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.TimedWork;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Duration;
@@ -9,26 +11,33 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
-/// The keys that a controller must reconcile: client-go's rate-limited work queue. A key is in it
-/// once, and one worker at a time has it. Thread-safe.
-final class WorkQueue implements ReconcileQueue {
+/// The queue of keys that a controller must reconcile, like client-go's rate-limited work queue. It
+/// has each key at most once, and no two workers get the same key at a time. Thread-safe.
+final class WorkQueue implements ReconcileQueue, TimedWork {
   private static final Duration FIRST_RETRY = Duration.ofMillis(5);
 
   /// Much less than upstream's 1000 s: what a controller waits for, such as a raised quota, often
   /// causes no change that it watches.
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
-  /// Some objects ask for thousands of years, more than a number of nanoseconds can hold. A key
-  /// that comes too early just waits again.
+  /// Some controllers ask for delays of thousands of years, more nanoseconds than a `long` can
+  /// hold. A key that is reconciled too early is simply delayed again.
   private static final Duration LONGEST_DELAY = Duration.ofDays(365);
 
+  /// Keys with shorter delays, such as after a first failure, count as work that is under way.
+  private static final Duration BRIEF_DELAY = Duration.ofSeconds(1);
+
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
+  private final Condition changed;
+  private final ServerTime time;
+  private final Runnable registration;
   private final Recorder metrics;
 
   /// The keys that wait for a worker, with the time at which they were added.
@@ -49,7 +58,12 @@ final class WorkQueue implements ReconcileQueue {
   private final Map<ObjectKey, Integer> failures = new HashMap<>();
   private boolean closed;
 
-  private record Delayed(ObjectKey key, long due) implements Comparable<Delayed> {
+  /// The worker that waits until the first delayed key is due, so that the others sleep meanwhile;
+  /// null when there is none.
+  private @Nullable Thread timekeeper;
+
+  /// @param brief whether the delay was shorter than [#BRIEF_DELAY]
+  private record Delayed(ObjectKey key, long due, boolean brief) implements Comparable<Delayed> {
     @Override
     public int compareTo(Delayed other) {
       int byTime = Long.signum(due - other.due);
@@ -57,8 +71,12 @@ final class WorkQueue implements ReconcileQueue {
     }
   }
 
-  WorkQueue(Recorder metrics) {
+  /// @param time by which keys become due
+  WorkQueue(Recorder metrics, ServerTime time) {
     this.metrics = metrics;
+    this.time = time;
+    this.changed = time.idleCondition(lock);
+    this.registration = time.register(this);
   }
 
   @Override
@@ -83,14 +101,14 @@ final class WorkQueue implements ReconcileQueue {
       return;
     }
     metrics.countAddition();
-    waiting.put(key, System.nanoTime());
+    waiting.put(key, time.nanoTime());
     changed.signal();
   }
 
   private void removeDelayed(ObjectKey key) {
-    Delayed known = delayedByKey.remove(key);
-    if (known != null) {
-      delayed.remove(known);
+    Delayed existing = delayedByKey.remove(key);
+    if (existing != null) {
+      delayed.remove(existing);
     }
   }
 
@@ -106,13 +124,19 @@ final class WorkQueue implements ReconcileQueue {
         return;
       }
       Duration limited = delay.compareTo(LONGEST_DELAY) < 0 ? delay : LONGEST_DELAY;
-      Delayed next = new Delayed(key, System.nanoTime() + limited.toNanos());
-      Delayed known = delayedByKey.get(key);
-      if (known == null || next.compareTo(known) < 0) {
+      Delayed next =
+          new Delayed(key, time.nanoTime() + limited.toNanos(), limited.compareTo(BRIEF_DELAY) < 0);
+      Delayed existing = delayedByKey.get(key);
+      if (existing == null || next.compareTo(existing) < 0) {
         removeDelayed(key);
         delayedByKey.put(key, next);
         delayed.add(next);
-        changed.signal();
+        if (delayed.first().equals(next)) {
+          // The thread that wakes up waits for this key. The present timekeeper would wake up too
+          // late.
+          timekeeper = null;
+          changed.signal();
+        }
       }
     } finally {
       lock.unlock();
@@ -129,23 +153,35 @@ final class WorkQueue implements ReconcileQueue {
         if (closed) {
           throw new InterruptedException("the queue is closed");
         }
-        long now = System.nanoTime();
+        long now = time.nanoTime();
         addDue(now);
         if (!waiting.isEmpty()) {
           Map.Entry<ObjectKey, Long> first = waiting.pollFirstEntry();
           running.put(first.getKey(), now);
           metrics.recordWait(Duration.ofNanos(now - first.getValue()));
-          if (!waiting.isEmpty()) {
+          if (!waiting.isEmpty() || (timekeeper == null && !delayed.isEmpty())) {
             changed.signal();
           }
           return first.getKey();
         }
-        if (delayed.isEmpty()) {
+        if (delayed.isEmpty() || timekeeper != null) {
           changed.await();
         } else {
-          var _ = changed.awaitNanos(delayed.first().due() - now);
+          Thread self = Thread.currentThread();
+          timekeeper = self;
+          try {
+            var _ = changed.awaitNanos(delayed.first().due() - now);
+          } finally {
+            if (self.equals(timekeeper)) {
+              timekeeper = null;
+            }
+          }
         }
       }
+    } catch (InterruptedException e) {
+      // Another worker must wait for delayed keys now.
+      changed.signal();
+      throw e;
     } finally {
       lock.unlock();
     }
@@ -154,6 +190,37 @@ final class WorkQueue implements ReconcileQueue {
   private void addDue(long now) {
     while (!delayed.isEmpty() && delayed.first().due() - now <= 0) {
       addLocked(delayed.first().key());
+    }
+  }
+
+  @Override
+  public OptionalLong nextDue() {
+    lock.lock();
+    try {
+      return delayed.isEmpty() ? OptionalLong.empty() : OptionalLong.of(delayed.first().due());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void runDue() {
+    lock.lock();
+    try {
+      addDue(time.nanoTime());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public boolean isUnderWay() {
+    lock.lock();
+    try {
+      long end = time.nanoTime() + BRIEF_DELAY.toNanos();
+      return delayed.stream().takeWhile(entry -> entry.due() - end < 0).anyMatch(Delayed::brief);
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -193,19 +260,19 @@ final class WorkQueue implements ReconcileQueue {
   private void release(ObjectKey key) {
     Long started = running.remove(key);
     if (started != null) {
-      metrics.recordWork(Duration.ofNanos(System.nanoTime() - started));
+      metrics.recordWork(Duration.ofNanos(time.nanoTime() - started));
     }
     if (addedWhileRunning.remove(key) && !closed) {
-      waiting.put(key, System.nanoTime());
+      waiting.put(key, time.nanoTime());
       changed.signal();
     }
   }
 
-  /// Returns what the metrics show of the queue.
+  /// Returns the state of the queue for the metrics.
   QueueState state() {
     lock.lock();
     try {
-      long now = System.nanoTime();
+      long now = time.nanoTime();
       double sum = 0;
       double longest = 0;
       for (long started : running.values()) {
@@ -221,6 +288,7 @@ final class WorkQueue implements ReconcileQueue {
 
   /// Ends all calls of [#take].
   void close() {
+    registration.run();
     lock.lock();
     try {
       closed = true;

@@ -64,13 +64,13 @@ final class AutoscalerConversion implements Conversion {
       metrics.add(cpuMetric("target", DEFAULT_PERCENT));
     }
     result = withItems(result, metrics, "spec", "metrics");
-    List<Value> current =
+    List<Value> currentMetrics =
         annotationItems(served, CURRENT_METRICS, MetricConversion.CURRENT::toNewer);
     Optional<Long> percent = served.integer("status", CURRENT_PERCENT);
-    if (current.isEmpty() && percent.isPresent()) {
-      current.add(cpuMetric("current", percent.get()));
+    if (currentMetrics.isEmpty() && percent.isPresent()) {
+      currentMetrics.add(cpuMetric("current", percent.get()));
     }
-    result = withItems(result, current, "status", "currentMetrics");
+    result = withItems(result, currentMetrics, "status", "currentMetrics");
     result =
         withItems(
             result,
@@ -108,17 +108,17 @@ final class AutoscalerConversion implements Conversion {
             .withoutAt("spec", "behavior")
             .withoutAt("status", "currentMetrics")
             .withoutAt("status", "conditions");
-    List<Value> others = new ArrayList<>();
+    List<Value> otherMetrics = new ArrayList<>();
     for (Value value : stored.items("spec", "metrics")) {
       Optional<Long> percent = utilization(value, "target");
       if (percent.isPresent()) {
         result = result.withAt(NumberValue.of(percent.get()), "spec", PERCENT);
       } else if (value instanceof ObjectValue metric) {
-        others.add(MetricConversion.TARGETS.toOlder(metric));
+        otherMetrics.add(MetricConversion.TARGETS.toOlder(metric));
       }
     }
-    result = withAnnotation(result, others, METRICS);
-    List<Value> current = new ArrayList<>();
+    result = withAnnotation(result, otherMetrics, METRICS);
+    List<Value> currentMetrics = new ArrayList<>();
     for (Value value : stored.items("status", "currentMetrics")) {
       Optional<Long> percent = utilization(value, "current");
       if (percent.isPresent()) {
@@ -126,10 +126,10 @@ final class AutoscalerConversion implements Conversion {
       }
       if (value instanceof ObjectValue metric) {
         // The annotation includes CPU utilization: version 1 has no field for its absolute value.
-        current.add(MetricConversion.CURRENT.toOlder(metric));
+        currentMetrics.add(MetricConversion.CURRENT.toOlder(metric));
       }
     }
-    result = withAnnotation(result, current, CURRENT_METRICS);
+    result = withAnnotation(result, currentMetrics, CURRENT_METRICS);
     result = withAnnotation(result, stored.items("status", "conditions"), CONDITIONS);
     Optional<ObjectValue> behaviour = stored.object("spec", "behavior");
     return behaviour.isPresent()
@@ -168,13 +168,13 @@ final class AutoscalerConversion implements Conversion {
 
   private static List<Value> annotationItems(
       ObjectValue object, String[] path, UnaryOperator<ObjectValue> change) {
-    List<Value> all = new ArrayList<>();
+    List<Value> items = new ArrayList<>();
     if (read(object, path) instanceof ListValue list) {
       for (Value value : list) {
-        all.add(value instanceof ObjectValue item ? change.apply(item) : value);
+        items.add(value instanceof ObjectValue item ? change.apply(item) : value);
       }
     }
-    return all;
+    return items;
   }
 
   /// Reads the JSON of an annotation. Returns a JSON null if it is malformed or missing.

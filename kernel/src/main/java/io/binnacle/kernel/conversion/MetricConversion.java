@@ -179,16 +179,16 @@ final class MetricConversion {
   private ObjectValue convert(ObjectValue metric, Direction direction) {
     ObjectValue result = ObjectValue.of("type", Value.of(metric.text("type").orElse("")));
     for (Map.Entry<String, Source> source : sources.entrySet()) {
-      ObjectValue found = metric.object(source.getKey()).orElse(ObjectValue.empty());
-      if (!found.isEmpty()) {
-        result = result.with(source.getKey(), direction.convert(source.getValue(), found));
+      ObjectValue sourceFields = metric.object(source.getKey()).orElse(ObjectValue.empty());
+      if (!sourceFields.isEmpty()) {
+        result = result.with(source.getKey(), direction.convert(source.getValue(), sourceFields));
       }
     }
     return result;
   }
 
-  /// Sets the type of an object metric's target: AverageValue if it has an average, else Value.
-  /// With an average, a value of 0 means that there is none, and is dropped.
+  /// Sets the type of an object metric's target: AverageValue if it has an average, else Value. If
+  /// there is an average, a value of 0 stands for a missing value and is removed.
   private static ObjectValue withObjectTargetType(ObjectValue source) {
     if (source.at("target", "averageValue").isEmpty()) {
       return withTargetType(source, "Value");

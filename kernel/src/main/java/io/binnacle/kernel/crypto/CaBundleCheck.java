@@ -1,9 +1,5 @@
 package io.binnacle.kernel.crypto;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +14,18 @@ public final class CaBundleCheck {
   /// Returns the error; empty if at least one of the certificates can be parsed.
   ///
   /// @param bundle the certificates as PEM, encoded in base64
-  public static Optional<String> fault(String bundle) {
+  public static Optional<String> error(String bundle) {
     byte[] bytes = Base64.getMimeDecoder().decode(bundle);
     List<PemBlock> blocks = PemBlock.read(bytes);
     List<PemBlock> certificates =
         blocks.stream().filter(block -> block.type().equals("CERTIFICATE")).toList();
     Optional<String> firstError = Optional.empty();
     for (PemBlock certificate : certificates) {
-      Optional<String> fault = parseError(certificate);
-      if (fault.isEmpty()) {
+      Optional<String> error = certificate.certificateError();
+      if (error.isEmpty()) {
         return Optional.empty();
       }
-      firstError = firstError.or(() -> fault);
+      firstError = firstError.or(() -> error);
     }
     if (firstError.isPresent()) {
       return Optional.of(PREFIX + "failed to parse certificate: " + firstError.get());
@@ -47,19 +43,8 @@ public final class CaBundleCheck {
   /// @param bundle the certificates as PEM, encoded in base64
   public static String parsableCertificates(String bundle) {
     return PemBlock.read(Base64.getMimeDecoder().decode(bundle)).stream()
-        .filter(block -> block.type().equals("CERTIFICATE") && parseError(block).isEmpty())
+        .filter(block -> block.type().equals("CERTIFICATE") && block.certificateError().isEmpty())
         .map(PemBlock::text)
         .collect(Collectors.joining("\n"));
-  }
-
-  private static Optional<String> parseError(PemBlock block) {
-    try {
-      CertificateFactory.getInstance("X.509")
-          .generateCertificate(
-              new ByteArrayInputStream(block.text().getBytes(StandardCharsets.ISO_8859_1)));
-      return Optional.empty();
-    } catch (CertificateException malformed) {
-      return Optional.of("x509: malformed certificate");
-    }
   }
 }

@@ -12,7 +12,7 @@ public final class CertificateRequestCheck {
   private CertificateRequestCheck() {}
 
   /// Returns the error; empty for a valid request.
-  public static Optional<String> fault(byte[] request) {
+  public static Optional<String> error(byte[] request) {
     List<PemBlock> blocks = PemBlock.read(request);
     if (blocks.isEmpty() || !blocks.getFirst().type().equals("CERTIFICATE REQUEST")) {
       return Optional.of("PEM block type must be CERTIFICATE REQUEST");

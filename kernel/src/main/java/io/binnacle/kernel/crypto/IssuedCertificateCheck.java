@@ -1,9 +1,5 @@
 package io.binnacle.kernel.crypto;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +9,7 @@ public final class IssuedCertificateCheck {
   private IssuedCertificateCheck() {}
 
   /// Returns the error; empty for valid certificates and for no content.
-  public static Optional<String> fault(byte[] certificates) {
+  public static Optional<String> error(byte[] certificates) {
     if (certificates.length == 0) {
       return Optional.empty();
     }
@@ -23,12 +19,9 @@ public final class IssuedCertificateCheck {
         return Optional.of(
             "only CERTIFICATE PEM blocks are allowed, found \"" + block.type() + "\"");
       }
-      try {
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(
-                new ByteArrayInputStream(block.text().getBytes(StandardCharsets.ISO_8859_1)));
-      } catch (CertificateException malformed) {
-        return Optional.of("x509: malformed certificate");
+      Optional<String> error = block.certificateError();
+      if (error.isPresent()) {
+        return error;
       }
     }
     return blocks.isEmpty()

@@ -30,17 +30,17 @@ public final class KeyPairCheck {
   private KeyPairCheck() {}
 
   /// Returns the error; empty if they match.
-  public static Optional<String> fault(byte[] certificate, byte[] key) {
+  public static Optional<String> error(byte[] certificate, byte[] key) {
     List<PemBlock> certificates = PemBlock.read(certificate);
     Optional<PemBlock> leaf =
         certificates.stream().filter(b -> b.type().equals(CERTIFICATE)).findFirst();
     if (leaf.isEmpty()) {
-      return Optional.of("tls: " + noCertificate(types(certificates)));
+      return Optional.of("tls: " + noCertificateMessage(types(certificates)));
     }
     List<PemBlock> keys = PemBlock.read(key);
     Optional<PemBlock> keyBlock = keys.stream().filter(b -> isKey(b.type())).findFirst();
     if (keyBlock.isEmpty()) {
-      return Optional.of("tls: " + noKey(types(keys)));
+      return Optional.of("tls: " + noKeyMessage(types(keys)));
     }
     PublicKey publicKey;
     try {
@@ -65,7 +65,7 @@ public final class KeyPairCheck {
     return blocks.stream().map(PemBlock::type).toList();
   }
 
-  private static String noCertificate(List<String> skippedTypes) {
+  private static String noCertificateMessage(List<String> skippedTypes) {
     if (skippedTypes.isEmpty()) {
       return "failed to find any PEM data in certificate input";
     }
@@ -79,7 +79,7 @@ public final class KeyPairCheck {
         + "]";
   }
 
-  private static String noKey(List<String> skippedTypes) {
+  private static String noKeyMessage(List<String> skippedTypes) {
     if (skippedTypes.isEmpty()) {
       return "failed to find any PEM data in key input";
     }

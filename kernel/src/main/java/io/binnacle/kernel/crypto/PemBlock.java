@@ -1,6 +1,9 @@
 package io.binnacle.kernel.crypto;
 
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -8,6 +11,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,6 +52,18 @@ record PemBlock(String type, String text) {
       }
     }
     return blocks;
+  }
+
+  /// Returns the error of a certificate; empty if it can be parsed.
+  Optional<String> certificateError() {
+    try {
+      CertificateFactory.getInstance("X.509")
+          .generateCertificate(
+              new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)));
+      return Optional.empty();
+    } catch (CertificateException malformed) {
+      return Optional.of("x509: malformed certificate");
+    }
   }
 
   private static boolean isDecodable(String body) {

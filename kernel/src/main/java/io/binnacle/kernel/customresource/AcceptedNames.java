@@ -45,10 +45,10 @@ record AcceptedNames(ObjectValue names, Condition condition) {
 
   /// Decides which names of one definition are accepted.
   ///
-  /// @param all all definitions, this one included
-  static AcceptedNames of(ObjectValue definition, Collection<ObjectValue> all) {
-    UsedNames used = UsedNames.of(definition.text("spec", "group").orElse(""), all);
-    ObjectValue wanted = definition.object("spec", "names").orElse(ObjectValue.empty());
+  /// @param definitions all definitions, this one included
+  static AcceptedNames of(ObjectValue definition, Collection<ObjectValue> definitions) {
+    UsedNames used = UsedNames.of(definition.text("spec", "group").orElse(""), definitions);
+    ObjectValue requested = definition.object("spec", "names").orElse(ObjectValue.empty());
     ObjectValue accepted = definition.object("status", "acceptedNames").orElse(ObjectValue.empty());
     Condition condition =
         new Condition(
@@ -58,22 +58,22 @@ record AcceptedNames(ObjectValue names, Condition condition) {
             "no conflicts found");
     ObjectValue names = accepted;
     for (String member : List.of("plural", "singular")) {
-      String name = wanted.text(member).orElse("");
+      String name = requested.text(member).orElse("");
       if (isFree(name, accepted.text(member).orElse(""), used.resources)) {
-        names = withMember(names, wanted, member);
+        names = withMember(names, requested, member);
       } else {
         condition = conflict(member, inUseMessage(name));
       }
     }
-    List<String> known = texts(accepted, SHORT_NAMES);
+    List<String> acceptedShortNames = texts(accepted, SHORT_NAMES);
     List<String> conflicts =
-        texts(wanted, SHORT_NAMES).stream()
-            .filter(name -> !known.contains(name) && used.resources.contains(name))
+        texts(requested, SHORT_NAMES).stream()
+            .filter(name -> !acceptedShortNames.contains(name) && used.resources.contains(name))
             .map(AcceptedNames::inUseMessage)
             .distinct()
             .toList();
     if (conflicts.isEmpty()) {
-      names = withMember(names, wanted, SHORT_NAMES);
+      names = withMember(names, requested, SHORT_NAMES);
     } else {
       condition =
           conflict(
@@ -83,14 +83,14 @@ record AcceptedNames(ObjectValue names, Condition condition) {
                   : conflicts.stream().collect(Collectors.joining(", ", "[", "]")));
     }
     for (String member : List.of("kind", "listKind")) {
-      String name = wanted.text(member).orElse("");
+      String name = requested.text(member).orElse("");
       if (isFree(name, accepted.text(member).orElse(""), used.kinds)) {
-        names = withMember(names, wanted, member);
+        names = withMember(names, requested, member);
       } else {
         condition = conflict(member, inUseMessage(name));
       }
     }
-    return new AcceptedNames(withMember(names, wanted, "categories"), condition);
+    return new AcceptedNames(withMember(names, requested, "categories"), condition);
   }
 
   private static boolean isFree(String name, String accepted, Set<String> used) {
@@ -109,9 +109,9 @@ record AcceptedNames(ObjectValue names, Condition condition) {
         message);
   }
 
-  /// Copies a member of the wanted names.
-  private static ObjectValue withMember(ObjectValue names, ObjectValue wanted, String member) {
-    Value value = wanted.get(member).orElse(ListValue.empty());
+  /// Copies a member of the requested names.
+  private static ObjectValue withMember(ObjectValue names, ObjectValue requested, String member) {
+    Value value = requested.get(member).orElse(ListValue.empty());
     return value.equals(ListValue.empty()) ? names.without(member) : names.with(member, value);
   }
 

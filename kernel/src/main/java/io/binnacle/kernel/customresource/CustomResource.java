@@ -6,9 +6,10 @@ import io.binnacle.kernel.catalog.FieldManagers;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.catalog.StoredDefinition;
 import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.metadata.NameRule;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
+import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
@@ -29,8 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A custom resource in one of its versions. The parts that depend on its schema are made when the
-/// first object needs them.
+/// A custom resource in one of its versions. The parts that depend on its schema are created when
+/// they are first needed.
 final class CustomResource implements ServedResource {
   /// The verbs that discovery lists, in upstream's order.
   private static final List<String> VERBS =
@@ -54,7 +55,8 @@ final class CustomResource implements ServedResource {
   private final CustomWriteStrategy strategy;
 
   /// @param versions the versions of the CustomResourceDefinition
-  /// @param version the item of `spec.versions` for the version of this resource
+  /// @param version the item of `spec.versions` for the version of this resource, without its
+  ///   schema
   CustomResource(DefinitionVersions versions, ObjectValue version) {
     String name = version.text("name").orElse("");
     this.versions = versions;
@@ -102,8 +104,8 @@ final class CustomResource implements ServedResource {
     this.strategy = other.strategy.asTerminating();
   }
 
-  /// Returns the same resource for a CustomResourceDefinition that is being deleted. Its storage
-  /// conversion is the same too, so that watches go on.
+  /// Returns the same resource for a CustomResourceDefinition that is being deleted. It shares the
+  /// storage conversion, so that running watches continue.
   CustomResource asTerminating() {
     return terminating ? this : new CustomResource(this);
   }
@@ -142,7 +144,7 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
-  public Optional<ObjectValue> customResourceDefinition() {
+  public Optional<StoredDefinition> customResourceDefinition() {
     return Optional.of(versions.customResourceDefinition());
   }
 
@@ -205,7 +207,8 @@ final class CustomResource implements ServedResource {
 
   @Override
   public List<FieldError> validateNameLast(ObjectValue object) {
-    return ObjectMetaRules.errorsOnCreate(NameRule.PATH_SEGMENT, definition.namespaced(), object);
+    return ObjectMetaRules.errorsOnCreate(
+        ObjectNameRule.PATH_SEGMENT, definition.namespaced(), object);
   }
 
   @Override
@@ -214,7 +217,7 @@ final class CustomResource implements ServedResource {
     List<FieldError> errors =
         new ArrayList<>(
             ObjectMetaRules.errorsOnCreate(
-                NameRule.PATH_SEGMENT, definition.namespaced(), update.object(), common));
+                ObjectNameRule.PATH_SEGMENT, definition.namespaced(), update.object(), common));
     errors.addAll(ObjectMetaRules.errorsOnUpdate(update.object(), update.old(), common));
     errors.addAll(strategyErrors);
     return errors;
@@ -235,11 +238,6 @@ final class CustomResource implements ServedResource {
     return update.subresource().equals("status")
         ? List.of()
         : CustomResourceStrategy.warnings(update.object(), update.old());
-  }
-
-  @Override
-  public List<String> unenforcedWarnings(ObjectValue object) {
-    return List.of();
   }
 
   @Override

@@ -17,7 +17,7 @@ import java.util.List;
 /// have.
 ///
 /// It has no `equals` on purpose. Resources with equal conversions share a cache, but a changed
-/// schema changes how stored objects are read: each form of a definition needs a cache of its own.
+/// schema changes how stored objects are read: each version of a definition needs its own cache.
 final class CustomStorageConversion implements StorageConversion {
   /// How many objects a webhook converts in one call: it must return all of them within 30 seconds.
   private static final int MAX_BATCH = 500;
@@ -47,12 +47,12 @@ final class CustomStorageConversion implements StorageConversion {
 
   @Override
   public List<ObjectValue> toServed(List<ObjectValue> stored) {
-    List<ObjectValue> all = new ArrayList<>(stored.size());
+    List<ObjectValue> served = new ArrayList<>(stored.size());
     for (int from = 0; from < stored.size(); from += MAX_BATCH) {
-      List<ObjectValue> some = stored.subList(from, Math.min(stored.size(), from + MAX_BATCH));
-      all.addAll(convert(some.stream().map(this::decodeStored).toList(), servedApiVersion));
+      List<ObjectValue> batch = stored.subList(from, Math.min(stored.size(), from + MAX_BATCH));
+      served.addAll(convert(batch.stream().map(this::decodeStored).toList(), servedApiVersion));
     }
-    return all;
+    return served;
   }
 
   /// Decodes an object by the schema of its own version. Leaves it unchanged if the definition no

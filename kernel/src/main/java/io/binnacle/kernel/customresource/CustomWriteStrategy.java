@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The strategy of a custom resource in one version. Lets the write operations use its
-/// [CustomResourceStrategy], and refuses new objects while the CustomResourceDefinition is being
-/// deleted. Immutable and thread-safe.
+/// Adapts the [CustomResourceStrategy] of one version of a custom resource to [Strategy], which the
+/// write operations use. Refuses new objects while the CustomResourceDefinition is being deleted.
+/// Immutable and thread-safe.
 final class CustomWriteStrategy implements Strategy {
   private final Supplier<CustomResourceStrategy> resourceStrategy;
   private final Supplier<SelectableFields> selectableFields;

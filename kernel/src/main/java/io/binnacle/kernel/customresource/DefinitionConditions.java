@@ -84,13 +84,13 @@ final class DefinitionConditions {
 
   /// Returns the definition without a condition.
   static ObjectValue without(ObjectValue definition, String type) {
-    List<Value> kept =
+    List<Value> remaining =
         definition.items("status", "conditions").stream()
             .filter(
                 value ->
                     !(value instanceof ObjectValue condition
                         && condition.text("type").orElse("").equals(type)))
             .toList();
-    return definition.withAt(new ListValue(kept), "status", "conditions");
+    return definition.withAt(new ListValue(remaining), "status", "conditions");
   }
 }

@@ -12,19 +12,22 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.validation.definition.DefinitionAssessment;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,9 @@ public final class DefinitionStatusController {
   /// How often to check whether this server is the leader, and to repeat failed updates.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+  /// The time between the assessments of two established definitions.
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
   private final ObjectStore store;
   private final DefinitionStatusWriter writer;
   private final ServedDefinitions served;
@@ -44,15 +50,39 @@ public final class DefinitionStatusController {
   private final Clock clock;
   private final ResourceDefinition definitions;
 
-  /// The last assessment of each definition's schemas, by the definition's uid.
-  private final Map<String, SchemaAssessment> assessments = new HashMap<>();
+  /// The stored definitions that this controller has read, by name.
+  private final Map<String, KnownDefinition> knownDefinitions = new HashMap<>();
 
-  /// The definitions whose status needs no update, by name, with the revision for which that holds.
-  private final Map<String, Long> settled = new HashMap<>();
+  /// A stored definition that this controller has read.
+  ///
+  /// @param revision the newest revision of the definition
+  /// @param withoutSchemas the definition without its schemas
+  /// @param assessment the last assessment of its schemas; empty if there was none
+  /// @param settled whether the status needs no update at this revision
+  private record KnownDefinition(
+      long revision,
+      ObjectValue withoutSchemas,
+      Optional<SchemaAssessment> assessment,
+      boolean settled) {
+    /// Returns this definition with the status of a changed one.
+    ObjectValue withStatusOf(ObjectValue changed) {
+      return withoutSchemas.with("status", changed.object("status").orElse(ObjectValue.empty()));
+    }
 
-  /// @param generation the generation of the definition that was assessed
+    boolean isEstablished() {
+      return DefinitionStatusController.isEstablished(withoutSchemas);
+    }
+  }
+
+  /// A definition whose status may need an update.
+  private record Unsettled(ObjectVersion version, KnownDefinition known) {}
+
+  /// The result of checking the schemas of a definition.
+  ///
+  /// @param uid the uid of the definition that was assessed
+  /// @param generation its generation
   /// @param nonStructural the condition `NonStructuralSchema`; empty if all schemas are structural
-  private record SchemaAssessment(long generation, Optional<Condition> nonStructural) {}
+  private record SchemaAssessment(String uid, long generation, Optional<Condition> nonStructural) {}
 
   /// @param served the definitions that this server serves: only these become established
   /// @param isLeader whether this server is the leader, which does the work
@@ -79,8 +109,8 @@ public final class DefinitionStatusController {
       seen = served.awaitChange(seen, POLL_INTERVAL);
       if (isLeader.getAsBoolean()) {
         try {
-          reconcile();
-        } catch (ApiException failed) {
+          reconcile(seen);
+        } catch (RuntimeException failed) {
           LOG.atLevel(ShutdownLogging.failureLevel())
               .addKeyValue("cause", failed.getMessage())
               .log("cannot set the conditions of CustomResourceDefinitions; trying again");
@@ -89,81 +119,123 @@ public final class DefinitionStatusController {
     }
   }
 
-  /// Updates all definitions whose status is not what it should be.
-  private void reconcile() throws InterruptedException {
-    Map<String, ObjectValue> all = new LinkedHashMap<>();
-    Map<String, Long> revisions = new HashMap<>();
-    for (ObjectVersion version :
-        store
-            .snapshot(definitions, new ListVersion.Any(), Deadline.usual())
-            .in(ServedDefinitions.ALL_NAMESPACES)) {
-      all.put(version.key().name(), version.value());
-      revisions.put(version.key().name(), version.revision());
-    }
-    // Forgets the definitions that have changed or are gone.
-    settled.entrySet().retainAll(revisions.entrySet());
-    for (Map.Entry<String, ObjectValue> entry : all.entrySet()) {
+  /// Updates the definitions whose status is outdated. Those that are not established come first.
+  ///
+  /// @param seen the last change that [ServedDefinitions#awaitChange] returned
+  private void reconcile(long seen) throws InterruptedException {
+    for (Unsettled definition : findUnsettled()) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      if (settled.containsKey(entry.getKey())) {
-        continue;
-      }
-      ObjectValue definition = entry.getValue();
-      ObjectValue wanted = withStatus(definition, all);
-      if (!wanted.equals(definition)) {
-        // The definitions that come next in this round must not get the same names.
-        update(wanted).ifPresent(entry::setValue);
-      } else if (DefinitionConditions.isTrue(definition, DefinitionConditions.NAMES_ACCEPTED)
-          && DefinitionConditions.isTrue(definition, DefinitionConditions.ESTABLISHED)) {
-        settled.put(entry.getKey(), revisions.get(entry.getKey()));
+      reconcile(definition.version(), definition.known());
+      // After a start, all established definitions are assessed again, slowly: neither new ones nor
+      // the server wait for that.
+      if (definition.known().isEstablished() && served.awaitChange(seen, PAUSE) != seen) {
+        return;
       }
     }
-    assessments
-        .keySet()
-        .retainAll(
-            all.values().stream()
-                .map(DefinitionStatusWriter::uid)
-                .collect(Collectors.toUnmodifiableSet()));
+  }
+
+  /// Reads the definitions that have changed.
+  ///
+  /// @return the definitions that may need an update
+  private List<Unsettled> findUnsettled() {
+    List<Unsettled> unsettled = new ArrayList<>();
+    Set<String> existing = new HashSet<>();
+    for (ObjectVersion version :
+        store
+            .snapshot(definitions, new ListVersion.Any(), Deadline.usual())
+            .in(ObjectStore.ALL_NAMESPACES)) {
+      String name = version.key().name();
+      existing.add(name);
+      KnownDefinition current = knownDefinitions.get(name);
+      if (current == null || current.revision() < version.revision()) {
+        ObjectValue withoutSchemas =
+            served
+                .withoutSchemas(name, version.revision())
+                .orElseGet(() -> CachedDefinition.readWithoutSchemas(version));
+        Optional<SchemaAssessment> assessment =
+            current == null ? Optional.empty() : current.assessment();
+        current =
+            new KnownDefinition(
+                version.revision(), withoutSchemas, assessment, /* settled= */ false);
+        knownDefinitions.put(name, current);
+      }
+      if (!current.settled()) {
+        unsettled.add(new Unsettled(version, current));
+      }
+    }
+    knownDefinitions.keySet().retainAll(existing);
+    unsettled.sort(Comparator.comparing(definition -> definition.known().isEstablished()));
+    return unsettled;
+  }
+
+  private static boolean isEstablished(ObjectValue definition) {
+    return DefinitionConditions.isTrue(definition, DefinitionConditions.NAMES_ACCEPTED)
+        && DefinitionConditions.isTrue(definition, DefinitionConditions.ESTABLISHED);
+  }
+
+  private void reconcile(ObjectVersion version, KnownDefinition before) {
+    if (before.revision() > version.revision()) {
+      // This thread has written a newer one, which the cache will have soon.
+      return;
+    }
+    ObjectValue definition = version.value();
+    SchemaAssessment assessment = assess(definition, before.assessment());
+    ObjectValue updated = withStatus(version, assessment);
+    OptionalLong written = updated.equals(definition) ? OptionalLong.empty() : update(updated);
+    boolean isCurrent = written.isPresent() || updated.equals(definition);
+    // Remembered at once, so that the next definitions do not get the same names.
+    KnownDefinition now =
+        new KnownDefinition(
+            written.orElse(before.revision()),
+            isCurrent ? before.withStatusOf(updated) : before.withoutSchemas(),
+            Optional.of(assessment),
+            isCurrent && isEstablished(updated));
+    knownDefinitions.put(version.key().name(), now);
   }
 
   /// Updates the status of a definition.
   ///
-  /// @return the updated definition; empty if it was changed or deleted meanwhile, which starts
-  ///   another round, or if the update failed
-  private Optional<ObjectValue> update(ObjectValue wanted) {
+  /// @return the revision of the update; empty if the definition was changed or deleted meanwhile,
+  ///   which starts another round, or if the update failed
+  private OptionalLong update(ObjectValue updated) {
     try {
-      return writer.update(wanted);
+      return writer.update(updated);
     } catch (ApiException refused) {
       // Other definitions must get their conditions nevertheless.
       LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("definition", wanted.text("metadata", "name").orElse(""))
+          .addKeyValue("definition", updated.text("metadata", "name").orElse(""))
           .addKeyValue("cause", refused.getMessage())
           .log("cannot set the conditions of a CustomResourceDefinition");
-      return Optional.empty();
+      return OptionalLong.empty();
     }
   }
 
-  private ObjectValue withStatus(ObjectValue definition, Map<String, ObjectValue> all) {
+  private ObjectValue withStatus(ObjectVersion version, SchemaAssessment assessment) {
+    ObjectValue definition = version.value();
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    ObjectValue checked = withSchemaConditions(definition, now);
+    ObjectValue checked = withSchemaConditions(definition, assessment, now);
     boolean sameNames =
         definition.object("spec", "names").equals(definition.object("status", "acceptedNames"));
-    ObjectValue result = sameNames ? checked : withNames(checked, all, now);
+    ObjectValue result = sameNames ? checked : withNames(checked, now);
     return DefinitionConditions.isTrue(result, DefinitionConditions.NAMES_ACCEPTED)
             && !DefinitionConditions.isTrue(result, DefinitionConditions.ESTABLISHED)
-        ? establishedCondition(definition)
+        ? establishedCondition(version, result)
             .map(condition -> DefinitionConditions.with(result, condition, now))
             .orElse(result)
         : result;
   }
 
-  /// Returns the condition `Established` for a definition whose names have just been accepted;
-  /// empty as long as this server does not serve it.
-  private Optional<Condition> establishedCondition(ObjectValue definition) {
+  /// Serves a definition whose names have just been accepted, and returns its condition
+  /// `Established`; empty if this server cannot serve it yet.
+  ///
+  /// @param version the stored definition
+  /// @param definition the same with the accepted names
+  private Optional<Condition> establishedCondition(ObjectVersion version, ObjectValue definition) {
     Optional<String> bundle =
         definition.text("spec", "conversion", "webhook", "clientConfig", "caBundle");
-    if (bundle.flatMap(CaBundleCheck::fault).isPresent()) {
+    if (bundle.flatMap(CaBundleCheck::error).isPresent()) {
       return Optional.of(
           new Condition(
               DefinitionConditions.ESTABLISHED,
@@ -171,7 +243,7 @@ public final class DefinitionStatusController {
               "InvalidCABundle",
               "The conversion webhook CABundle is invalid"));
     }
-    return served.serves(definition)
+    return isServed(version, definition)
         ? Optional.of(
             new Condition(
                 DefinitionConditions.ESTABLISHED,
@@ -181,11 +253,23 @@ public final class DefinitionStatusController {
         : Optional.empty();
   }
 
+  private boolean isServed(ObjectVersion version, ObjectValue definition) {
+    if (!served.serves(definition)) {
+      try {
+        served.serveAhead(version, definition.object("status").orElseThrow());
+      } catch (StorageException failed) {
+        // The next round tries again, when the watch has brought the accepted names.
+        return false;
+      }
+    }
+    return served.serves(definition);
+  }
+
   /// Returns the definition with its accepted names, the condition `NamesAccepted`, and
   /// `Established` as false until it is established.
-  private static ObjectValue withNames(
-      ObjectValue definition, Map<String, ObjectValue> all, Instant now) {
-    AcceptedNames accepted = AcceptedNames.of(definition, new ArrayList<>(all.values()));
+  private ObjectValue withNames(ObjectValue definition, Instant now) {
+    AcceptedNames accepted =
+        AcceptedNames.of(definition, definitionsOf(definition.text("spec", "group").orElse("")));
     if (definition.object("status", "acceptedNames").equals(Optional.of(accepted.names()))
         && accepted.condition().isSetOn(definition)) {
       return definition;
@@ -213,14 +297,15 @@ public final class DefinitionStatusController {
         now);
   }
 
-  private ObjectValue withSchemaConditions(ObjectValue definition, Instant now) {
+  private static ObjectValue withSchemaConditions(
+      ObjectValue definition, SchemaAssessment assessment, Instant now) {
     ObjectValue result = definition;
     for (Condition approval : approvalConditions(definition)) {
       if (!approval.isSetOn(result)) {
         result = DefinitionConditions.with(result, approval, now);
       }
     }
-    Optional<Condition> nonStructural = nonStructuralCondition(definition);
+    Optional<Condition> nonStructural = assessment.nonStructural();
     if (nonStructural.isPresent()) {
       return nonStructural.get().isSetOn(result)
           ? result
@@ -229,6 +314,19 @@ public final class DefinitionStatusController {
     return DefinitionConditions.find(result, DefinitionConditions.NON_STRUCTURAL_SCHEMA).isPresent()
         ? DefinitionConditions.without(result, DefinitionConditions.NON_STRUCTURAL_SCHEMA)
         : result;
+  }
+
+  /// Returns the known definitions of a group. Their names end with the name of the group.
+  private List<ObjectValue> definitionsOf(String group) {
+    String end = "." + group;
+    List<ObjectValue> found = new ArrayList<>();
+    knownDefinitions.forEach(
+        (name, definition) -> {
+          if (name.endsWith(end)) {
+            found.add(definition.withoutSchemas());
+          }
+        });
+    return found;
   }
 
   private static List<Condition> approvalConditions(ObjectValue definition) {
@@ -243,26 +341,24 @@ public final class DefinitionStatusController {
         .toList();
   }
 
-  private Optional<Condition> nonStructuralCondition(ObjectValue definition) {
+  /// Assesses the schemas of a definition, unless that was done for its generation.
+  private static SchemaAssessment assess(
+      ObjectValue definition, Optional<SchemaAssessment> before) {
+    String uid = DefinitionStatusWriter.uid(definition);
     long generation = definition.integer("metadata", "generation").orElse(0L);
-    return assessments
-        .compute(
-            DefinitionStatusWriter.uid(definition),
-            (_, known) ->
-                known != null && known.generation() == generation
-                    ? known
-                    : new SchemaAssessment(
-                        generation,
-                        DefinitionAssessment.nonStructural(definition)
-                            .map(
-                                found ->
-                                    new Condition(
-                                        DefinitionConditions.NON_STRUCTURAL_SCHEMA,
-                                        found.holds()
-                                            ? DefinitionConditions.TRUE
-                                            : DefinitionConditions.UNKNOWN,
-                                        found.reason(),
-                                        found.message()))))
-        .nonStructural();
+    return before
+        .filter(last -> last.uid().equals(uid) && last.generation() == generation)
+        .orElseGet(() -> new SchemaAssessment(uid, generation, nonStructuralCondition(definition)));
+  }
+
+  private static Optional<Condition> nonStructuralCondition(ObjectValue definition) {
+    return DefinitionAssessment.nonStructural(definition)
+        .map(
+            found ->
+                new Condition(
+                    DefinitionConditions.NON_STRUCTURAL_SCHEMA,
+                    found.holds() ? DefinitionConditions.TRUE : DefinitionConditions.UNKNOWN,
+                    found.reason(),
+                    found.message()));
   }
 }

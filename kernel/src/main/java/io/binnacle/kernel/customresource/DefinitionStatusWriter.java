@@ -14,10 +14,9 @@ import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Updates the status of CustomResourceDefinitions in the server's own name.
 record DefinitionStatusWriter(OperationDispatcher operations) {
@@ -26,14 +25,26 @@ record DefinitionStatusWriter(OperationDispatcher operations) {
   private static final UserInfo SELF =
       UserInfo.of("system:apiserver", UserInfo.MASTERS, UserInfo.ALL_AUTHENTICATED);
 
+  /// Definitions are large: the response has metadata only.
+  private static final Headers HEADERS =
+      new Headers(
+          Map.of(
+              "content-type",
+              List.of("application/json"),
+              "accept",
+              List.of("application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"),
+              "user-agent",
+              List.of(RawRequest.SERVER_USER_AGENT)));
+
   static String uid(ObjectValue definition) {
     return definition.text("metadata", "uid").orElse("");
   }
 
   /// Updates a definition through `/status`.
   ///
-  /// @return the definition as it is stored; empty if it was changed or deleted since it was read
-  Optional<ObjectValue> update(ObjectValue definition) {
+  /// @return the revision of the update; empty if the definition was changed or deleted since it
+  ///   was read
+  OptionalLong update(ObjectValue definition) {
     try {
       Response response =
           operations.dispatch(
@@ -46,30 +57,27 @@ record DefinitionStatusWriter(OperationDispatcher operations) {
                   definition.text("metadata", "name").orElse(""),
                   SELF,
                   Query.none(),
-                  new Headers(
-                      Map.of(
-                          "content-type",
-                          List.of("application/json"),
-                          "user-agent",
-                          List.of(RawRequest.SERVER_USER_AGENT))),
-                  () -> JsonWriter.write(definition),
+                  HEADERS,
+                  // An update through `/status` keeps the stored spec, whatever the body has.
+                  () -> JsonWriter.write(definition.without("spec")),
                   Deadline.usual(),
                   new Warnings()));
-      return Optional.of(body(response));
+      return OptionalLong.of(revision(response));
     } catch (ApiException refused) {
       if (refused.status().code() == 404 || refused.status().code() == 409) {
-        return Optional.empty();
+        return OptionalLong.empty();
       }
       throw refused;
     }
   }
 
-  private static ObjectValue body(Response response) {
+  private static long revision(Response response) {
     if (!(response instanceof Response.Content content)) {
       throw new IllegalStateException("an update returns an object");
     }
-    ByteArrayOutputStream json = new ByteArrayOutputStream();
-    content.chunks().forEach(json::writeBytes);
-    return JsonReader.readStored(json.toByteArray());
+    return Long.parseLong(
+        JsonReader.readStored(content.body().toArray())
+            .text("metadata", "resourceVersion")
+            .orElseThrow());
   }
 }

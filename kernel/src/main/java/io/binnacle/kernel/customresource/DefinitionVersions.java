@@ -1,5 +1,6 @@
 package io.binnacle.kernel.customresource;
 
+import io.binnacle.kernel.catalog.StoredDefinition;
 import io.binnacle.kernel.name.ApiVersionOrder;
 import io.binnacle.kernel.resource.BuiltInResourceDefinitions;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -27,7 +28,7 @@ final class DefinitionVersions {
       List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
   private static final List<String> SUBRESOURCE_VERBS = List.of("get", "patch", "update");
 
-  /// The time limit of a conversion, the same as upstream's. Webhooks are told of it.
+  /// The time limit of a conversion, the same as upstream's. The requests to webhooks contain it.
   private static final Duration CONVERSION_TIMEOUT = Duration.ofSeconds(30);
 
   private static final GroupVersionKind SCALE = new GroupVersionKind("autoscaling", "v1", "Scale");
@@ -35,33 +36,43 @@ final class DefinitionVersions {
   /// A type with the fields that objects of all kinds have: `apiVersion`, `kind` and `metadata`.
   private static final StructSchema ANY_OBJECT = anyObject();
 
-  private final ObjectValue customResourceDefinition;
+  private final StoredDefinition customResourceDefinition;
   private final ObjectValue spec;
   private final ObjectValue names;
   private final CustomResourceConverter converter;
   private final Map<String, Lazy<StructuralSchema>> schemas = new LinkedHashMap<>();
   private final String storageVersion;
 
-  DefinitionVersions(ObjectValue customResourceDefinition, CustomResourceConverter converter) {
-    this.customResourceDefinition = customResourceDefinition;
-    this.spec = customResourceDefinition.object("spec").orElse(ObjectValue.empty());
-    this.names =
-        customResourceDefinition.object("status", "acceptedNames").orElse(ObjectValue.empty());
+  DefinitionVersions(StoredDefinition definition, CustomResourceConverter converter) {
+    this.customResourceDefinition = definition;
+    ObjectValue withoutSchemas = definition.withoutSchemas();
+    this.spec = withoutSchemas.object("spec").orElse(ObjectValue.empty());
+    this.names = withoutSchemas.object("status", "acceptedNames").orElse(ObjectValue.empty());
     this.converter = converter;
     boolean preserve = spec.flag("preserveUnknownFields");
     String storage = "";
     for (ObjectValue version : all()) {
       String name = version.text("name").orElse("");
-      ObjectValue schema = version.object("schema", "openAPIV3Schema").orElse(ObjectValue.empty());
-      schemas.put(name, new Lazy<>(() -> StructuralSchema.of(schema, preserve)));
+      schemas.put(
+          name,
+          new Lazy<>(() -> StructuralSchema.of(openApiSchema(definition.read(), name), preserve)));
       storage = version.flag("storage") ? name : storage;
     }
     this.storageVersion = storage;
   }
 
+  private static ObjectValue openApiSchema(ObjectValue definition, String version) {
+    return versions(definition.object("spec").orElse(ObjectValue.empty())).stream()
+        .filter(item -> item.text("name").orElse("").equals(version))
+        .findFirst()
+        .flatMap(item -> item.object("schema", "openAPIV3Schema"))
+        .orElse(ObjectValue.empty());
+  }
+
   private static StructSchema anyObject() {
     StructSchema schema =
-        new StructSchema("io.k8s.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata", false);
+        new StructSchema(
+            "io.k8s.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata", /* atomic= */ false);
     schema.define(
         BuiltInResourceDefinitions.schemas().get("io.k8s.api.core.v1.Namespace").fields().stream()
             .filter(field -> List.of("apiVersion", "kind", "metadata").contains(field.name()))
@@ -69,11 +80,11 @@ final class DefinitionVersions {
     return schema;
   }
 
-  /// Returns the CustomResourceDefinition as it was read from the store.
-  ObjectValue customResourceDefinition() {
+  StoredDefinition customResourceDefinition() {
     return customResourceDefinition;
   }
 
+  /// Returns the spec without schemas.
   ObjectValue spec() {
     return spec;
   }
@@ -89,8 +100,12 @@ final class DefinitionVersions {
     return converter.convert(objects, apiVersion, Deadline.after(CONVERSION_TIMEOUT));
   }
 
-  /// Returns the items of `spec.versions`.
+  /// Returns the items of `spec.versions`, without their schemas.
   List<ObjectValue> all() {
+    return versions(spec);
+  }
+
+  private static List<ObjectValue> versions(ObjectValue spec) {
     List<ObjectValue> versions = new ArrayList<>();
     for (Value version : spec.items("versions")) {
       if (version instanceof ObjectValue object) {

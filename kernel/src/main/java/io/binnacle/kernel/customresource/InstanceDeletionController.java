@@ -10,17 +10,16 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
-import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.registry.ObjectVersion;
-import io.binnacle.kernel.registry.Watcher;
+import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -28,9 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -45,8 +42,8 @@ public final class InstanceDeletionController {
 
   private static final Logger LOG = LoggerFactory.getLogger(InstanceDeletionController.class);
 
-  /// How often to check whether this server is the leader, and to repeat what failed.
-  private static final long POLL_SECONDS = 1;
+  /// How often to check whether this server is the leader, and to retry after failures.
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// How long to wait before the first deletion. Meanwhile the other servers learn that the
   /// definition is being deleted, and begin to refuse new objects.
@@ -59,7 +56,7 @@ public final class InstanceDeletionController {
   private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(5);
 
   /// After this time a condition of the definition says that objects remain.
-  private static final Duration REPORTED_WAIT = Duration.ofMinutes(1);
+  private static final Duration REPORT_DELAY = Duration.ofMinutes(1);
 
   /// Built-in resources that have the same keys in the store as custom resources of the same name
   /// would have. Their objects must not be deleted with a definition of that name.
@@ -77,7 +74,7 @@ public final class InstanceDeletionController {
   private final DefinitionStatusWriter writer;
   private final BooleanSupplier isLeader;
   private final TaskScope threads;
-  private final Clock clock;
+  private final ServerTime time;
   private final ResourceDefinition definitions;
 
   /// The uids of the definitions for which a thread is running.
@@ -92,7 +89,7 @@ public final class InstanceDeletionController {
       OperationDispatcher operations,
       BooleanSupplier isLeader,
       TaskScope threads,
-      Clock clock) {
+      ServerTime time) {
     this.served = served;
     this.catalog = catalog;
     this.store = store;
@@ -100,43 +97,22 @@ public final class InstanceDeletionController {
     this.writer = new DefinitionStatusWriter(operations);
     this.isLeader = isLeader;
     this.threads = threads;
-    this.clock = clock;
+    this.time = time;
     this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
   }
 
   /// Runs until interrupted.
   public void run() throws InterruptedException {
     threads.run(
-        start -> {
+        starter -> {
+          long seen = ServedDefinitions.NO_CHANGE_SEEN;
           while (true) {
-            follow(start);
+            seen = served.awaitChange(seen, POLL_INTERVAL);
+            if (isLeader.getAsBoolean()) {
+              served.terminating().forEach(definition -> startIfTerminating(definition, starter));
+            }
           }
         });
-  }
-
-  /// Starts a thread for each definition that is being deleted, until the watch ends.
-  private void follow(Consumer<Runnable> start) throws InterruptedException {
-    try (Watcher watcher =
-        store.watch(
-            definitions,
-            ServedDefinitions.ALL_NAMESPACES,
-            version -> isTerminating(version.value()),
-            new WatchStart.Now(new ListVersion.Any()),
-            Deadline.usual())) {
-      do {
-        if (isLeader.getAsBoolean()) {
-          store
-              .snapshot(definitions, new ListVersion.Any(), Deadline.usual())
-              .in(ServedDefinitions.ALL_NAMESPACES)
-              .forEach(version -> startIfTerminating(version.value(), start));
-        }
-      } while (!watcher.poll(POLL_SECONDS, TimeUnit.SECONDS).ended());
-    } catch (ApiException failed) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("cause", failed.getMessage())
-          .log("cannot watch CustomResourceDefinitions that are being deleted; trying again");
-      TimeUnit.SECONDS.sleep(POLL_SECONDS);
-    }
   }
 
   private static boolean isTerminating(ObjectValue definition) {
@@ -144,10 +120,13 @@ public final class InstanceDeletionController {
         && definition.items("metadata", "finalizers").contains(Value.of(FINALIZER));
   }
 
-  private void startIfTerminating(ObjectValue definition, Consumer<Runnable> start) {
+  private void startIfTerminating(ObjectValue definition, TaskScope.TaskStarter starter) {
+    if (!isTerminating(definition)) {
+      return;
+    }
     String uid = DefinitionStatusWriter.uid(definition);
-    if (isTerminating(definition) && inProgress.add(uid)) {
-      start.accept(() -> runDeletion(definition.text("metadata", "name").orElse(""), uid));
+    if (inProgress.add(uid)) {
+      starter.start(() -> runDeletion(definition.text("metadata", "name").orElse(""), uid));
     }
   }
 
@@ -189,6 +168,10 @@ public final class InstanceDeletionController {
       if (OVERLAPPING.contains(name)) {
         removeFinalizer(
             "OverlappingBuiltInResource", "instances overlap with built-in resources in storage");
+      } else if (!ServedDefinitions.areNamesDecided(definition.get())) {
+        // The definition may have objects already. Once its names are accepted or refused, another
+        // attempt starts.
+        return;
       } else if (!ServedDefinitions.hasAcceptedNames(definition.get())) {
         removeFinalizer("NeverEstablished", "resource was never established");
       } else if (deleteInstances()) {
@@ -198,10 +181,10 @@ public final class InstanceDeletionController {
 
     /// Deletes all objects and waits until their finalizers are done.
     ///
-    /// @return whether all objects are gone; false if this server need not go on, because another
-    ///   one leads or the definition is gone
+    /// @return whether all objects are gone; false if this server can stop, because it no longer
+    ///   leads or the definition is gone
     private boolean deleteInstances() throws InterruptedException {
-      TimeUnit.NANOSECONDS.sleep(START_DELAY.toNanos());
+      time.pause(START_DELAY);
       while (isLeader.getAsBoolean() && currentDefinition().isPresent()) {
         if (served.isTerminating(name, uid)) {
           Optional<ResourceDefinition> resource = served.deletionResource(name);
@@ -209,14 +192,14 @@ public final class InstanceDeletionController {
             return true;
           }
         }
-        TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
+        time.pause(CHECK_INTERVAL);
       }
       return false;
     }
 
     /// Deletes the existing objects, and waits some time until they are gone.
     ///
-    /// @return whether there were none
+    /// @return whether there were no objects left
     private boolean deleteOnce(ResourceDefinition resource) throws InterruptedException {
       try {
         if (isEmpty(resource, new ListVersion.Latest())) {
@@ -229,7 +212,7 @@ public final class InstanceDeletionController {
             DefinitionConditions.TRUE,
             "InstanceDeletionFailed",
             "could not list instances: " + unreadable.status().message());
-        TimeUnit.SECONDS.sleep(POLL_SECONDS);
+        time.pause(POLL_INTERVAL);
       }
       return false;
     }
@@ -238,11 +221,7 @@ public final class InstanceDeletionController {
     /// name must stay, hence the check of the uid.
     private Optional<ObjectValue> currentDefinition() {
       return store
-          .get(
-              definitions,
-              new ObjectKey("", name),
-              ServedDefinitions.NEWEST_VERSION,
-              Deadline.usual())
+          .get(definitions, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
           .map(ObjectVersion::value)
           .filter(
               definition ->
@@ -252,7 +231,7 @@ public final class InstanceDeletionController {
     private boolean isEmpty(ResourceDefinition resource, ListVersion version) {
       return !store
           .snapshot(resource, version, Deadline.usual())
-          .in(ServedDefinitions.ALL_NAMESPACES)
+          .in(ObjectStore.ALL_NAMESPACES)
           .iterator()
           .hasNext();
     }
@@ -262,7 +241,7 @@ public final class InstanceDeletionController {
       for (ObjectVersion object :
           store
               .snapshot(resource, new ListVersion.Any(), Deadline.usual())
-              .in(ServedDefinitions.ALL_NAMESPACES)) {
+              .in(ObjectStore.ALL_NAMESPACES)) {
         if (object.value().text("metadata", "deletionTimestamp").isEmpty()) {
           objects.add(object.value());
         }
@@ -319,9 +298,9 @@ public final class InstanceDeletionController {
     private void awaitEmpty(ResourceDefinition resource) throws InterruptedException {
       long end = System.nanoTime() + REPEAT_INTERVAL.toNanos();
       while (System.nanoTime() - end < 0 && !isEmpty(resource, new ListVersion.Any())) {
-        TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
+        time.pause(CHECK_INTERVAL);
       }
-      if (System.nanoTime() - startNanos > REPORTED_WAIT.toNanos()) {
+      if (System.nanoTime() - startNanos > REPORT_DELAY.toNanos()) {
         report(
             DefinitionConditions.TRUE,
             "InstanceDeletionCheck",
@@ -338,7 +317,7 @@ public final class InstanceDeletionController {
       return DefinitionConditions.with(
           definition,
           new Condition(DefinitionConditions.TERMINATING, status, reason, message),
-          clock.instant().truncatedTo(ChronoUnit.SECONDS));
+          time.clock().instant().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /// Removes the finalizer, which deletes the definition unless it has other finalizers.
@@ -348,27 +327,28 @@ public final class InstanceDeletionController {
               definition -> {
                 ObjectValue updated =
                     withTerminating(definition, DefinitionConditions.FALSE, reason, message);
-                List<Value> others =
+                List<Value> remaining =
                     updated.items("metadata", "finalizers").stream()
                         .filter(finalizer -> !finalizer.equals(Value.of(FINALIZER)))
                         .toList();
-                return others.isEmpty()
+                return remaining.isEmpty()
                     ? updated.withoutAt("metadata", "finalizers")
-                    : updated.withAt(new ListValue(others), "metadata", "finalizers");
+                    : updated.withAt(new ListValue(remaining), "metadata", "finalizers");
               });
     }
 
     /// Updates the definition unless it is gone. Tries again if it was changed meanwhile.
+    ///
+    /// @return the definition as it was written; empty if it is gone
     private Optional<ObjectValue> update(UnaryOperator<ObjectValue> change) {
       while (true) {
         Optional<ObjectValue> before = currentDefinition();
         if (before.isEmpty()) {
           return before;
         }
-        ObjectValue wanted = change.apply(before.get());
-        Optional<ObjectValue> after = wanted.equals(before.get()) ? before : writer.update(wanted);
-        if (after.isPresent()) {
-          return after;
+        ObjectValue changed = change.apply(before.get());
+        if (changed.equals(before.get()) || writer.update(changed).isPresent()) {
+          return Optional.of(changed);
         }
       }
     }

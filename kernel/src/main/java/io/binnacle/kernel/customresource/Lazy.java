@@ -3,23 +3,23 @@ package io.binnacle.kernel.customresource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A value that is made when it is first needed. Thread-safe. Threads that need the value at the
-/// same time may each make it, so making it must have no side effect.
+/// A value that is computed when it is first needed. Thread-safe. Threads that need the value at
+/// the same time may each compute it, so the computation must have no side effect.
 final class Lazy<T> implements Supplier<T> {
-  private final Supplier<T> maker;
+  private final Supplier<T> computation;
   private volatile @Nullable T value;
 
-  Lazy(Supplier<T> maker) {
-    this.maker = maker;
+  Lazy(Supplier<T> computation) {
+    this.computation = computation;
   }
 
   @Override
   public T get() {
-    T known = value;
-    if (known == null) {
-      known = maker.get();
-      value = known;
+    T current = value;
+    if (current == null) {
+      current = computation.get();
+      value = current;
     }
-    return known;
+    return current;
   }
 }

@@ -9,10 +9,13 @@ import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceSnapshot;
+import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.webhook.CustomResourceConverterFactory;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -24,10 +27,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,34 +43,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Watches the CustomResourceDefinitions and serves the custom resources of those whose names are
-/// accepted. One thread calls [#start] and [#run]; the other methods are thread-safe.
+/// accepted. Thread-safe, but only one thread calls [#start] and [#run].
 public final class ServedDefinitions {
   static final GroupVersionResource DEFINITIONS =
       new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
-  /// Stands for all namespaces in calls of the [ObjectStore], and for cluster-scoped objects.
-  static final String ALL_NAMESPACES = "";
-
-  /// Makes the [ObjectStore] read the newest version of an object.
-  static final String NEWEST_VERSION = "";
-
-  /// Tells [#awaitChange] that the caller has seen no change yet.
+  /// The argument of [#awaitChange] for a caller that has seen no change yet.
   static final long NO_CHANGE_SEEN = -1;
 
   private static final Logger LOG = LoggerFactory.getLogger(ServedDefinitions.class);
   private static final long POLL_SECONDS = 60;
   private static final long RETRY_SECONDS = 1;
 
-  /// How long a request waits for this server to serve a definition that another server has just
-  /// written.
+  /// How long a request waits until this server serves a definition that has just been written.
   private static final Duration LONGEST_LAG = Duration.ofSeconds(1);
 
   /// Resources of one group and version are sorted by name, and the newest version comes first.
-  private static final Comparator<CustomResource> DISCOVERY_ORDER =
-      Comparator.<CustomResource, String>comparing(r -> r.definition().address().group())
-          .thenComparing(
-              r -> r.definition().address().version(), ApiVersionOrder.NEWEST_LAST.reversed())
-          .thenComparing(r -> r.definition().address().resource());
+  private static final Comparator<GroupVersionResource> DISCOVERY_ORDER =
+      Comparator.comparing(GroupVersionResource::group)
+          .thenComparing(GroupVersionResource::version, ApiVersionOrder.NEWEST_LAST.reversed())
+          .thenComparing(GroupVersionResource::resource);
 
   private final LiveCatalog catalog;
   private final ObjectStore store;
@@ -74,50 +73,71 @@ public final class ServedDefinitions {
   /// in these versions.
   private final Map<String, List<String>> builtInGroups;
 
-  /// The newest definitions, by name. Confined to the thread that calls [#run].
-  private final Map<String, ServedDefinition> known = new HashMap<>();
+  /// Held while definitions are added, replaced or removed.
+  private final ReentrantLock servingLock = new ReentrantLock();
 
-  /// Whether the store and the catalog still have other resources than those of the known
-  /// definitions. Confined to the same thread.
-  private boolean stale = true;
+  /// The newest definitions, by name. Guarded by `servingLock`.
+  private final Map<String, ServedDefinition> newestByName = new HashMap<>();
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
+  /// The resources of these definitions. Guarded by `servingLock`.
+  private final SortedMap<GroupVersionResource, CustomResource> resources =
+      new TreeMap<>(DISCOVERY_ORDER);
 
-  /// How often [#served] was replaced. Guarded by the lock.
+  /// The resources that the catalog has. Guarded by `servingLock`.
+  private List<CustomResource> catalogResources = List.of();
+
+  /// Whether the resources have changed since the store and the catalog got them. Guarded by
+  /// `servingLock`.
+  private boolean resourcesChanged = true;
+
+  /// The names of the definitions that have changed since [#serve] was called. Guarded by
+  /// `servingLock`.
+  private final Set<String> changedNames = new HashSet<>();
+
+  /// The watch has reported all changes up to this revision. Guarded by `servingLock`.
+  private long followedRevision;
+
+  private final ReentrantLock changeLock = new ReentrantLock();
+
+  /// Signalled for the tasks that follow all changes.
+  private final Condition changed;
+
+  /// Signalled for the requests that wait for a change.
+  private final Condition awaited = changeLock.newCondition();
+
+  /// How often [#served] was changed. Guarded by `changeLock`.
   private long changes;
 
-  /// The definitions that this server serves, by name. Replaced as a whole.
-  private volatile Map<String, ServedDefinition> served = Map.of();
+  /// The definitions that this server serves, by name.
+  private final Map<String, ServedDefinition> served = new ConcurrentHashMap<>();
+
+  /// The names of the definitions that are being deleted.
+  private final Set<String> terminating = ConcurrentHashMap.newKeySet();
 
   /// A definition with its resources.
   ///
   /// @param revision the revision of the definition
+  /// @param withoutSchemas the definition without its schemas
+  /// @param stored the definition from which the resources read their schemas
   /// @param resources the resources in all served versions; none while the names are not accepted
   /// @param deletionResource the version through which all objects can be deleted, which may not be
   ///   served; empty if built-in resources have the paths of all versions
   private record ServedDefinition(
       long revision,
-      ObjectValue definition,
+      ObjectValue withoutSchemas,
+      CachedDefinition stored,
       List<CustomResource> resources,
       Optional<CustomResource> deletionResource) {
     /// Returns whether a newer form of the definition has the same resources.
     boolean resourcesMatch(ObjectValue newer) {
-      return identity(newer).equals(identity(definition))
-          && member(newer, "spec").equals(member(definition, "spec"))
-          && acceptedNames(newer).equals(acceptedNames(definition))
-          && hasAcceptedNames(newer) == hasAcceptedNames(definition);
+      return identity(newer).equals(identity(withoutSchemas))
+          && acceptedNames(newer).equals(acceptedNames(withoutSchemas))
+          && hasAcceptedNames(newer) == hasAcceptedNames(withoutSchemas);
     }
 
-    /// Returns the metadata from which the hashes of OpenAPI documents are made. The hashes must be
-    /// the same on all servers, so resources with older metadata are replaced.
+    /// Returns the metadata that identifies a spec: each change of the spec raises the generation.
     private static List<Optional<Value>> identity(ObjectValue definition) {
-      ObjectValue metadata = member(definition, "metadata");
-      return List.of(metadata.get("uid"), metadata.get("generation"));
-    }
-
-    private static ObjectValue member(ObjectValue definition, String name) {
-      return definition.object(name).orElse(ObjectValue.empty());
+      return List.of(definition.at("metadata", "uid"), definition.at("metadata", "generation"));
     }
 
     private static ObjectValue acceptedNames(ObjectValue definition) {
@@ -125,11 +145,15 @@ public final class ServedDefinitions {
     }
 
     boolean isTerminating() {
-      return definition.text("metadata", "deletionTimestamp").isPresent();
+      return withoutSchemas.text("metadata", "deletionTimestamp").isPresent();
+    }
+
+    boolean hasResources() {
+      return !resources.isEmpty() || deletionResource.isPresent();
     }
 
     /// Returns whether another form of the definition has the same resources, in the same state.
-    boolean hasResourcesOf(ServedDefinition other) {
+    boolean hasSameResources(ServedDefinition other) {
       return resources.equals(other.resources)
           && isTerminating() == other.isTerminating()
           && deletionResource.equals(other.deletionResource);
@@ -138,14 +162,19 @@ public final class ServedDefinitions {
     ServedDefinition asTerminating() {
       return new ServedDefinition(
           revision,
-          definition,
+          withoutSchemas,
+          stored,
           resources.stream().map(CustomResource::asTerminating).toList(),
           deletionResource);
     }
   }
 
   public ServedDefinitions(
-      LiveCatalog catalog, ObjectStore store, CustomResourceConverterFactory converters) {
+      LiveCatalog catalog,
+      ObjectStore store,
+      CustomResourceConverterFactory converters,
+      ServerTime time) {
+    this.changed = time.idleCondition(changeLock);
     this.catalog = catalog;
     this.store = store;
     this.converters = converters;
@@ -160,14 +189,24 @@ public final class ServedDefinitions {
         || DefinitionConditions.isTrue(definition, DefinitionConditions.ESTABLISHED);
   }
 
+  /// Returns whether the names of a definition have been accepted or refused. Accepted names count
+  /// even without their condition, which somebody may have removed.
+  static boolean areNamesDecided(ObjectValue definition) {
+    return DefinitionConditions.find(definition, DefinitionConditions.NAMES_ACCEPTED).isPresent()
+        || definition.object("spec", "names").equals(definition.object("status", "acceptedNames"));
+  }
+
   /// Serves the stored definitions. Call it after the store was opened and before requests are
   /// handled.
   public void start() throws StorageException {
-    store
-        .snapshot(definitions, new ListVersion.Any(), Deadline.usual())
-        .in(ALL_NAMESPACES)
-        .forEach(this::put);
-    serve();
+    ResourceSnapshot stored = store.snapshot(definitions, new ListVersion.Any(), Deadline.usual());
+    servingLock.lock();
+    try {
+      stored.in(ObjectStore.ALL_NAMESPACES).forEach(this::put);
+      serve();
+    } finally {
+      servingLock.unlock();
+    }
   }
 
   /// Watches the definitions, and serves each change, until interrupted.
@@ -176,7 +215,7 @@ public final class ServedDefinitions {
       try (Watcher watcher =
           store.watch(
               definitions,
-              ALL_NAMESPACES,
+              ObjectStore.ALL_NAMESPACES,
               _ -> true,
               new WatchStart.Everything(new ListVersion.Any()),
               Deadline.usual())) {
@@ -197,16 +236,16 @@ public final class ServedDefinitions {
         batch.events().stream()
             .map(event -> event.object().key().name())
             .collect(Collectors.toUnmodifiableSet());
-    stale |= known.keySet().retainAll(existing);
+    servingLock.lock();
+    try {
+      List.copyOf(newestByName.keySet()).stream()
+          .filter(name -> !existing.contains(name))
+          .forEach(this::remove);
+    } finally {
+      servingLock.unlock();
+    }
     while (true) {
-      for (WatchEvent event : batch.events()) {
-        if (event.type() == WatchEvent.Type.DELETED) {
-          stale |= known.remove(event.object().key().name()) != null;
-        } else {
-          put(event.object());
-        }
-      }
-      serve();
+      serve(batch);
       if (batch.ended()) {
         return;
       }
@@ -214,25 +253,112 @@ public final class ServedDefinitions {
     }
   }
 
-  private void put(ObjectVersion version) {
-    String name = version.key().name();
-    ObjectValue definition = version.value();
-    ServedDefinition before = known.get(name);
-    ServedDefinition now =
-        before != null && before.resourcesMatch(definition)
-            ? new ServedDefinition(
-                version.revision(), definition, before.resources(), before.deletionResource())
-            : withResources(name, version.revision(), definition);
-    ServedDefinition current = now.isTerminating() ? now.asTerminating() : now;
-    stale |= before == null || !before.hasResourcesOf(current);
-    known.put(name, current);
+  private void serve(Watcher.Batch batch) throws StorageException {
+    servingLock.lock();
+    try {
+      for (WatchEvent event : batch.events()) {
+        if (event.type() == WatchEvent.Type.DELETED) {
+          remove(event.object());
+        } else {
+          put(event.object());
+        }
+      }
+      followedRevision = batch.revision();
+      serve();
+    } finally {
+      servingLock.unlock();
+    }
   }
 
-  private ServedDefinition withResources(String name, long revision, ObjectValue definition) {
-    if (hasAcceptedNames(definition)) {
+  /// Serves a definition whose names have just been accepted, before the store has its new status:
+  /// so it can become established by the same update. Does nothing if it was changed or deleted
+  /// meanwhile.
+  ///
+  /// @param version the stored definition
+  /// @param status its new status
+  void serveAhead(ObjectVersion version, ObjectValue status) throws StorageException {
+    servingLock.lock();
+    try {
+      if (isNewest(version)) {
+        put(version, CachedDefinition.readWithoutSchemas(version).with("status", status));
+        serve();
+      }
+    } finally {
+      servingLock.unlock();
+    }
+  }
+
+  private boolean isNewest(ObjectVersion version) {
+    ServedDefinition current = newestByName.get(version.key().name());
+    // If the watch has reported this revision already, the definition was deleted since.
+    return current == null
+        ? version.revision() > followedRevision
+        : version.revision() >= current.revision();
+  }
+
+  private void remove(ObjectVersion deleted) {
+    ServedDefinition current = newestByName.get(deleted.key().name());
+    if (current != null && current.revision() < deleted.revision()) {
+      remove(deleted.key().name());
+    }
+  }
+
+  private void remove(String name) {
+    changedNames.add(name);
+    ServedDefinition removed = newestByName.remove(name);
+    if (removed != null && removed.hasResources()) {
+      removed.resources().forEach(resource -> resources.remove(resource.definition().address()));
+      resourcesChanged = true;
+    }
+  }
+
+  private void put(ObjectVersion version) {
+    ServedDefinition current = newestByName.get(version.key().name());
+    // `serveAhead` may have put a newer one already.
+    if (current == null || current.revision() < version.revision()) {
+      put(version, CachedDefinition.readWithoutSchemas(version));
+    }
+  }
+
+  private void put(ObjectVersion version, ObjectValue withoutSchemas) {
+    String name = version.key().name();
+    ServedDefinition before = newestByName.get(name);
+    ServedDefinition now;
+    if (before != null && before.resourcesMatch(withoutSchemas)) {
+      before.stored().replaceSource(version::value);
+      now =
+          new ServedDefinition(
+              version.revision(),
+              withoutSchemas,
+              before.stored(),
+              before.resources(),
+              before.deletionResource());
+    } else {
+      now =
+          createServedDefinition(
+              name, version.revision(), new CachedDefinition(withoutSchemas, version::value));
+    }
+    ServedDefinition current = now.isTerminating() ? now.asTerminating() : now;
+    if (before == null ? current.hasResources() : !before.hasSameResources(current)) {
+      remove(name);
+      current
+          .resources()
+          .forEach(resource -> resources.put(resource.definition().address(), resource));
+      resourcesChanged = true;
+    }
+    newestByName.put(name, current);
+    changedNames.add(name);
+  }
+
+  private ServedDefinition createServedDefinition(
+      String name, long revision, CachedDefinition definition) {
+    ObjectValue withoutSchemas = definition.withoutSchemas();
+    if (hasAcceptedNames(withoutSchemas)) {
       try {
-        return withResources(
-            revision, new DefinitionVersions(definition, converters.of(definition)));
+        return createServedDefinition(
+            revision,
+            definition,
+            new DefinitionVersions(definition, converters.create(withoutSchemas)));
       } catch (RuntimeException invalid) {
         // Other definitions must be served nevertheless.
         LOG.atError()
@@ -241,10 +367,11 @@ public final class ServedDefinitions {
             .log("cannot serve a custom resource");
       }
     }
-    return new ServedDefinition(revision, definition, List.of(), Optional.empty());
+    return new ServedDefinition(revision, withoutSchemas, definition, List.of(), Optional.empty());
   }
 
-  private ServedDefinition withResources(long revision, DefinitionVersions versions) {
+  private ServedDefinition createServedDefinition(
+      long revision, CachedDefinition definition, DefinitionVersions versions) {
     List<CustomResource> resources = new ArrayList<>();
     Optional<CustomResource> storage = Optional.empty();
     for (ObjectValue version : versions.all()) {
@@ -261,7 +388,8 @@ public final class ServedDefinitions {
     // Objects in the storage version can be deleted without a conversion webhook.
     return new ServedDefinition(
         revision,
-        versions.customResourceDefinition(),
+        definition.withoutSchemas(),
+        definition,
         List.copyOf(resources),
         storage.or(() -> resources.stream().findFirst()));
   }
@@ -272,33 +400,56 @@ public final class ServedDefinitions {
     return builtInGroups.getOrDefault(address.group(), List.of()).contains(address.version());
   }
 
-  /// Serves the known definitions. The store gets their resources first, so that requests find the
-  /// objects as soon as the catalog has the paths.
-  private void serve() throws StorageException {
-    if (stale) {
-      List<CustomResource> resources = new ArrayList<>();
-      List<StoredResource> cached = new ArrayList<>();
-      for (ServedDefinition definition : known.values()) {
-        resources.addAll(definition.resources());
-        definition.resources().forEach(resource -> cached.add(StoredResource.of(resource)));
-        // The objects must be deleted even if this version is not served. If it is served, both
-        // share one cache.
-        if (definition.isTerminating()) {
-          definition.deletionResource().map(StoredResource::of).ifPresent(cached::add);
-        }
-      }
-      resources.sort(DISCOVERY_ORDER);
-      store.serve(cached);
-      catalog.serve(resources);
-      stale = false;
+  /// Replaces the custom resources of the catalog, unless it has exactly these.
+  private void replaceInCatalog(List<CustomResource> next) {
+    if (!next.equals(catalogResources)) {
+      catalog.replaceCustomResources(next);
+      catalogResources = next;
     }
-    served = Map.copyOf(known);
-    lock.lock();
+  }
+
+  /// Serves the newest definitions.
+  private void serve() throws StorageException {
+    for (String name : changedNames) {
+      ServedDefinition current = newestByName.get(name);
+      if (current != null && current.isTerminating()) {
+        terminating.add(name);
+      } else {
+        terminating.remove(name);
+      }
+    }
+    if (resourcesChanged) {
+      List<StoredResource> cached = new ArrayList<>();
+      resources.values().forEach(resource -> cached.add(StoredResource.of(resource)));
+      // The objects must be deleted even if this version is not served. If it is served, both share
+      // one cache.
+      for (String name : terminating) {
+        Optional.ofNullable(newestByName.get(name))
+            .flatMap(ServedDefinition::deletionResource)
+            .map(StoredResource::of)
+            .ifPresent(cached::add);
+      }
+      // Paths are removed before the store drops their objects, and added after it has loaded them,
+      // so that no request finds a path without objects.
+      replaceInCatalog(
+          catalogResources.stream()
+              .filter(resource -> resources.containsKey(resource.definition().address()))
+              .toList());
+      store.serve(cached);
+      replaceInCatalog(List.copyOf(resources.values()));
+      resourcesChanged = false;
+    }
+    for (String name : changedNames) {
+      served.compute(name, (_, _) -> newestByName.get(name));
+    }
+    changedNames.clear();
+    changeLock.lock();
     try {
       changes++;
       changed.signalAll();
+      awaited.signalAll();
     } finally {
-      lock.unlock();
+      changeLock.unlock();
     }
   }
 
@@ -308,13 +459,28 @@ public final class ServedDefinitions {
     return current != null && current.resourcesMatch(definition) && hasAcceptedNames(definition);
   }
 
+  /// Returns the definitions that are being deleted, without their schemas.
+  List<ObjectValue> terminating() {
+    return terminating.stream()
+        .flatMap(name -> Optional.ofNullable(served.get(name)).stream())
+        .map(ServedDefinition::withoutSchemas)
+        .toList();
+  }
+
+  /// Returns a definition without its schemas, if this server has it at a revision.
+  Optional<ObjectValue> withoutSchemas(String name, long revision) {
+    return Optional.ofNullable(served.get(name))
+        .filter(current -> current.revision() == revision)
+        .map(ServedDefinition::withoutSchemas);
+  }
+
   /// Returns whether this server knows that a definition is being deleted, and so refuses to create
   /// objects.
   boolean isTerminating(String name, String uid) {
     ServedDefinition current = served.get(name);
     return current != null
         && current.isTerminating()
-        && DefinitionStatusWriter.uid(current.definition()).equals(uid);
+        && DefinitionStatusWriter.uid(current.withoutSchemas()).equals(uid);
   }
 
   /// Returns the version through which all objects of a definition that is being deleted can be
@@ -331,7 +497,7 @@ public final class ServedDefinitions {
   ///   once
   /// @return the number of changes so far
   long awaitChange(long seen, Duration longest) throws InterruptedException {
-    lock.lock();
+    changeLock.lock();
     try {
       long remaining = longest.toNanos();
       while (changes == seen && remaining > 0) {
@@ -339,20 +505,21 @@ public final class ServedDefinitions {
       }
       return changes;
     } finally {
-      lock.unlock();
+      changeLock.unlock();
     }
   }
 
-  /// Returns a catalog that has a resource if any server stored its definition before this call.
+  /// Returns a catalog that has a resource if any server stored its definition before this call:
+  /// clients need not wait until a definition that they have just created is established.
   ///
   /// @throws ApiException if the store cannot be reached in time
-  public ResourceCatalog newestCatalog(GroupVersionResource wanted, Deadline deadline) {
-    if (wanted.group().isEmpty()) {
+  public ResourceCatalog newestCatalog(GroupVersionResource resource, Deadline deadline) {
+    if (resource.group().isEmpty()) {
       return catalog.get();
     }
-    String name = wanted.resource() + "." + wanted.group();
+    String name = resource.resource() + "." + resource.group();
     Optional<ObjectVersion> newest =
-        store.get(definitions, new ObjectKey("", name), NEWEST_VERSION, deadline);
+        store.get(definitions, new ObjectKey("", name), ResourceVersions.NEWEST, deadline);
     if (newest.isPresent()) {
       await(name, newest.get().revision(), deadline);
     }
@@ -360,21 +527,25 @@ public final class ServedDefinitions {
   }
 
   private void await(String name, long revision, Deadline deadline) {
-    lock.lock();
+    changeLock.lock();
     try {
       long remaining = Math.min(deadline.remaining().toNanos(), LONGEST_LAG.toNanos());
-      while (remaining > 0 && !isServedAt(name, revision)) {
-        remaining = changed.awaitNanos(remaining);
+      while (remaining > 0 && !isDecidedAt(name, revision)) {
+        remaining = awaited.awaitNanos(remaining);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      lock.unlock();
+      changeLock.unlock();
     }
   }
 
-  private boolean isServedAt(String name, long revision) {
+  /// Returns whether this server has a definition at a revision, and its names have been accepted
+  /// or refused.
+  private boolean isDecidedAt(String name, long revision) {
     ServedDefinition current = served.get(name);
-    return current != null && current.revision() >= revision;
+    return current != null
+        && current.revision() >= revision
+        && areNamesDecided(current.withoutSchemas());
   }
 }

@@ -14,11 +14,16 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /// Sets the defaults of the built-in kinds (`SetDefaults_` functions upstream), those of a struct
@@ -31,6 +36,9 @@ public final class BuiltInDefaults {
 
   private final Map<String, List<Constant>> constants;
   private final Map<String, UnaryOperator<ObjectValue>> rules = new HashMap<>();
+
+  /// Whether any default may apply to an object of a struct, or within it.
+  private final Map<StructSchema, Boolean> mayHaveDefaults = new ConcurrentHashMap<>();
 
   /// A default that does not depend on other fields.
   record Constant(String field, Value value) {}
@@ -46,6 +54,9 @@ public final class BuiltInDefaults {
 
   /// Returns the object with its defaults. Idempotent.
   public ObjectValue apply(StructSchema schema, ObjectValue object) {
+    if (!mayHaveDefaults(schema)) {
+      return object;
+    }
     ObjectValue result = withConstants(schema, object);
     UnaryOperator<ObjectValue> rule = rules.get(schema.name());
     if (rule != null) {
@@ -68,6 +79,44 @@ public final class BuiltInDefaults {
     return result;
   }
 
+  private boolean mayHaveDefaults(StructSchema schema) {
+    Boolean cached = mayHaveDefaults.get(schema);
+    return cached == null
+        ? mayHaveDefaults.computeIfAbsent(schema, this::canContainDefaults)
+        : cached.booleanValue();
+  }
+
+  /// Returns whether a struct, or any struct that it can contain, has defaults. Structs can contain
+  /// themselves.
+  private boolean canContainDefaults(StructSchema schema) {
+    Set<StructSchema> visited = new HashSet<>(Set.of(schema));
+    Deque<StructSchema> unvisited = new ArrayDeque<>(visited);
+    while (!unvisited.isEmpty()) {
+      StructSchema struct = unvisited.remove();
+      if (constants.containsKey(struct.name()) || rules.containsKey(struct.name())) {
+        return true;
+      }
+      for (Field field : struct.fields()) {
+        if (isResourceList(struct, field.schema())) {
+          return true;
+        }
+        if (innermost(field.schema()) instanceof StructSchema inner && visited.add(inner)) {
+          unvisited.add(inner);
+        }
+      }
+    }
+    return false;
+  }
+
+  /// Returns the schema of the values in lists and maps.
+  private static Schema innermost(Schema schema) {
+    return switch (schema) {
+      case ListSchema list -> innermost(list.element());
+      case MapSchema map -> innermost(map.value());
+      default -> schema;
+    };
+  }
+
   /// Returns whether a field is a `ResourceList` of the core group, whose quantities are rounded up
   /// to thousandths.
   private static boolean isResourceList(StructSchema owner, Schema schema) {
@@ -82,9 +131,9 @@ public final class BuiltInDefaults {
       case StructSchema struct when value instanceof ObjectValue object -> apply(struct, object);
       case ListSchema list
           when value instanceof ListValue items && mayContainStructs(list.element()) -> {
-        List<Value> all = new ArrayList<>(items.size());
-        items.forEach(item -> all.add(withDefaults(list.element(), item)));
-        yield new ListValue(all);
+        List<Value> defaulted = new ArrayList<>(items.size());
+        items.forEach(item -> defaulted.add(withDefaults(list.element(), item)));
+        yield new ListValue(defaulted);
       }
       case MapSchema map
           when value instanceof ObjectValue members && mayContainStructs(map.value()) -> {

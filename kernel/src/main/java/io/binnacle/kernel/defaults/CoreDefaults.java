@@ -165,10 +165,10 @@ final class CoreDefaults {
 
   /// Applies a change to every object in a list.
   static ListValue mapObjects(List<Value> items, UnaryOperator<ObjectValue> change) {
-    List<Value> all = new ArrayList<>(items.size());
+    List<Value> changed = new ArrayList<>(items.size());
     for (Value item : items) {
-      all.add(item instanceof ObjectValue object ? change.apply(object) : item);
+      changed.add(item instanceof ObjectValue object ? change.apply(object) : item);
     }
-    return new ListValue(all);
+    return new ListValue(changed);
   }
 }

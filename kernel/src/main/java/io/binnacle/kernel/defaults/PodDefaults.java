@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class PodDefaults {
   private static final String CORE = "io.k8s.api.core.v1.";
   private static final List<String> CONTAINER_LISTS = List.of("containers", "initContainers");
-  private static final List<String> FORMER_ANNOTATIONS =
+  private static final List<String> INIT_CONTAINER_ANNOTATIONS =
       List.of(
           "pod.beta.kubernetes.io/init-containers",
           "pod.alpha.kubernetes.io/init-containers",
@@ -41,7 +41,7 @@ final class PodDefaults {
     rules.put(CORE + "Volume", PodDefaults::withVolumeDefaults);
     rules.put(CORE + "PodSpec", PodDefaults::withMatchingServiceAccounts);
     rules.put(CORE + "Pod", PodDefaults::withPodDefaults);
-    rules.put(CORE + "PodTemplateSpec", PodDefaults::withoutFormerAnnotations);
+    rules.put(CORE + "PodTemplateSpec", PodDefaults::withoutInitContainerAnnotations);
     rules.put(CORE + "PodStatus", PodDefaults::withMatchingPodIps);
     return rules;
   }
@@ -102,7 +102,7 @@ final class PodDefaults {
     if (spec.integer("terminationGracePeriodSeconds").orElse(0L) < 0) {
       spec = spec.with("terminationGracePeriodSeconds", Value.of(1));
     }
-    return withoutFormerAnnotations(pod).with("spec", withHostPorts(spec));
+    return withoutInitContainerAnnotations(pod).with("spec", withHostPorts(spec));
   }
 
   private static ObjectValue withRequestsFromLimits(ObjectValue container) {
@@ -148,11 +148,11 @@ final class PodDefaults {
 
   /// Removes the annotations in which old Kubernetes versions kept init containers, so that no
   /// client reads them.
-  private static ObjectValue withoutFormerAnnotations(ObjectValue holder) {
+  private static ObjectValue withoutInitContainerAnnotations(ObjectValue holder) {
     ObjectValue result = holder;
     Optional<ObjectValue> annotations = holder.object("metadata", "annotations");
     if (annotations.isPresent()) {
-      for (String annotation : FORMER_ANNOTATIONS) {
+      for (String annotation : INIT_CONTAINER_ANNOTATIONS) {
         if (annotations.get().has(annotation)) {
           result = result.withoutAt("metadata", "annotations", annotation);
         }

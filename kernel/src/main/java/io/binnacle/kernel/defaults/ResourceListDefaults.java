@@ -21,7 +21,7 @@ final class ResourceListDefaults {
     ObjectValue.Builder result = ObjectValue.builder(members.size());
     boolean changed = false;
     for (int i = 0; i < members.size(); i++) {
-      Value kept = members.valueAt(i);
+      Value newValue = members.valueAt(i);
       if (members.valueAt(i) instanceof TextValue amount && mayBeFinerThanMilli(amount.text())) {
         String rounded =
             Quantity.parse(amount.text())
@@ -29,11 +29,11 @@ final class ResourceListDefaults {
                 .map(quantity -> roundUp(quantity).canonical())
                 .orElse(amount.text());
         if (!rounded.equals(amount.text())) {
-          kept = Value.of(rounded);
+          newValue = Value.of(rounded);
           changed = true;
         }
       }
-      result.append(members.nameAt(i), kept);
+      result.append(members.nameAt(i), newValue);
     }
     return changed ? result.build() : members;
   }

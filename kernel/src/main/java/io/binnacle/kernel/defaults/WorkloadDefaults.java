@@ -69,7 +69,7 @@ final class WorkloadDefaults {
   /// Sets defaults of `rollingUpdate`. In a strategy of another type that has `rollingUpdate`, its
   /// missing fields become zero.
   private static ObjectValue withRollingUpdate(ObjectValue strategy, ObjectValue defaults) {
-    ObjectValue typedStrategy = withRollingUpdateDefaults(strategy, true, defaults);
+    ObjectValue typedStrategy = withRollingUpdateDefaults(strategy, /* always= */ true, defaults);
     Optional<ObjectValue> rollingUpdate = typedStrategy.object("rollingUpdate");
     return rollingUpdate.isPresent() && !isRollingUpdate(typedStrategy)
         ? typedStrategy.with("rollingUpdate", MissingFields.add(rollingUpdate.get(), ZEROS))

@@ -34,28 +34,29 @@ final class AggregatedDiscovery {
 
   private static ObjectValue group(
       ResourceCatalog catalog, String group, List<DiscoveredVersion> versions) {
-    List<Value> all = new ArrayList<>();
-    for (DiscoveredVersion one : versions) {
+    List<Value> entries = new ArrayList<>();
+    for (DiscoveredVersion version : versions) {
       List<Value> resources =
-          one.remote()
+          version
+              .remote()
               .map(RemoteVersion::resources)
               .orElseGet(
                   () ->
-                      catalog.of(group, one.version()).stream()
+                      catalog.of(group, version.version()).stream()
                           .<Value>map(AggregatedDiscovery::resource)
                           .toList());
-      boolean isStale = one.remote().filter(RemoteVersion::isStale).isPresent();
-      ObjectValue.Builder version = ObjectValue.builder().put("version", one.version());
+      boolean isStale = version.remote().filter(RemoteVersion::isStale).isPresent();
+      ObjectValue.Builder entry = ObjectValue.builder().put("version", version.version());
       if (!resources.isEmpty()) {
-        version.put("resources", new ListValue(resources));
+        entry.put("resources", new ListValue(resources));
       }
-      all.add(version.put("freshness", isStale ? "Stale" : "Current").build());
+      entries.add(entry.put("freshness", isStale ? "Stale" : "Current").build());
     }
     return ObjectValue.builder()
         .put(
             "metadata",
             group.isEmpty() ? ObjectValue.empty() : ObjectValue.of("name", Value.of(group)))
-        .put("versions", new ListValue(all))
+        .put("versions", new ListValue(entries))
         .build();
   }
 

@@ -44,11 +44,11 @@ record ApiOperation(
   /// @param type the OpenAPI type
   record Parameter(String name, boolean inPath, String type, String description) {
     static Parameter ofPath(String name, String description) {
-      return new Parameter(name, true, "string", description);
+      return new Parameter(name, /* inPath= */ true, "string", description);
     }
 
     static Parameter ofQuery(String name, String type, String description) {
-      return new Parameter(name, false, type, description);
+      return new Parameter(name, /* inPath= */ false, type, description);
     }
   }
 
@@ -57,11 +57,11 @@ record ApiOperation(
   /// @param schema the name of its schema
   record Body(String schema, List<String> mediaTypes, boolean required) {
     static Body mandatory(String schema, List<String> mediaTypes) {
-      return new Body(schema, mediaTypes, true);
+      return new Body(schema, mediaTypes, /* required= */ true);
     }
 
     static Body optional(String schema, List<String> mediaTypes) {
-      return new Body(schema, mediaTypes, false);
+      return new Body(schema, mediaTypes, /* required= */ false);
     }
   }
 

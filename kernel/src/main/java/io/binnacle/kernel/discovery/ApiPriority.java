@@ -14,7 +14,7 @@ public record ApiPriority(int group, int version) {
   private static final Map<String, ApiPriority> BUILT_IN =
       Map.ofEntries(
           Map.entry("/v1", new ApiPriority(18000, 1)),
-          // Before all that an APIService can have.
+          // Higher than the priority of any APIService.
           Map.entry("apiregistration.k8s.io/v1", new ApiPriority(20001, 0)),
           Map.entry("apps/v1", new ApiPriority(17800, 15)),
           Map.entry("events.k8s.io/v1", new ApiPriority(17750, 15)),

@@ -4,6 +4,8 @@ import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.ProtobufWriter;
 import io.binnacle.kernel.codec.YamlWriter;
+import io.binnacle.kernel.exchange.AuditObject;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -13,11 +15,9 @@ import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +60,7 @@ final class CachedDocument {
 
   /// Returns the document in JSON.
   Response asJson() {
-    return new Response.Content(200, "application/json", bytes);
+    return new Response.Content(200, "application/json", bytes).withAuditObject(AuditObject.BODY);
   }
 
   /// Returns the document of aggregated discovery, which caches may keep, or 304 Not Modified.
@@ -79,48 +79,46 @@ final class CachedDocument {
               case YAML -> YamlWriter.write(JsonReader.readStored(bytes));
               case PROTOBUF -> protobuf(schemas.get(DISCOVERY_LIST));
             };
-    return tag.answer(request, type + AGGREGATED, () -> List.of(body.get()))
-        .withHeaders(List.of(new Header("Cache-Control", "public")));
+    Response.Content answer =
+        tag.answer(request, type + AGGREGATED, () -> List.of(body.get()))
+            .withHeaders(List.of(new Header("Cache-Control", "public")));
+    return answer.status() == 200 ? answer.withAuditObject(jsonForAudit()) : answer;
   }
 
   /// Returns the document indented, for `?pretty=true`.
-  Response asIndentedJson() {
+  Response.Content asIndentedJson() {
     return new Response.Content(
-        200, "application/json", JsonWriter.pretty(JsonReader.readStored(bytes)));
+            200, "application/json", JsonWriter.pretty(JsonReader.readStored(bytes)))
+        .withAuditObject(jsonForAudit());
   }
 
   /// Returns the document encoded as protobuf.
   Response asProtobuf(SchemaSet schemas) {
     String kind = JsonReader.readStored(bytes).text("kind").orElseThrow();
-    return new Response.Content(200, PROTOBUF, protobuf(schemas.get(META + kind)));
+    return new Response.Content(200, PROTOBUF, protobuf(schemas.get(META + kind)))
+        .withAuditObject(jsonForAudit());
+  }
+
+  private AuditObject jsonForAudit() {
+    return new AuditObject.Json(() -> new ContentBody.Chunks(List.of(bytes)));
   }
 
   private byte[] protobuf(StructSchema schema) {
     ObjectValue value = JsonReader.readStored(bytes);
     byte[] message = ProtobufWriter.message(value, schema);
-    ByteArrayOutputStream whole = new ByteArrayOutputStream();
-    whole.writeBytes(
+    ByteArrayOutputStream envelope = new ByteArrayOutputStream();
+    envelope.writeBytes(
         ProtobufWriter.envelopeHead(
             value.text("apiVersion").orElse(""), value.text("kind").orElseThrow(), message.length));
-    whole.writeBytes(message);
-    whole.writeBytes(ProtobufWriter.envelopeTail());
-    return whole.toByteArray();
+    envelope.writeBytes(message);
+    envelope.writeBytes(ProtobufWriter.envelopeTail());
+    return envelope.toByteArray();
   }
 
   /// Returns the document in YAML.
   Response asYaml() {
     return new Response.Content(
-        200, "application/yaml", YamlWriter.write(JsonReader.readStored(bytes)));
-  }
-
-  /// Returns the first bytes of a text's SHA-256 hash, in base64.
-  static String sha256Prefix(String text, int bytes) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+            200, "application/yaml", YamlWriter.write(JsonReader.readStored(bytes)))
+        .withAuditObject(jsonForAudit());
   }
 }

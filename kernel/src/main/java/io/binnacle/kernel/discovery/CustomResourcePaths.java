@@ -25,6 +25,7 @@ final class CustomResourcePaths {
 
   private final ResourceDefinition resource;
   private final OptionParameters options;
+  private final SubresourceSchemas subresourceSchemas;
   private final String kind;
   private final String schema;
   private final String listSchema;
@@ -33,9 +34,14 @@ final class CustomResourcePaths {
   /// @param schema the name of the schema of the kind
   /// @param listSchema the name of the schema of lists of the kind
   CustomResourcePaths(
-      ResourceDefinition resource, OptionParameters options, String schema, String listSchema) {
+      ResourceDefinition resource,
+      OptionParameters options,
+      SubresourceSchemas subresourceSchemas,
+      String schema,
+      String listSchema) {
     this.resource = resource;
     this.options = options;
+    this.subresourceSchemas = subresourceSchemas;
     this.kind = resource.kind().kind();
     this.schema = schema;
     this.listSchema = listSchema;
@@ -68,7 +74,9 @@ final class CustomResourcePaths {
       addObjectOperations(
           named.below(name, OperationNames.capitalize(name)),
           name + " of ",
-          subresource.hasForeignKind() ? options.schemaOf(subresource.kind(), resource) : schema);
+          subresource.hasForeignKind()
+              ? subresourceSchemas.nameOf(subresource.kind(), resource)
+              : schema);
     }
     return operations.byPath();
   }

@@ -13,13 +13,13 @@ import java.util.Optional;
 /// other servers. Immutable.
 final class DiscoveredGroups {
   private static final Comparator<DiscoveredVersion> VERSION_ORDER =
-      Comparator.<DiscoveredVersion>comparingInt(one -> -one.priority().version())
+      Comparator.<DiscoveredVersion>comparingInt(version -> -version.priority().version())
           .thenComparing(DiscoveredVersion::version, ApiVersionOrder.NEWEST_LAST.reversed());
 
   /// The order of groups: by priority, then by the names of their APIServices.
   private static final Comparator<DiscoveredVersion> SERVICE_ORDER =
-      Comparator.<DiscoveredVersion>comparingInt(one -> -one.priority().group())
-          .thenComparing(one -> one.version() + "." + one.group());
+      Comparator.<DiscoveredVersion>comparingInt(version -> -version.priority().group())
+          .thenComparing(version -> version.version() + "." + version.group());
 
   private final Map<String, List<DiscoveredVersion>> byGroup = new LinkedHashMap<>();
 
@@ -30,24 +30,25 @@ final class DiscoveredGroups {
       String group, String version, ApiPriority priority, Optional<RemoteVersion> remote) {}
 
   DiscoveredGroups(ResourceCatalog catalog, RemoteApis remoteApis) {
-    List<DiscoveredVersion> all = new ArrayList<>();
+    List<DiscoveredVersion> allVersions = new ArrayList<>();
     catalog
         .groups()
         .forEach(
             (group, versions) -> {
               for (String version : versions) {
                 if (remoteApis.find(group, version).isEmpty()) {
-                  all.add(local(group, version, remoteApis));
+                  allVersions.add(local(group, version, remoteApis));
                 }
               }
             });
     for (RemoteVersion remote : remoteApis.versions()) {
-      all.add(
+      allVersions.add(
           new DiscoveredVersion(
               remote.group(), remote.version(), remote.priority(), Optional.of(remote)));
     }
-    all.sort(SERVICE_ORDER);
-    all.forEach(one -> byGroup.computeIfAbsent(one.group(), _ -> new ArrayList<>()).add(one));
+    allVersions.sort(SERVICE_ORDER);
+    allVersions.forEach(
+        version -> byGroup.computeIfAbsent(version.group(), _ -> new ArrayList<>()).add(version));
     byGroup.values().forEach(versions -> versions.sort(VERSION_ORDER));
   }
 
@@ -78,6 +79,9 @@ final class DiscoveredGroups {
   }
 
   private int negatedPriority(String group) {
-    return versions(group).stream().mapToInt(one -> -one.priority().group()).min().orElse(0);
+    return versions(group).stream()
+        .mapToInt(version -> -version.priority().group())
+        .min()
+        .orElse(0);
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.discovery;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.DocumentFormat;
@@ -70,9 +71,9 @@ public final class DiscoveryHandler implements PathHandler {
     if (!path.startsWith("/")) {
       return Optional.empty();
     }
-    String bare =
+    String normalizedPath =
         path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-    String[] parts = bare.substring(1).split("/", -1);
+    String[] parts = normalizedPath.substring(1).split("/", -1);
     Documents current = current();
     ResourceCatalog served = current.catalog();
     Optional<Supplier<ObjectValue>> document = document(parts, current);
@@ -93,16 +94,22 @@ public final class DiscoveryHandler implements PathHandler {
     if (aggregated.isPresent()) {
       return Optional.of(
           current
-              .get(bare + " aggregated", () -> aggregatedDocument(current, parts[0].equals("api")))
+              .get(
+                  normalizedPath + " aggregated",
+                  () -> aggregatedDocument(current, parts[0].equals("api")))
               .asAggregated(request, aggregated.get(), served.schemas()));
     }
     if (parts[0].equals("version")) {
       DocumentNegotiation.requireJson(request.headers());
-      return Optional.of(current.get(bare, document.get()).asIndentedJson());
+      return Optional.of(
+          current
+              .get(normalizedPath, document.get())
+              .asIndentedJson()
+              .withAuditObject(AuditObject.NONE));
     }
     DocumentFormat format =
         DocumentNegotiation.discovery(request.headers(), request.query(), goRestful);
-    CachedDocument cachedDocument = current.get(bare, document.get());
+    CachedDocument cachedDocument = current.get(normalizedPath, document.get());
     return Optional.of(
         switch (format) {
           case JSON -> cachedDocument.asJson();
@@ -146,9 +153,9 @@ public final class DiscoveryHandler implements PathHandler {
   /// Upstream treats this as an unknown path. For groups of built-in resources it responds with a
   /// Status.
   private static boolean isUnknownCustomVersion(String[] parts, ResourceCatalog served) {
-    String known = served.groups().getOrDefault(parts[1], List.of()).getFirst();
+    String firstVersion = served.groups().getOrDefault(parts[1], List.of()).getFirst();
     return served.of(parts[1], parts[2]).isEmpty()
-        && served.of(parts[1], known).getFirst().customResourceDefinition().isPresent();
+        && served.of(parts[1], firstVersion).getFirst().customResourceDefinition().isPresent();
   }
 
   private static boolean isServed(String group, ResourceCatalog served) {

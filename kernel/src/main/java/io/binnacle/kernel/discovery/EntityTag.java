@@ -17,23 +17,22 @@ record EntityTag(String hash) {
   /// Returns the document, or 304 Not Modified to a client that has it.
   ///
   /// @param body makes the document if it is needed
-  Response answer(RawRequest request, String contentType, Supplier<List<byte[]>> body) {
+  Response.Content answer(RawRequest request, String contentType, Supplier<List<byte[]>> body) {
     List<Header> headers = List.of(header(), VARY);
-    boolean unchanged =
-        request.headers().first("if-none-match").filter(this::isNamedBy).isPresent();
+    boolean unchanged = request.headers().first("if-none-match").filter(this::matches).isPresent();
     return unchanged
         ? new Response.Content(304, contentType, headers, List.of())
         : new Response.Content(200, contentType, headers, body.get());
   }
 
   /// Returns whether an `If-None-Match` header has this tag or `*`.
-  private boolean isNamedBy(String condition) {
+  private boolean matches(String condition) {
     for (String part : condition.split(",", -1)) {
-      String bare = part.strip();
-      if (bare.equals("*")
-          || bare.equals(hash)
-          || bare.equals(header().value())
-          || bare.equals("W/" + header().value())) {
+      String tag = part.strip();
+      if (tag.equals("*")
+          || tag.equals(hash)
+          || tag.equals(header().value())
+          || tag.equals("W/" + header().value())) {
         return true;
       }
     }

@@ -33,9 +33,9 @@ record OpenApi2Protobuf() implements OpenApi2Encoding {
 
   private static void addMessage(
       int fieldNumber, List<Part> parts, Function<Part, byte[]> fields, List<byte[]> chunks) {
-    List<byte[]> all = parts.stream().map(fields).toList();
-    int length = all.stream().mapToInt(one -> one.length).sum();
+    List<byte[]> encodedParts = parts.stream().map(fields).toList();
+    int length = encodedParts.stream().mapToInt(part -> part.length).sum();
     chunks.add(ProtobufWriter.fieldHead(fieldNumber, length));
-    chunks.addAll(all);
+    chunks.addAll(encodedParts);
   }
 }

@@ -35,7 +35,7 @@ final class OpenApiDocuments {
     this.catalog = catalog;
   }
 
-  /// Returns the names of the version 3 documents: the API paths that they describe, without the
+  /// Returns the names of the OpenAPI 3 documents: the API paths that they describe, without the
   /// leading slash, e.g. `apis/apps/v1`.
   SortedSet<String> names() {
     SortedSet<String> names = new TreeSet<>(List.of("api", "apis", "version"));
@@ -51,7 +51,7 @@ final class OpenApiDocuments {
   }
 
   /// Returns the OpenAPI 3 document of a name that [#names] returns.
-  ObjectValue version3(String name) {
+  ObjectValue openApi3(String name) {
     String[] parts = name.split("/", -1);
     boolean core = parts[0].equals("api");
     boolean ofGroupVersion = core ? parts.length == 2 : parts.length == 3;
@@ -73,29 +73,34 @@ final class OpenApiDocuments {
   }
 
   /// Returns the OpenAPI 2 document.
-  ObjectValue version2() {
+  ObjectValue openApi2() {
     Map<String, List<ApiOperation>> paths = new TreeMap<>();
     SchemaDescriptions descriptions = SchemaDescriptions.load();
     for (String name : names()) {
       addDiscoveryPaths(name, paths);
     }
     List<GroupVersionKind> groups = groupVersions(catalog);
-    for (GroupVersionKind one : groups) {
-      addGroupVersionPaths(one, catalog.of(one.group(), one.version()), descriptions, paths);
+    for (GroupVersionKind groupVersion : groups) {
+      addGroupVersionPaths(
+          groupVersion,
+          catalog.of(groupVersion.group(), groupVersion.version()),
+          descriptions,
+          paths);
     }
     return document(paths, descriptions, Format.V2, groups);
   }
 
   /// Returns all groups and versions, sorted, with an empty kind.
   static List<GroupVersionKind> groupVersions(ResourceCatalog catalog) {
-    List<GroupVersionKind> all = new ArrayList<>();
+    List<GroupVersionKind> groupVersions = new ArrayList<>();
     new TreeMap<>(catalog.groups())
         .forEach(
             (group, versions) ->
                 versions.stream()
                     .sorted()
-                    .forEach(version -> all.add(new GroupVersionKind(group, version, ""))));
-    return all;
+                    .forEach(
+                        version -> groupVersions.add(new GroupVersionKind(group, version, ""))));
+    return groupVersions;
   }
 
   private void addGroupVersionPaths(
@@ -104,6 +109,7 @@ final class OpenApiDocuments {
       SchemaDescriptions descriptions,
       Map<String, List<ApiOperation>> paths) {
     OptionParameters options = new OptionParameters(catalog.schemas(), descriptions);
+    SubresourceSchemas subresourceSchemas = new SubresourceSchemas(catalog.schemas());
     String root = groupVersion.group().isEmpty() ? "/api/" : "/apis/" + groupVersion.group() + "/";
     paths.put(
         root + groupVersion.version() + "/",
@@ -117,7 +123,11 @@ final class OpenApiDocuments {
                 META + "APIResourceList")));
     for (ServedResource resource : resources) {
       paths.putAll(
-          new ResourcePaths(resource.definition(), options, documentsDeletedObject(resource))
+          new ResourcePaths(
+                  resource.definition(),
+                  options,
+                  subresourceSchemas,
+                  documentsDeletedObject(resource))
               .byPath());
     }
   }
@@ -186,7 +196,7 @@ final class OpenApiDocuments {
         List.of(),
         Optional.empty(),
         PathOperations.responses(schema, 200),
-        // As upstream: the media types of the response.
+        // As upstream, `consumes` has the media types of the response too.
         mediaTypes,
         mediaTypes);
   }

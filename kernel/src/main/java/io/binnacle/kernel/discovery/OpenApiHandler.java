@@ -24,10 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/// Serves OpenAPI: a version 3 document for each group version, and a single version 2 document, in
-/// JSON and in the protobuf that Go clients ask for. Documents are made on first use. Those of the
-/// built-in resources are kept; those of custom resources only as long as clients ask for them.
-/// Clients that request a version 3 document by its hash can cache it indefinitely. Thread-safe.
+/// Serves the OpenAPI documents: in OpenAPI 3 one for each group version, and in OpenAPI 2 a single
+/// one, in JSON and in the protobuf that Go clients ask for. Documents are created on first use.
+/// Those of the built-in resources are kept; those of custom resources only as long as clients ask
+/// for them. Clients that request an OpenAPI 3 document by its hash can cache it indefinitely.
+/// Thread-safe.
 public final class OpenApiHandler implements PathHandler {
   private static final String V2 = "/openapi/v2";
   private static final String JSON = "application/json";
@@ -55,18 +56,19 @@ public final class OpenApiHandler implements PathHandler {
   private final SortedSet<String> builtInNames;
   private final Clock clock;
   private final AtomicReference<OpenApiIndex> index = new AtomicReference<>();
-  private final Map<String, byte[]> builtInVersion3 = new ConcurrentHashMap<>();
-  private final Map<OpenApi2Encoding, BuiltInVersion2> builtInVersion2 = new ConcurrentHashMap<>();
-  private final RecentValues<CustomResourceDocuments> customDocuments = new RecentValues<>();
-  private final RecentValues<byte[]> customVersion3 = new RecentValues<>();
-  private final RecentValues<Part> customVersion2 = new RecentValues<>();
-  private final RecentValues<RemotePart> remoteVersion2 = new RecentValues<>();
+  private final Map<String, byte[]> builtInOpenApi3 = new ConcurrentHashMap<>();
+  private final Map<OpenApi2Encoding, BuiltInOpenApi2> builtInOpenApi2 = new ConcurrentHashMap<>();
+  private final RecentlyUsedCache<CustomOpenApiDocuments> customDocuments =
+      new RecentlyUsedCache<>();
+  private final RecentlyUsedCache<byte[]> customOpenApi3 = new RecentlyUsedCache<>();
+  private final RecentlyUsedCache<Part> customOpenApi2 = new RecentlyUsedCache<>();
+  private final RecentlyUsedCache<RemotePart> remoteOpenApi2 = new RecentlyUsedCache<>();
 
-  /// The version 2 document of the built-in resources.
+  /// The OpenAPI 2 document of the built-in resources.
   ///
   /// @param otherMembers its members other than `paths` and `definitions`
   /// @param part its `paths` and `definitions`, encoded
-  private record BuiltInVersion2(ObjectValue otherMembers, Part part) {}
+  private record BuiltInOpenApi2(ObjectValue otherMembers, Part part) {}
 
   /// The documents of other servers, merged.
   ///
@@ -89,15 +91,15 @@ public final class OpenApiHandler implements PathHandler {
     this.clock = clock;
   }
 
-  /// Drops documents of custom resources that no client has asked for lately. Runs until
+  /// Drops the documents of custom resources that no client has requested recently. Runs until
   /// interrupted.
   public void run() throws InterruptedException {
     while (true) {
       TimeUnit.SECONDS.sleep(KEPT_SECONDS);
       customDocuments.dropUnused();
-      customVersion3.dropUnused();
-      customVersion2.dropUnused();
-      remoteVersion2.dropUnused();
+      customOpenApi3.dropUnused();
+      customOpenApi2.dropUnused();
+      remoteOpenApi2.dropUnused();
     }
   }
 
@@ -106,7 +108,7 @@ public final class OpenApiHandler implements PathHandler {
     RemoteApis remote = remoteApis.get();
     return index.updateAndGet(
         known ->
-            known != null && known.describes(now, remote)
+            known != null && known.isFor(now, remote)
                 ? known
                 : new OpenApiIndex(now, remote, builtInNames));
   }
@@ -124,13 +126,13 @@ public final class OpenApiHandler implements PathHandler {
       return Optional.of(
           current
               .tag(name)
-              .map(tag -> answerVersion3(name, tag, current, request))
+              .map(tag -> answerOpenApi3(name, tag, current, request))
               .orElse(new Response.Content(404, "", List.of(), List.of())));
     }
-    return path.equals(V2) ? Optional.of(answerVersion2(request)) : Optional.empty();
+    return path.equals(V2) ? Optional.of(answerOpenApi2(request)) : Optional.empty();
   }
 
-  private Response answerVersion3(
+  private Response answerOpenApi3(
       String name, EntityTag tag, OpenApiIndex current, RawRequest request) {
     if (DocumentNegotiation.preferredMediaType(request.headers(), List.of(JSON)).isEmpty()) {
       return notAcceptable();
@@ -139,7 +141,7 @@ public final class OpenApiHandler implements PathHandler {
     if (hash.isPresent() && !hash.get().equals(tag.hash())) {
       return tag.redirect(JSON, current.address(name));
     }
-    Response answer = tag.answer(request, JSON, () -> List.of(version3(name, tag, current)));
+    Response answer = tag.answer(request, JSON, () -> List.of(openApi3(name, tag, current)));
     if (hash.isEmpty()) {
       return answer;
     }
@@ -148,23 +150,23 @@ public final class OpenApiHandler implements PathHandler {
         List.of(new Header("Cache-Control", "public, immutable"), new Header("Expires", expiry)));
   }
 
-  private byte[] version3(String name, EntityTag tag, OpenApiIndex current) {
+  private byte[] openApi3(String name, EntityTag tag, OpenApiIndex current) {
     if (builtInNames.contains(name)) {
-      return builtInVersion3.computeIfAbsent(name, _ -> JsonWriter.write(documents.version3(name)));
+      return builtInOpenApi3.computeIfAbsent(name, _ -> JsonWriter.write(documents.openApi3(name)));
     }
-    return customVersion3.get(
+    return customOpenApi3.get(
         tag.hash(),
         () ->
             JsonWriter.write(
                 customDocuments()
-                    .version3(current.customResources(name.substring("apis/".length())))));
+                    .openApi3(current.customResources(name.substring("apis/".length())))));
   }
 
-  private CustomResourceDocuments customDocuments() {
-    return customDocuments.get(ONLY_KEY, () -> new CustomResourceDocuments(builtIn));
+  private CustomOpenApiDocuments customDocuments() {
+    return customDocuments.get(ONLY_KEY, () -> new CustomOpenApiDocuments(builtIn));
   }
 
-  private Response answerVersion2(RawRequest request) {
+  private Response answerOpenApi2(RawRequest request) {
     Optional<String> mediaType =
         DocumentNegotiation.preferredMediaType(
             request.headers(), List.of(JSON, REQUESTED_PROTOBUF, IN_PROTOBUF.mediaType()));
@@ -174,28 +176,28 @@ public final class OpenApiHandler implements PathHandler {
     OpenApi2Encoding encoding = mediaType.get().equals(JSON) ? IN_JSON : IN_PROTOBUF;
     OpenApiIndex current = index();
     return current
-        .version2Tag()
-        .answer(request, encoding.mediaType(), () -> version2(encoding, current));
+        .openApi2Tag()
+        .answer(request, encoding.mediaType(), () -> openApi2(encoding, current));
   }
 
-  private List<byte[]> version2(OpenApi2Encoding encoding, OpenApiIndex current) {
-    BuiltInVersion2 known = builtInVersion2.computeIfAbsent(encoding, this::encodeBuiltIn);
+  private List<byte[]> openApi2(OpenApi2Encoding encoding, OpenApiIndex current) {
+    BuiltInOpenApi2 known = builtInOpenApi2.computeIfAbsent(encoding, this::encodeBuiltIn);
     List<Part> parts = new ArrayList<>();
     for (ServedResource resource : current.customResources()) {
-      String key = encoding.mediaType() + " " + CustomResourceDocuments.identity(resource);
+      String key = encoding.mediaType() + " " + CustomOpenApiDocuments.identity(resource);
       parts.add(
-          customVersion2.get(
+          customOpenApi2.get(
               key,
               () -> {
-                CustomResourceDocuments.Version2Part part = customDocuments().version2(resource);
+                CustomOpenApiDocuments.OpenApi2Part part = customDocuments().openApi2(resource);
                 return encoding.encodePart(part.paths(), part.definitions());
               }));
     }
     ObjectValue otherMembers = known.otherMembers();
     if (!current.remoteDocuments().isEmpty()) {
       RemotePart remote =
-          remoteVersion2.get(
-              encoding.mediaType() + " " + current.version2Tag().hash(),
+          remoteOpenApi2.get(
+              encoding.mediaType() + " " + current.openApi2Tag().hash(),
               () -> mergeRemote(encoding, current));
       parts.add(remote.part());
       ObjectValue.Builder parameters =
@@ -211,19 +213,19 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private RemotePart mergeRemote(OpenApi2Encoding encoding, OpenApiIndex current) {
-    BuiltInVersion2 own = builtInVersion2.computeIfAbsent(IN_JSON, this::encodeBuiltIn);
-    OpenApi2Merge merge =
-        new OpenApi2Merge(
+    BuiltInOpenApi2 own = builtInOpenApi2.computeIfAbsent(IN_JSON, this::encodeBuiltIn);
+    OpenApi2Merger merger =
+        new OpenApi2Merger(
             OpenApi2Json.definitions(own.part()),
             own.otherMembers().object("parameters").orElse(ObjectValue.empty()));
-    current.remoteDocuments().forEach(merge::add);
+    current.remoteDocuments().forEach(merger::add);
     return new RemotePart(
-        merge.parameters(), encoding.encodePart(merge.paths(), merge.definitions()));
+        merger.parameters(), encoding.encodePart(merger.paths(), merger.definitions()));
   }
 
-  private BuiltInVersion2 encodeBuiltIn(OpenApi2Encoding encoding) {
-    ObjectValue document = documents.version2();
-    return new BuiltInVersion2(
+  private BuiltInOpenApi2 encodeBuiltIn(OpenApi2Encoding encoding) {
+    ObjectValue document = documents.openApi2();
+    return new BuiltInOpenApi2(
         document.without("paths").without("definitions"),
         encoding.encodePart(
             document.object("paths").orElseThrow(), document.object("definitions").orElseThrow()));

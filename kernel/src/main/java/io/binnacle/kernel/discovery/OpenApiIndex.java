@@ -14,10 +14,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/// The names of the OpenAPI documents with their hashes. A hash is not made from the document but
-/// from what determines it: the version of the server and the CustomResourceDefinitions. So it is
-/// known before the document is made, which takes long, and it is the same on all servers.
-/// Immutable.
+/// The names of the OpenAPI documents with their hashes. A hash is computed not from the document,
+/// which takes long to create, but from what determines its content: the version of the server and
+/// the CustomResourceDefinitions. It is the same on all servers. Immutable.
 final class OpenApiIndex {
   static final String V3 = "/openapi/v3";
   private static final String V2 = "/openapi/v2";
@@ -30,12 +29,12 @@ final class OpenApiIndex {
   private final RemoteApis remoteApis;
   private final List<ServedResource> customResources;
   private final SortedMap<String, EntityTag> tags = new TreeMap<>();
-  private final EntityTag version2Tag;
+  private final EntityTag openApi2Tag;
   private final byte[] json;
   private final EntityTag tag;
 
   /// @param remoteApis the APIs of other servers
-  /// @param builtIn the names of the version 3 documents of the built-in resources
+  /// @param builtIn the names of the OpenAPI 3 documents of the built-in resources
   OpenApiIndex(ResourceCatalog catalog, RemoteApis remoteApis, SortedSet<String> builtIn) {
     this.catalog = catalog;
     this.remoteApis = remoteApis;
@@ -44,10 +43,10 @@ final class OpenApiIndex {
             .filter(resource -> resource.customResourceDefinition().isPresent())
             .toList();
     Map<String, StringBuilder> identities = new TreeMap<>();
-    StringBuilder all = new StringBuilder();
+    StringBuilder allIdentities = new StringBuilder();
     for (ServedResource resource : customResources) {
-      String identity = " " + CustomResourceDocuments.identity(resource);
-      all.append(identity);
+      String identity = " " + CustomOpenApiDocuments.identity(resource);
+      allIdentities.append(identity);
       identities
           .computeIfAbsent(
               "apis/" + resource.definition().kind().apiVersion(), _ -> new StringBuilder())
@@ -60,9 +59,9 @@ final class OpenApiIndex {
       String name = "apis/" + remote.group() + "/" + remote.version();
       tags.remove(name);
       remote.openApi3().ifPresent(address -> addresses.put(name, address));
-      remote.openApi2().ifPresent(document -> all.append(' ').append(document.hash()));
+      remote.openApi2().ifPresent(document -> allIdentities.append(' ').append(document.hash()));
     }
-    this.version2Tag = tag(V2, all.toString());
+    this.openApi2Tag = tag(V2, allIdentities.toString());
     tags.keySet().forEach(name -> addresses.put(name, address(name)));
     ObjectValue.Builder paths = ObjectValue.builder(addresses.size());
     addresses.forEach(
@@ -78,7 +77,7 @@ final class OpenApiIndex {
   }
 
   /// Returns whether this is the index of a catalog and of the APIs of other servers.
-  boolean describes(ResourceCatalog other, RemoteApis others) {
+  boolean isFor(ResourceCatalog other, RemoteApis others) {
     return other.generation() == catalog.generation()
         && others.generation() == remoteApis.generation();
   }
@@ -99,22 +98,23 @@ final class OpenApiIndex {
     return catalog.of(groupVersion.substring(0, slash), groupVersion.substring(slash + 1));
   }
 
-  /// Returns the hash of a version 3 document; empty if there is none of this name.
+  /// Returns the hash of an OpenAPI 3 document; empty if there is none of this name.
   Optional<EntityTag> tag(String name) {
     return Optional.ofNullable(tags.get(name));
   }
 
-  /// Returns the path of a version 3 document with its hash, by which clients can cache it forever.
+  /// Returns the path of an OpenAPI 3 document with its hash, by which clients can cache it
+  /// forever.
   String address(String name) {
     return V3 + "/" + name + "?hash=" + tag(name).orElseThrow().hash();
   }
 
-  /// Returns the hash of the version 2 document.
-  EntityTag version2Tag() {
-    return version2Tag;
+  /// Returns the hash of the OpenAPI 2 document.
+  EntityTag openApi2Tag() {
+    return openApi2Tag;
   }
 
-  /// Returns the list of the version 3 documents.
+  /// Returns the list of the OpenAPI 3 documents, encoded.
   byte[] json() {
     return json;
   }

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 /// Writes paths and operations in either version of OpenAPI. Parameters that all operations of a
 /// path share are written once, at the path. Pure.
 final class OpenApiPaths {
-  private final boolean version3;
+  private final boolean isOpenApi3;
   private final String referencePrefix;
 
   OpenApiPaths(Format format) {
-    this.version3 = format == Format.V3;
+    this.isOpenApi3 = format == Format.V3;
     this.referencePrefix = format.referencePrefix();
   }
 
@@ -47,13 +47,13 @@ final class OpenApiPaths {
 
   private ObjectValue operation(ApiOperation operation, List<Parameter> shared) {
     ObjectValue.Builder written = ObjectValue.builder();
-    if (!version3) {
+    if (!isOpenApi3) {
       written.put("consumes", UnaggregatedDiscovery.listOf(operation.consumes()));
     }
     written.put("description", operation.description());
     written.put("operationId", operation.id());
     List<Value> ownParameters = new ArrayList<>();
-    if (!version3) {
+    if (!isOpenApi3) {
       operation.body().ifPresent(body -> ownParameters.add(bodyParameter(body)));
     }
     operation.parameters().stream()
@@ -62,7 +62,7 @@ final class OpenApiPaths {
     if (!ownParameters.isEmpty()) {
       written.put("parameters", new ListValue(ownParameters));
     }
-    if (version3) {
+    if (isOpenApi3) {
       operation.body().ifPresent(body -> written.put("requestBody", requestBody(body)));
     } else {
       written.put("produces", UnaggregatedDiscovery.listOf(operation.produces()));
@@ -75,7 +75,7 @@ final class OpenApiPaths {
                 responses.put(
                     Integer.toString(response.status()), response(response, operation.produces())));
     written.put("responses", responses.build());
-    if (!version3) {
+    if (!isOpenApi3) {
       written.put("schemes", ListValue.of(Value.of("https")));
     }
     written.put("tags", ListValue.of(Value.of(operation.tag())));
@@ -98,7 +98,7 @@ final class OpenApiPaths {
     if (parameter.inPath()) {
       written.put("required", true);
     }
-    if (version3) {
+    if (isOpenApi3) {
       return written
           .put(
               "schema",
@@ -124,11 +124,11 @@ final class OpenApiPaths {
 
   private ObjectValue response(OperationResponse response, List<String> mediaTypes) {
     ObjectValue.Builder written = ObjectValue.builder();
-    if (version3 && !response.schema().isEmpty()) {
+    if (isOpenApi3 && !response.schema().isEmpty()) {
       written.put("content", content(response.schema(), mediaTypes));
     }
     written.put("description", response.description());
-    if (!version3 && !response.schema().isEmpty()) {
+    if (!isOpenApi3 && !response.schema().isEmpty()) {
       written.put("schema", schema(response.schema()));
     }
     return written.build();

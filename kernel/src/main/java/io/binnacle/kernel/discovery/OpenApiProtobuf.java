@@ -57,14 +57,14 @@ final class OpenApiProtobuf {
 
   /// Encodes each member of an object as a message with a name and a value.
   private static Message namedMessages(int fieldNumber, ObjectValue members, Encoder encoder) {
-    Message all = new Message();
+    Message messages = new Message();
     for (String name : members.names()) {
       Message pair = new Message();
       pair.addText(1, name);
       pair.addMessage(2, encoder.encode(members.get(name).orElseThrow()));
-      all.addMessage(fieldNumber, pair);
+      messages.addMessage(fieldNumber, pair);
     }
-    return all;
+    return messages;
   }
 
   private static Message security(Value value) {
@@ -243,8 +243,8 @@ final class OpenApiProtobuf {
       }
     }
 
-    void addTexts(int fieldNumber, List<Value> all) {
-      for (Value value : all) {
+    void addTexts(int fieldNumber, List<Value> values) {
+      for (Value value : values) {
         if (value instanceof TextValue text) {
           addText(fieldNumber, text.text());
         }

@@ -32,7 +32,7 @@ final class OpenApiSchemas {
 
   /// Whether the document is in OpenAPI 3. Only there, schemas have defaults, and references with
   /// siblings are wrapped in `allOf`.
-  private final boolean version3;
+  private final boolean isOpenApi3;
 
   private final ResourceCatalog catalog;
   private final SchemaDescriptions descriptions;
@@ -52,7 +52,7 @@ final class OpenApiSchemas {
     this.descriptions = descriptions;
     this.extras = SchemaExtras.load();
     this.referencePrefix = format.referencePrefix();
-    this.version3 = format == Format.V3;
+    this.isOpenApi3 = format == Format.V3;
     this.groupVersions = List.copyOf(groupVersions);
   }
 
@@ -78,7 +78,7 @@ final class OpenApiSchemas {
     if (!schemas.containsKey(name)) {
       ObjectValue.Builder schema = ObjectValue.builder();
       describe(schema, name);
-      copy(SpecialTypes.schema(name, version3), schema);
+      copy(SpecialTypes.schema(name, isOpenApi3), schema);
       schemas.put(name, schema.build());
     }
   }
@@ -157,9 +157,9 @@ final class OpenApiSchemas {
     String name = owner.name() + "." + field.name();
     List<String> values = enumValues(name, field);
     describe(property, name, values);
-    Optional<Value> fallback = field.defaultValue().or(() -> zero(name, field));
-    if (version3) {
-      fallback.ifPresent(value -> property.put("default", value));
+    Optional<Value> defaultValue = field.defaultValue().or(() -> zero(name, field));
+    if (isOpenApi3) {
+      defaultValue.ifPresent(value -> property.put("default", value));
     }
     addType(property, field.schema(), name);
     if (!values.isEmpty()) {
@@ -242,8 +242,8 @@ final class OpenApiSchemas {
       case MapSchema map ->
           into.put("type", "object").put("additionalProperties", element(map.value(), field));
       case AnySchema any -> {
-        String bare = field.substring(field.lastIndexOf('.') + 1);
-        String named = SpecialTypes.nameOfAny(bare, any.objectOnly());
+        String fieldName = field.substring(field.lastIndexOf('.') + 1);
+        String named = SpecialTypes.nameOfAny(fieldName, any.objectOnly());
         addSpecial(named);
         addReference(into, named);
       }
@@ -252,7 +252,7 @@ final class OpenApiSchemas {
 
   private ObjectValue element(Schema schema, String field) {
     ObjectValue.Builder element = ObjectValue.builder();
-    if (version3) {
+    if (isOpenApi3) {
       zero(schema).ifPresent(value -> element.put("default", value));
     }
     addType(element, schema, field);
@@ -264,7 +264,7 @@ final class OpenApiSchemas {
   }
 
   private void addReference(ObjectValue.Builder into, String name) {
-    if (version3 && into.size() > 0) {
+    if (isOpenApi3 && into.size() > 0) {
       into.put("allOf", ListValue.of(ObjectValue.of("$ref", Value.of(referencePrefix + name))));
     } else {
       into.put("$ref", referencePrefix + name);
@@ -284,9 +284,9 @@ final class OpenApiSchemas {
   private void describe(ObjectValue.Builder into, String name, List<String> enumValues) {
     String text = descriptions.find(name).orElse("");
     if (!enumValues.isEmpty()) {
-      StringBuilder all = new StringBuilder(text).append("\n\nPossible enum values:");
-      enumValues.forEach(value -> all.append("\n - `\"").append(value).append("\"`"));
-      text = all.toString().strip();
+      StringBuilder description = new StringBuilder(text).append("\n\nPossible enum values:");
+      enumValues.forEach(value -> description.append("\n - `\"").append(value).append("\"`"));
+      text = description.toString().strip();
     }
     if (!text.isEmpty()) {
       into.put("description", text);

@@ -11,29 +11,29 @@ final class OperationNames {
   /// Returns the name of a group and version in operationIds: `RbacAuthorizationV1` for
   /// `rbac.authorization.k8s.io/v1`.
   static String groupName(String group, String version) {
-    return groupName(group) + identifier(version, true);
+    return groupName(group) + identifier(version, /* capitalized= */ true);
   }
 
   /// Returns the name of a group in operationIds, without the suffix `.k8s.io`.
   static String groupName(String group) {
-    return identifier(withoutSuffix(group), true);
+    return identifier(withoutSuffix(group), /* capitalized= */ true);
   }
 
   private static String withoutSuffix(String group) {
-    String bare =
+    String shortName =
         group.endsWith(KUBERNETES_SUFFIX)
             ? group.substring(0, group.length() - KUBERNETES_SUFFIX.length())
             : group;
-    return bare.isEmpty() ? "core" : bare;
+    return shortName.isEmpty() ? "core" : shortName;
   }
 
   /// Returns the tag of a group and version: `core_v1`, `rbacAuthorization_v1`.
   static String tag(String group, String version) {
-    return tag(group) + "_" + identifier(version, false);
+    return tag(group) + "_" + identifier(version, /* capitalized= */ false);
   }
 
   static String tag(String group) {
-    return identifier(withoutSuffix(group), false);
+    return identifier(withoutSuffix(group), /* capitalized= */ false);
   }
 
   /// Removes the characters that operationIds cannot have, and capitalizes the character after each

@@ -1,14 +1,12 @@
 package io.binnacle.kernel.discovery;
 
 import io.binnacle.kernel.discovery.ApiOperation.Parameter;
-import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.Field;
 import io.binnacle.kernel.schema.ListSchema;
 import io.binnacle.kernel.schema.ScalarSchema;
 import io.binnacle.kernel.schema.Schema;
 import io.binnacle.kernel.schema.SchemaSet;
 import io.binnacle.kernel.schema.StructSchema;
-import io.binnacle.spi.model.GroupVersionKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OptionParameters {
   private static final List<String> PACKAGES =
       List.of("io.k8s.apimachinery.pkg.apis.meta.v1.", "io.k8s.api.core.v1.");
-
-  /// The packages of those kinds of subresources that belong to another group than the resource.
-  private static final List<String> OTHER_GROUPS =
-      List.of("io.k8s.api.autoscaling.", "io.k8s.api.policy.", "io.k8s.api.authentication.");
 
   private final SchemaSet schemas;
   private final SchemaDescriptions descriptions;
@@ -56,24 +50,5 @@ final class OptionParameters {
     return schema instanceof ScalarSchema(var type) && SpecialTypes.name(type).isEmpty()
         ? Optional.of(Parameter.ofQuery(field.name(), type.openApiType(), description))
         : Optional.empty();
-  }
-
-  /// Returns the name of the schema of a subresource's kind. The kind can belong to another group
-  /// than the resource.
-  String schemaOf(GroupVersionKind kind, ResourceDefinition parent) {
-    return find(kind, parent)
-        .map(StructSchema::name)
-        .orElseThrow(() -> new IllegalArgumentException("no schema for " + kind));
-  }
-
-  private Optional<StructSchema> find(GroupVersionKind kind, ResourceDefinition parent) {
-    String name = parent.schema().name();
-    String prefix = name.substring(0, name.length() - parent.schema().goName().length());
-    if (kind.group().equals(parent.address().group())) {
-      return schemas.find(prefix + kind.kind());
-    }
-    return OTHER_GROUPS.stream()
-        .flatMap(group -> schemas.find(group + kind.version() + "." + kind.kind()).stream())
-        .findFirst();
   }
 }

@@ -59,8 +59,8 @@ final class PathOperations {
     }
 
     /// Returns a path below this one.
-    PathTemplate below(String more, String moreOfId) {
-      return new PathTemplate(path + "/" + more, idSuffix + moreOfId);
+    PathTemplate below(String subpath, String idPart) {
+      return new PathTemplate(path + "/" + subpath, idSuffix + idPart);
     }
   }
 
@@ -88,7 +88,8 @@ final class PathOperations {
       return kubernetesAction.equals("connect");
     }
 
-    String idSuffix() {
+    /// Returns what `pathSuffix` adds to the operationId.
+    String idPartOfPathSuffix() {
       return pathSuffix.isEmpty() ? "" : "WithPath";
     }
   }
@@ -129,7 +130,7 @@ final class PathOperations {
                     + (template.hasNamespace() ? "Namespaced" : "")
                     + draft.idNoun()
                     + template.idSuffix,
-                true);
+                /* capitalized= */ true);
     paths
         .computeIfAbsent(root + template.path, path -> new ArrayList<>())
         .add(

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What APIServices add to discovery and OpenAPI. Immutable.
+/// What discovery and OpenAPI need of the APIServices: the API versions of other servers, and the
+/// priorities of this server's own. Immutable.
 ///
-/// @param generation raised by each change: documents are cached by it
+/// @param generation a number that each change raises, so that cached documents can be recognized
+///   as outdated
 /// @param versions the API versions that other servers serve
 /// @param localPriorities the priorities of API versions that this server serves, by
 ///   `group/version`, as far as APIServices define them

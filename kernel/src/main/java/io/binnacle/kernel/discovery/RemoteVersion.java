@@ -30,8 +30,8 @@ public record RemoteVersion(
   /// @param hash identifies the content
   /// @param document the members `paths`, `definitions` and `parameters`
   public record OpenApi2(String hash, ObjectValue document) {
-    /// Returns a document of another server; empty if it is malformed, so that it does not spoil
-    /// the document of which it becomes a part.
+    /// Returns a document of another server; empty if it is malformed, since the merged document
+    /// would then be malformed too.
     public static Optional<OpenApi2> of(ObjectValue document) {
       try {
         var _ =

@@ -33,13 +33,19 @@ final class ResourcePaths {
 
   private final ResourceDefinition resource;
   private final OptionParameters options;
+  private final SubresourceSchemas subresourceSchemas;
   private final boolean returnsDeleted;
   private final PathOperations operations;
 
   /// @param returnsDeleted whether a DELETE responds with the object
-  ResourcePaths(ResourceDefinition resource, OptionParameters options, boolean returnsDeleted) {
+  ResourcePaths(
+      ResourceDefinition resource,
+      OptionParameters options,
+      SubresourceSchemas subresourceSchemas,
+      boolean returnsDeleted) {
     this.resource = resource;
     this.options = options;
+    this.subresourceSchemas = subresourceSchemas;
     this.returnsDeleted = returnsDeleted;
     this.operations =
         new PathOperations(
@@ -69,12 +75,13 @@ final class ResourcePaths {
         .subresources()
         .forEach(
             sub ->
-                new SubresourcePaths(resource, sub, options)
+                new SubresourcePaths(resource, sub, options, subresourceSchemas)
                     .drafts()
                     .forEach(
                         draft ->
                             operations.add(
-                                named.below(sub.name() + draft.pathSuffix(), draft.idSuffix()),
+                                named.below(
+                                    sub.name() + draft.pathSuffix(), draft.idPartOfPathSuffix()),
                                 draft)));
     return operations.byPath();
   }

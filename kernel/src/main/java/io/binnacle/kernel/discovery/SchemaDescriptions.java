@@ -25,8 +25,8 @@ final class SchemaDescriptions {
     return load(_ -> true);
   }
 
-  /// Returns the descriptions of the types and fields with wanted names.
-  static SchemaDescriptions load(Predicate<String> wanted) {
+  /// Returns the descriptions of the types and fields whose names match.
+  static SchemaDescriptions load(Predicate<String> nameFilter) {
     Map<String, String> texts = new HashMap<>();
     InputStream stream = ResourceDefinition.class.getResourceAsStream("descriptions.txt");
     if (stream == null) {
@@ -37,7 +37,7 @@ final class SchemaDescriptions {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
         int tab = line.indexOf('\t');
         String name = line.substring(0, tab);
-        if (wanted.test(name)) {
+        if (nameFilter.test(name)) {
           texts.put(name, unescaped(line.substring(tab + 1)));
         }
       }

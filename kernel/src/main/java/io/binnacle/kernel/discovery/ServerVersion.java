@@ -1,6 +1,8 @@
 package io.binnacle.kernel.discovery;
 
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// The Kubernetes version that the server reports at `/version`.
 public final class ServerVersion {
@@ -8,7 +10,27 @@ public final class ServerVersion {
   public static final String MINOR = "36";
   public static final String KUBERNETES = "v1.36.3+binnacle";
 
+  private static final Map<String, String> LABELS =
+      Map.of(
+          "major", "major",
+          "minor", "minor",
+          "git_version", "gitVersion",
+          "git_commit", "gitCommit",
+          "git_tree_state", "gitTreeState",
+          "build_date", "buildDate",
+          "go_version", "goVersion",
+          "compiler", "compiler",
+          "platform", "platform");
+
   private ServerVersion() {}
+
+  /// The labels of the metric `kubernetes_build_info`, which are fields of the document too.
+  public static Map<String, String> labels() {
+    ObjectValue document = document();
+    Map<String, String> labels = new TreeMap<>();
+    LABELS.forEach((label, field) -> labels.put(label, document.text(field).orElse("")));
+    return labels;
+  }
 
   static ObjectValue document() {
     return ObjectValue.builder()

@@ -57,13 +57,13 @@ final class SharedParameters {
   }
 
   private ObjectValue replaceInList(ObjectValue holder) {
-    List<Value> all = holder.items("parameters");
-    return all.isEmpty()
+    List<Value> parameters = holder.items("parameters");
+    return parameters.isEmpty()
         ? holder
         : holder.with(
             "parameters",
             new ListValue(
-                all.stream()
+                parameters.stream()
                     .<Value>map(parameter -> referenceTo((ObjectValue) parameter))
                     .toList()));
   }

@@ -48,15 +48,15 @@ final class SpecialTypes {
   }
 
   /// Returns the schema of a type, without its description.
-  static ObjectValue schema(String name, boolean version3) {
-    String bare = name.substring(name.lastIndexOf('.') + 1);
-    return switch (bare) {
+  static ObjectValue schema(String name, boolean isOpenApi3) {
+    String typeName = name.substring(name.lastIndexOf('.') + 1);
+    return switch (typeName) {
       case "Time", "MicroTime" ->
           ObjectValue.builder().put("type", "string").put("format", "date-time").build();
       case "Quantity" ->
-          version3 ? oneOf("string", "number") : ObjectValue.of("type", Value.of("string"));
+          isOpenApi3 ? oneOf("string", "number") : ObjectValue.of("type", Value.of("string"));
       case "IntOrString" ->
-          (version3 ? oneOf("integer", "string") : ObjectValue.of("type", Value.of("string")))
+          (isOpenApi3 ? oneOf("integer", "string") : ObjectValue.of("type", Value.of("string")))
               .with("format", Value.of("int-or-string"));
       case "Duration" -> ObjectValue.of("type", Value.of("string"));
       case "FieldsV1", "RawExtension", "Patch" -> ObjectValue.of("type", Value.of("object"));

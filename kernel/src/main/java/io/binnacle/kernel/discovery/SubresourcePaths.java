@@ -19,12 +19,17 @@ final class SubresourcePaths {
   private final ResourceDefinition resource;
   private final SubresourceDefinition subresource;
   private final OptionParameters options;
+  private final SubresourceSchemas subresourceSchemas;
 
   SubresourcePaths(
-      ResourceDefinition resource, SubresourceDefinition subresource, OptionParameters options) {
+      ResourceDefinition resource,
+      SubresourceDefinition subresource,
+      OptionParameters options,
+      SubresourceSchemas subresourceSchemas) {
     this.resource = resource;
     this.subresource = subresource;
     this.options = options;
+    this.subresourceSchemas = subresourceSchemas;
   }
 
   List<Draft> drafts() {
@@ -147,7 +152,7 @@ final class SubresourcePaths {
   }
 
   private String schema() {
-    return options.schemaOf(subresource.kind(), resource);
+    return subresourceSchemas.nameOf(subresource.kind(), resource);
   }
 
   private String idNoun() {

@@ -8,7 +8,12 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 
@@ -57,11 +62,11 @@ final class UnaggregatedDiscovery {
 
   private static ObjectValue withVersions(
       ObjectValue.Builder into, String group, List<DiscoveredVersion> versions) {
-    List<Value> all =
+    List<Value> entries =
         versions.stream().<Value>map(version -> version(group, version.version())).toList();
     return into.put("name", group)
-        .put("versions", new ListValue(all))
-        .put("preferredVersion", all.getFirst())
+        .put("versions", new ListValue(entries))
+        .put("preferredVersion", entries.getFirst())
         .build();
   }
 
@@ -74,21 +79,21 @@ final class UnaggregatedDiscovery {
 
   /// Makes the document of a group and version, such as that at `/apis/apps/v1`.
   static ObjectValue resources(String group, String version, List<ServedResource> resources) {
-    List<ObjectValue> all = new ArrayList<>();
+    List<ObjectValue> entries = new ArrayList<>();
     for (ServedResource served : resources) {
       ResourceDefinition resource = served.definition();
-      all.add(resource(served));
+      entries.add(resource(served));
       for (SubresourceDefinition subresource : resource.subresources()) {
-        all.add(subresource(resource, subresource));
+        entries.add(subresource(resource, subresource));
       }
     }
-    all.sort(Comparator.comparing(entry -> entry.text("name").orElse("")));
+    entries.sort(Comparator.comparing(entry -> entry.text("name").orElse("")));
     ObjectValue.Builder list = ObjectValue.builder().put("kind", "APIResourceList");
     if (!group.isEmpty()) {
       list.put("apiVersion", "v1");
     }
     return list.put("groupVersion", group.isEmpty() ? version : group + "/" + version)
-        .put("resources", new ListValue(List.copyOf(all)))
+        .put("resources", new ListValue(List.copyOf(entries)))
         .build();
   }
 
@@ -113,9 +118,16 @@ final class UnaggregatedDiscovery {
     return entry.build();
   }
 
+  /// Returns the first bytes of the SHA-256 hash of a kind, in base64.
   private static String storageVersionHash(GroupVersionKind kind) {
     String stored = kind.group() + "/" + kind.version() + "/" + kind.kind();
-    return CachedDocument.sha256Prefix(stored, HASH_BYTES);
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256").digest(stored.getBytes(StandardCharsets.UTF_8));
+      return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, HASH_BYTES));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
   }
 
   private static ObjectValue subresource(

@@ -9,10 +9,10 @@ import java.util.Optional;
 /// Makes the errors of the API, each with the code, reason, message and details of apimachinery's
 /// `api/errors`.
 public final class ApiErrors {
-  /// In place of the seconds to wait before a retry: the response has no `Retry-After`.
+  /// The value of `retryAfterSeconds` for a response without a `Retry-After` header.
   public static final int NO_RETRY_AFTER = 0;
 
-  /// The details that upstream sends even when there is nothing to put into them.
+  /// Empty details, which upstream sends with some errors.
   private static final Status.Details EMPTY_DETAILS = Status.Details.of("", "", "");
 
   private ApiErrors() {}
@@ -148,6 +148,11 @@ public final class ApiErrors {
   /// An error without a reason: upstream's response to a Go error that is no API error.
   public static ApiException withoutReason(String message) {
     return withoutDetails(500, "", message);
+  }
+
+  /// Escapes a message that contains input of the client, so that no browser interprets it as HTML.
+  public static String escapeHtml(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 
   public static ApiException internal(String message) {

@@ -7,9 +7,14 @@ import java.util.stream.Collectors;
 /// A validation error of a field, worded as apimachinery's `field.Error`.
 ///
 /// @param type the type of error
-/// @param path the field, e.g. `spec.containers[0].name`
+/// @param path the field, e.g. `spec.containers[0].name`; `[]` for the whole object, as Go prints
+///   an empty path
 /// @param body the message after the path, e.g. `Required value: name is needed`
 public record FieldError(Type type, String path, String body) {
+
+  public FieldError {
+    path = path.isEmpty() ? "[]" : path;
+  }
 
   /// The types of errors, with the `reason` of their causes and the beginning of their messages.
   public enum Type {

@@ -21,12 +21,12 @@ public final class FieldErrorList {
     return length <= MAX_LENGTH;
   }
 
-  public void add(FieldError fault) {
+  public void add(FieldError error) {
     if (!hasRoom()) {
       return;
     }
-    list.add(fault);
-    length += fault.path().length() + fault.body().length();
+    list.add(error);
+    length += error.path().length() + error.body().length();
     if (!hasRoom()) {
       list.add(
           new FieldError(FieldError.Type.TOO_MANY, "", "too many errors; further errors omitted"));

@@ -21,7 +21,7 @@ public final class GoInteger {
   }
 
   /// Returns the error of `strconv.ParseInt` for a text; empty if it is a 64-bit integer.
-  public static Optional<String> fault(String text) {
+  public static Optional<String> error(String text) {
     if (parse(text).isPresent()) {
       return Optional.empty();
     }

@@ -2,8 +2,8 @@ package io.binnacle.kernel.error;
 
 import io.binnacle.spi.model.Status;
 
-/// Makes a Status for the HTTP error of a server that returned none, as apimachinery's
-/// `NewGenericServerResponse`.
+/// Makes the Status for an error response of another server that does not contain one, as
+/// apimachinery's `NewGenericServerResponse`.
 public final class ServerResponseErrors {
   private ServerResponseErrors() {}
 

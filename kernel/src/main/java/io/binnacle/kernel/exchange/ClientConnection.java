@@ -8,10 +8,22 @@ public interface ClientConnection {
   /// empty when it is not known.
   String host();
 
+  /// The path as the client sent it, escaped; empty when it is not known.
+  default String escapedPath() {
+    return "";
+  }
+
   /// Runs an action when the client disconnects before the response has ended, or when the server
   /// stops; at once if either has already happened. The action must not block. Does not detect
   /// clients that stay connected but stop reading.
   void onDisconnect(Runnable action);
+
+  /// Runs an action when the response is written or has failed; at once if there is nothing to
+  /// write it to. To be called before the response is returned. The actions run in their order on
+  /// the request's thread, so one that takes long delays the next request of the connection.
+  default void onResponseEnd(Runnable action) {
+    action.run();
+  }
 
   /// Returns a connection that never disconnects, for requests that the server makes to itself.
   static ClientConnection permanent() {

@@ -1,6 +1,8 @@
 package io.binnacle.kernel.exchange;
 
 import java.net.InetAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,26 @@ public record RawRequest(
         remoteAddress,
         clientCertificates,
         ClientConnection.permanent());
+  }
+
+  /// Returns this request with other headers.
+  public RawRequest withHeaders(Headers newHeaders) {
+    return new RawRequest(
+        method, path, query, newHeaders, body, remoteAddress, clientCertificates, client);
+  }
+
+  /// Returns the decoded path of a URL, which authorization and routing use. A path that cannot be
+  /// decoded is used literally: no resource has such a path.
+  public static String decodePath(String rawPath) {
+    if (rawPath.indexOf('%') < 0) {
+      return rawPath;
+    }
+    try {
+      // The decoder is made for forms, where `+` stands for a space.
+      return URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException malformed) {
+      return rawPath;
+    }
   }
 
   /// A request that the server makes to itself, to be answered in JSON.

@@ -15,31 +15,46 @@ public sealed interface Response {
   /// Returns the response with further headers.
   Response withHeaders(List<Header> more);
 
-  /// A response whose body is complete and in memory.
+  /// Ends an HTTP/2 connection after the requests that are under way. HTTP/1.1 ignores it, and
+  /// clients never see this header.
+  Header END_HTTP2_CONNECTION = new Header("HTTP2-Connection", "close");
+
+  /// A response whose body is complete.
   ///
-  /// @param chunks the body, in pieces that may be shared with other responses and must not be
-  ///   modified
-  record Content(int status, String contentType, List<Header> headers, List<byte[]> chunks)
+  /// @param auditObject the API object that the audit log records for the response
+  record Content(
+      int status,
+      String contentType,
+      List<Header> headers,
+      ContentBody body,
+      AuditObject auditObject)
       implements Response {
     public Content {
       headers = List.copyOf(headers);
+    }
+
+    public Content(int status, String contentType, List<Header> headers, ContentBody body) {
+      this(status, contentType, headers, body, AuditObject.NONE);
     }
 
     public Content(int status, String contentType, byte[] body) {
       this(status, contentType, List.of(), List.of(body));
     }
 
-    public long length() {
-      long sum = 0;
-      for (byte[] chunk : chunks) {
-        sum += chunk.length;
-      }
-      return sum;
+    /// @param chunks the body, in pieces that may be shared with other responses and must not be
+    ///   modified
+    public Content(int status, String contentType, List<Header> headers, List<byte[]> chunks) {
+      this(status, contentType, headers, new ContentBody.Chunks(chunks));
+    }
+
+    /// Returns the response with the API object that the audit log records for it.
+    public Content withAuditObject(AuditObject object) {
+      return new Content(status, contentType, headers, body, object);
     }
 
     @Override
     public Content withHeaders(List<Header> more) {
-      return new Content(status, contentType, join(headers, more), chunks);
+      return new Content(status, contentType, join(headers, more), body, auditObject);
     }
   }
 
@@ -108,8 +123,8 @@ public sealed interface Response {
   }
 
   private static List<Header> join(List<Header> first, List<Header> second) {
-    List<Header> all = new ArrayList<>(first);
-    all.addAll(second);
-    return all;
+    List<Header> joined = new ArrayList<>(first);
+    joined.addAll(second);
+    return joined;
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.exchange;
 
+import io.binnacle.spi.model.Status;
 import java.util.List;
 
 /// The body of a watch: frames that become available as objects change. Non-blocking: [#take]
@@ -23,6 +24,11 @@ public interface WatchBody extends AutoCloseable {
   /// called more than once.
   @Override
   void close();
+
+  /// Ends the watch as [#close] does, with an error as the last frame if its format has one.
+  default void fail(Status why) {
+    close();
+  }
 
   /// Consecutive frames of the body.
   ///

@@ -3,6 +3,7 @@ package io.binnacle.kernel.file;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -66,8 +67,9 @@ public final class DurableDirectory {
 
   /// Writes the list of a directory's files to the disk. Forcing a file writes only its content.
   static void force(Path directory) throws IOException {
-    // Windows cannot open a directory as a file.
-    if (ReadAccess.HAS_POSIX_PERMISSIONS) {
+    // Windows cannot open a directory as a file, nor can file systems in memory.
+    if (ReadAccess.HAS_POSIX_PERMISSIONS
+        && directory.getFileSystem().equals(FileSystems.getDefault())) {
       try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
         channel.force(true);
       }

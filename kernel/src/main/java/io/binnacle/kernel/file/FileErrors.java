@@ -43,8 +43,8 @@ public final class FileErrors {
         : reason(failure);
   }
 
-  /// Fits a message of the operating system into a sentence: `Read-only file system` gets a small
-  /// first letter, but `I/O error` stays.
+  /// Adapts a message of the operating system for the middle of a sentence: `Read-only file system`
+  /// gets a small first letter, but `I/O error` does not change.
   private static String lowerFirst(String reason) {
     boolean isWord = reason.length() > 1 && Character.isLowerCase(reason.charAt(1));
     return isWord ? Character.toLowerCase(reason.charAt(0)) + reason.substring(1) : reason;

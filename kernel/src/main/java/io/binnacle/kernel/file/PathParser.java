@@ -13,8 +13,8 @@ public final class PathParser {
 
   private PathParser() {}
 
-  /// Returns the path, with a leading `~/` expanded to the user's home directory. Shells expand it
-  /// only at the beginning of a word, so neither in `--data-dir=~/x` nor in files.
+  /// Returns the path, with a leading `~/` expanded to the user's home directory. Shells do not
+  /// expand it in `--data-dir=~/x`, for example.
   ///
   /// @throws IllegalArgumentException with the reason why no file can have that name
   public static Path parse(String text) {

@@ -1,4 +1,5 @@
-/// Files that survive a power failure, and who may read them.
+/// Files: durable writes, access rights, text encodings, paths in settings, and reloads after
+/// changes.
 @NullMarked
 package io.binnacle.kernel.file;
 

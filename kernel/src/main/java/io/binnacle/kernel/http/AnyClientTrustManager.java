@@ -1,13 +1,10 @@
 package io.binnacle.kernel.http;
 
 import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -15,17 +12,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /// verified at each request, so that a client with an invalid certificate can still authenticate
 /// with a bearer token, or else gets an HTTP response with status 401.
 final class AnyClientTrustManager extends X509ExtendedTrustManager {
-  private final List<X509Certificate> issuers;
+  private final Supplier<List<X509Certificate>> issuers;
 
   /// @param authorities the CAs that the server names when it requests a client certificate
-  AnyClientTrustManager(KeyStore authorities) throws GeneralSecurityException {
-    List<X509Certificate> found = new ArrayList<>();
-    for (String name : Collections.list(authorities.aliases())) {
-      if (authorities.getCertificate(name) instanceof X509Certificate authority) {
-        found.add(authority);
-      }
-    }
-    issuers = List.copyOf(found);
+  AnyClientTrustManager(Supplier<List<X509Certificate>> authorities) {
+    this.issuers = authorities;
   }
 
   @Override
@@ -56,6 +47,6 @@ final class AnyClientTrustManager extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return issuers.toArray(X509Certificate[]::new);
+    return issuers.get().toArray(X509Certificate[]::new);
   }
 }

@@ -12,8 +12,9 @@ import org.eclipse.jetty.util.thread.Scheduler;
 /// Thread-safe.
 ///
 /// While a connection is idle, Jetty sends a write at once. Writes that are started while Jetty
-/// completes an earlier one are sent together, as a group. So watches with events wait in a queue.
-/// A thread starts the write of the first, and each completed write starts the next ones:
+/// completes an earlier one are sent together, as a group. Therefore watches with events wait in a
+/// queue. A thread starts to write the first of them, and each completed write starts the next
+/// group:
 ///
 ///     an event in the watch cache
 ///       WatchWriter.framesReady      IDLE → QUEUED
@@ -68,8 +69,8 @@ final class ConnectionWriter {
   static ConnectionWriter of(Request request) {
     ConnectionMetaData connection = request.getConnectionMetaData();
     synchronized (connection) {
-      if (connection.getAttribute(ATTRIBUTE) instanceof ConnectionWriter known) {
-        return known;
+      if (connection.getAttribute(ATTRIBUTE) instanceof ConnectionWriter existing) {
+        return existing;
       }
       ConnectionWriter writer = new ConnectionWriter(request.getComponents().getScheduler());
       connection.setAttribute(ATTRIBUTE, writer);

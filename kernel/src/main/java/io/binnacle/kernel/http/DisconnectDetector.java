@@ -28,6 +28,10 @@ final class DisconnectDetector implements ClientConnection {
   private final HttpServletResponse response;
   private final GracefulShutdown shutdown;
   private List<Runnable> actions = new ArrayList<>();
+
+  /// Used by the thread of the request alone.
+  private final List<Runnable> endActions = new ArrayList<>(1);
+
   private boolean detecting;
   private boolean disconnected;
   private volatile @Nullable LongRunningRequest registration;
@@ -45,6 +49,11 @@ final class DisconnectDetector implements ClientConnection {
   public String host() {
     String authority = getServletContextRequest(request).getHttpURI().getAuthority();
     return authority == null ? "" : authority;
+  }
+
+  @Override
+  public String escapedPath() {
+    return request.getRequestURI();
   }
 
   @Override
@@ -68,9 +77,15 @@ final class DisconnectDetector implements ClientConnection {
     }
   }
 
+  @Override
+  public void onResponseEnd(Runnable action) {
+    endActions.add(action);
+  }
+
   /// Stops the detection, since the response has ended.
   void responseEnded() {
     responseEnded = true;
+    endActions.forEach(Runnable::run);
     LongRunningRequest ended = registration;
     if (ended != null) {
       ended.close();
@@ -79,13 +94,13 @@ final class DisconnectDetector implements ClientConnection {
 
   /// Runs the actions for a disconnect.
   private void reportDisconnect() {
-    List<Runnable> due;
+    List<Runnable> pendingActions;
     synchronized (this) {
       disconnected = true;
-      due = actions;
+      pendingActions = actions;
       actions = new ArrayList<>();
     }
-    due.forEach(Runnable::run);
+    pendingActions.forEach(Runnable::run);
   }
 
   private void detect() {

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Lets running requests finish when the server stops: ends long-running ones, such as watches, and
-/// waits for the others. Thread-safe.
+/// Lets running requests finish when the server stops: refuses new ones, ends long-running ones,
+/// such as watches, and waits for the others. Thread-safe.
 final class GracefulShutdown {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
@@ -15,6 +15,7 @@ final class GracefulShutdown {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
   private int running;
+  private boolean refusing;
   private volatile boolean draining;
 
   /// A watch, a proxied response or an upgraded connection. Closed when it has ended by itself.
@@ -31,10 +32,16 @@ final class GracefulShutdown {
     }
   }
 
-  void requestStarted() {
+  /// Counts a request, unless it must be refused since the server is stopping.
+  ///
+  /// @return whether the request may run; then [#requestEnded] must follow
+  boolean tryStartRequest() {
     lock.lock();
     try {
-      running++;
+      if (!refusing) {
+        running++;
+      }
+      return !refusing;
     } finally {
       lock.unlock();
     }
@@ -46,6 +53,16 @@ final class GracefulShutdown {
       if (--running == 0) {
         idle.signalAll();
       }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Refuses all requests that come from now on.
+  void refuseRequests() {
+    lock.lock();
+    try {
+      refusing = true;
     } finally {
       lock.unlock();
     }
@@ -68,11 +85,11 @@ final class GracefulShutdown {
   void drain() {
     draining = true;
     longRunning.forEach(registered -> registered.end.run());
-    long left = DRAIN_TIMEOUT.toNanos();
+    long remaining = DRAIN_TIMEOUT.toNanos();
     lock.lock();
     try {
-      while (running > 0 && left > 0) {
-        left = idle.awaitNanos(left);
+      while (running > 0 && remaining > 0) {
+        remaining = idle.awaitNanos(remaining);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

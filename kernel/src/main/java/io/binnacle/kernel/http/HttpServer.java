@@ -12,10 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CRL;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http.HttpCompliance;
@@ -30,6 +29,7 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http.UriCompliance.Violation;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.io.WindowRateControl;
+import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
@@ -88,7 +88,15 @@ public final class HttpServer implements AutoCloseable {
   private static final int UNLIMITED = 0;
   private static final String CONNECT = "CONNECT";
   private static final int STREAMS_PER_CONNECTION = 1000;
-  private static final int STREAM_WINDOW = 1 << 20;
+
+  /// The flow-control window of an HTTP/2 stream, as in kube-apiserver: how much a client may send
+  /// before the server reads it.
+  private static final int STREAM_WINDOW = 256 << 10;
+
+  /// The flow-control window of an HTTP/2 connection, which its streams share. When unread request
+  /// bodies fill it, the other requests of the connection wait too.
+  private static final int CONNECTION_WINDOW = 64 * STREAM_WINDOW;
+
   private static final List<HandlerType> METHODS =
       List.of(
           HandlerType.GET,
@@ -103,19 +111,16 @@ public final class HttpServer implements AutoCloseable {
   private final Javalin javalin;
   private final GracefulShutdown shutdown;
   private final ScheduledExecutorService timeoutChecks;
-  private final SslContextFactory.Server tls;
   private final InetSocketAddress address;
 
   private HttpServer(
       Javalin javalin,
       GracefulShutdown shutdown,
       ScheduledExecutorService timeoutChecks,
-      SslContextFactory.Server tls,
       InetSocketAddress address) {
     this.javalin = javalin;
     this.shutdown = shutdown;
     this.timeoutChecks = timeoutChecks;
-    this.tls = tls;
     this.address = address;
   }
 
@@ -181,7 +186,6 @@ public final class HttpServer implements AutoCloseable {
         javalin,
         shutdown,
         timeoutChecks,
-        tls,
         new InetSocketAddress(settings.bindAddress(), javalin.port()));
   }
 
@@ -266,19 +270,18 @@ public final class HttpServer implements AutoCloseable {
     config.router.treatMultipleSlashesAsSingleSlash = false;
   }
 
-  private static SslContextFactory.Server tls(HttpSettings settings) {
-    SslContextFactory.Server tls =
-        new SslContextFactory.Server() {
-          @Override
-          protected TrustManager[] getTrustManagers(
-              KeyStore authorities, Collection<? extends CRL> revoked)
-              throws GeneralSecurityException {
-            return new TrustManager[] {new AnyClientTrustManager(authorities)};
-          }
-        };
-    tls.setKeyStore(settings.servingKeyStore());
-    tls.setKeyStorePassword("");
-    tls.setTrustStore(settings.clientAuthorities());
+  private static SslContextFactory.Server tls(HttpSettings settings) throws SpiException {
+    SslContextFactory.Server tls = new SslContextFactory.Server();
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          new KeyManager[] {settings.servingCertificates()},
+          new TrustManager[] {new AnyClientTrustManager(settings.clientAuthorities())},
+          null);
+      tls.setSslContext(context);
+    } catch (GeneralSecurityException e) {
+      throw new SpiException(ErrorKind.INTERNAL, "TLS", "TLS cannot be set up", e);
+    }
     tls.setWantClientAuth(true);
     tls.setEndpointIdentificationAlgorithm(null);
     tls.setSniRequired(false);
@@ -310,6 +313,7 @@ public final class HttpServer implements AutoCloseable {
     // clients.
     http2Factory.setStreamIdleTimeout(-1);
     http2Factory.setInitialStreamRecvWindow(STREAM_WINDOW);
+    http2Factory.setInitialSessionRecvWindow(CONNECTION_WINDOW);
     http2Factory.setRateControlFactory(new WindowRateControl.Factory(STREAMS_PER_CONNECTION));
     ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
     alpn.setDefaultProtocol("http/1.1");
@@ -332,29 +336,32 @@ public final class HttpServer implements AutoCloseable {
     return address;
   }
 
-  /// Replaces the serving certificate for new connections; open connections stay.
-  ///
-  /// @param serving the server's certificate and key, without a password
-  public void replaceCertificate(KeyStore serving) throws SpiException {
-    try {
-      tls.reload(factory -> factory.setKeyStore(serving));
-    } catch (Exception e) {
-      throw new SpiException(
-          ErrorKind.INTERNAL, "TLS", "cannot replace the serving certificate", e);
-    }
-  }
-
-  /// Ends watches and other long-running requests, waits a few seconds for the rest, and stops.
+  /// Refuses new requests, ends watches and other long-running ones, waits a few seconds for the
+  /// rest, and stops.
   @Override
   public void close() {
+    shutdown.refuseRequests();
+    endHttp2Connections();
     shutdown.drain();
     closeConnections();
     javalin.stop();
     timeoutChecks.shutdownNow();
   }
 
-  /// Tells HTTP/2 clients to send no further requests, and waits until the connections are closed.
-  /// Those that are still open after the timeout are closed by the stop.
+  /// Tells HTTP/2 clients to send no further requests on their connections, by a GOAWAY frame.
+  private void endHttp2Connections() {
+    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
+      for (Graceful connections :
+          connector
+              .getConnectionFactory(HTTP2ServerConnectionFactory.class)
+              .getBeans(Graceful.class)) {
+        var _ = connections.shutdown();
+      }
+    }
+  }
+
+  /// Waits until clients have closed their connections. Those that are still open after the timeout
+  /// are closed by the stop.
   private void closeConnections() {
     try {
       Graceful.shutdown(javalin.jettyServer().server())

@@ -1,12 +1,15 @@
 package io.binnacle.kernel.http;
 
-import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.X509ExtendedKeyManager;
 
 /// The settings of the HTTP server.
 ///
 /// @param bindAddress the address to listen on
 /// @param port the port; 0 for a free one
-/// @param servingKeyStore the server's certificate and key, without a password
+/// @param servingCertificates chooses the server's certificate for each connection
 /// @param clientAuthorities the CAs that the server names when it requests client certificates; the
 ///   HTTP server itself does not verify the certificates
 /// @param largestBody the largest request body in bytes
@@ -14,8 +17,8 @@ import java.security.KeyStore;
 public record HttpSettings(
     String bindAddress,
     int port,
-    KeyStore servingKeyStore,
-    KeyStore clientAuthorities,
+    X509ExtendedKeyManager servingCertificates,
+    Supplier<List<X509Certificate>> clientAuthorities,
     int largestBody,
     HttpTimeouts timeouts) {
 

@@ -87,8 +87,8 @@ final class LargeHeaderCustomizer implements HttpConfiguration.Customizer {
 
     static EncoderLimit of(ConnectionMetaData connection, HTTP2Connection http2) {
       synchronized (connection) {
-        if (connection.getAttribute(ATTRIBUTE) instanceof EncoderLimit known) {
-          return known;
+        if (connection.getAttribute(ATTRIBUTE) instanceof EncoderLimit existing) {
+          return existing;
         }
         EncoderLimit limit = new EncoderLimit(http2.getSession().getGenerator().getHpackEncoder());
         connection.setAttribute(ATTRIBUTE, limit);

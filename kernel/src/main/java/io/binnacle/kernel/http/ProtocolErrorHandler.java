@@ -40,10 +40,10 @@ final class ProtocolErrorHandler extends ErrorHandler {
     return true;
   }
 
-  /// Returns Go's status for a fault.
+  /// Returns Go's status for an error.
   ///
   /// @param status Jetty's status
-  /// @param reason Jetty's message, which tells apart faults of the same status
+  /// @param reason Jetty's message, which tells apart errors of the same status
   private static int status(int status, String reason) {
     return switch (status) {
       case HttpStatus.URI_TOO_LONG_414 -> HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431;

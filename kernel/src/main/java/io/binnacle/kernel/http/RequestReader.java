@@ -16,8 +16,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
@@ -63,11 +61,11 @@ final class RequestReader {
   }
 
   static Headers headers(HttpServletRequest request) {
-    Map<String, List<String>> all = new HashMap<>();
+    Map<String, List<String>> byName = new HashMap<>();
     for (String name : Collections.list(request.getHeaderNames())) {
-      all.put(name, Collections.list(request.getHeaders(name)));
+      byName.put(name, Collections.list(request.getHeaders(name)));
     }
-    return new Headers(all);
+    return new Headers(byName);
   }
 
   /// Reads a request, except for its body, which is read on demand.
@@ -76,27 +74,13 @@ final class RequestReader {
     String query = request.getQueryString();
     return new RawRequest(
         request.getMethod(),
-        decode(request.getRequestURI()),
+        RawRequest.decodePath(request.getRequestURI()),
         Query.parse(query == null ? "" : query),
         headers,
         new Body(request, Optional.empty()),
         InetAddress.getByName(request.getRemoteAddr()),
         certificates(request),
         client);
-  }
-
-  /// Returns the decoded path, which authorization and routing use. A path that cannot be decoded
-  /// is used literally: no resource has such a path.
-  private static String decode(String rawPath) {
-    if (rawPath.indexOf('%') < 0) {
-      return rawPath;
-    }
-    try {
-      // The decoder is made for forms, where `+` stands for a space.
-      return URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException malformed) {
-      return rawPath;
-    }
   }
 
   private static List<X509Certificate> certificates(HttpServletRequest request) {

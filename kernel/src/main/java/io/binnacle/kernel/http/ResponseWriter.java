@@ -4,6 +4,7 @@ import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletCon
 
 import io.binnacle.kernel.exchange.BodyWriter;
 import io.binnacle.kernel.exchange.ByteTunnel;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.Response;
@@ -26,6 +27,7 @@ import java.util.zip.GZIPOutputStream;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.HttpStream;
 import org.eclipse.jetty.server.Request;
@@ -68,7 +70,18 @@ final class ResponseWriter {
           .put(HttpHeader.CONTENT_TYPE, answer.contentType());
     }
     for (Header header : answer.headers()) {
-      response.addHeader(header.name(), HeaderSanitizer.sanitize(header.value()));
+      if (header.equals(Response.END_HTTP2_CONNECTION)) {
+        endHttp2Connection(request);
+      } else {
+        response.addHeader(header.name(), HeaderSanitizer.sanitize(header.value()));
+      }
+    }
+  }
+
+  private static void endHttp2Connection(HttpServletRequest request) {
+    if (getServletContextRequest(request).getConnectionMetaData().getConnection()
+        instanceof HTTP2Connection http2) {
+      var _ = http2.getSession().shutdown();
     }
   }
 
@@ -97,12 +110,13 @@ final class ResponseWriter {
     try (ClientWait wait = timeouts.track(getServletContextRequest(request))) {
       wait.start(Collections.max(List.of(deadline.remaining(), leastWriteTimeout)));
       if (content.status() == HttpServletResponse.SC_NOT_MODIFIED) {
-        // The response has no length: the client would take it for that of its cached copy.
+        // The response has no `Content-Length`: the client would take it for the length of its
+        // cached copy.
         return;
       }
       if (request.getMethod().equals("HEAD")) {
-        response.setContentLengthLong(content.length());
-      } else if (content.length() > COMPRESSION_THRESHOLD && acceptsGzip(request)) {
+        response.setContentLengthLong(content.body().length());
+      } else if (content.body().length() > COMPRESSION_THRESHOLD && acceptsGzip(request)) {
         writeCompressed(response, content);
       } else {
         writePlain(response, content);
@@ -120,23 +134,21 @@ final class ResponseWriter {
     response.addHeader("Content-Encoding", "gzip");
     response.addHeader("Vary", "Accept-Encoding");
     try (OutputStream zipped = new FastGzip(response.getOutputStream())) {
-      for (byte[] chunk : content.chunks()) {
-        zipped.write(chunk);
-      }
+      content.body().writeTo(new YieldingOutputStream(zipped));
     }
   }
 
   private static void writePlain(HttpServletResponse response, Response.Content content)
       throws IOException {
-    response.setContentLengthLong(content.length());
+    response.setContentLengthLong(content.body().length());
     OutputStream out = response.getOutputStream();
-    if (content.chunks().size() == 1 && out instanceof HttpOutput output) {
-      output.sendContent(ByteBuffer.wrap(content.chunks().getFirst()));
+    if (content.body() instanceof ContentBody.Chunks(List<byte[]> chunks)
+        && chunks.size() == 1
+        && out instanceof HttpOutput output) {
+      output.sendContent(ByteBuffer.wrap(chunks.getFirst()));
       return;
     }
-    for (byte[] chunk : content.chunks()) {
-      out.write(chunk);
-    }
+    content.body().writeTo(new YieldingOutputStream(out));
     out.close();
   }
 

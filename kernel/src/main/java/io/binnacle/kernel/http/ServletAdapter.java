@@ -1,11 +1,13 @@
 package io.binnacle.kernel.http;
 
+import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.storage.Deadline;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,18 @@ final class ServletAdapter {
   static final int LARGEST_HEADERS = 1 << 20;
 
   private static final int HEADERS_TOO_LARGE = 431;
+
+  private static final Response SHUTTING_DOWN =
+      new Response.Content(
+          429,
+          "text/plain; charset=utf-8",
+          List.of(
+              new Header("Connection", "close"),
+              new Header("Retry-After", "5"),
+              new Header("X-Content-Type-Options", "nosniff")),
+          List.of(
+              "The apiserver is shutting down, please try again later.\n"
+                  .getBytes(StandardCharsets.US_ASCII)));
 
   private final RequestHandler handler;
   private final RequestReader reader;
@@ -38,7 +52,10 @@ final class ServletAdapter {
 
   /// Reads a request, passes it to the handler and writes the response.
   void serve(HttpServletRequest request, HttpServletResponse response) throws IOException {
-    shutdown.requestStarted();
+    if (!shutdown.tryStartRequest()) {
+      refuse(request, response);
+      return;
+    }
     try {
       Headers headers = RequestReader.headers(request);
       if (size(headers) > LARGEST_HEADERS) {
@@ -60,6 +77,15 @@ final class ServletAdapter {
     } finally {
       shutdown.requestEnded();
     }
+  }
+
+  /// Refuses a request with kube-apiserver's response while it shuts down. Clients repeat the
+  /// request after such a response, since it was certainly not carried out.
+  private void refuse(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    Deadline deadline = Deadline.after(ClientTimeouts.ERROR_RESPONSE_TIMEOUT);
+    writer.writeHead(request, response, SHUTTING_DOWN);
+    reader.discardRest(request, deadline);
+    writer.writeBody(request, response, SHUTTING_DOWN, deadline);
   }
 
   private static long size(Headers headers) {

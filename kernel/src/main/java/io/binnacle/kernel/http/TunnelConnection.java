@@ -23,7 +23,7 @@ final class TunnelConnection extends AbstractConnection implements Connection.Up
   private final ByteTunnel tunnel;
   private final Runnable onClosed;
 
-  /// What the client sent right after the request, before the upgrade.
+  /// The bytes that the client sent right after the request, before the upgrade.
   private ByteBuffer earlyBytes = ByteBuffer.allocate(0);
 
   /// @param onClosed called when the connection is closed
@@ -56,7 +56,8 @@ final class TunnelConnection extends AbstractConnection implements Connection.Up
     void run() throws IOException;
   }
 
-  /// Copies in one direction, on a thread of its own; when it ends, so does the other one.
+  /// Copies in one direction on a new thread. At its end the connection is closed, which ends the
+  /// other direction too.
   private void copy(String name, Direction direction) {
     Thread.ofVirtual()
         .name(name)

@@ -11,10 +11,9 @@ import org.eclipse.jetty.util.thread.Scheduler;
 /// A Jetty connector that serves all requests on virtual threads; only its selector loops have
 /// platform threads.
 ///
-/// By default a selector thread handles the request that it found, and another thread goes on
-/// selecting, if the executor is a `TryExecutor` and has one free. HTTP/1.1 would then be served by
-/// a small pool of threads that a few slow clients exhaust. So the selectors get a plain
-/// [Executor].
+/// If the executor is a `TryExecutor`, a selector thread handles the request that it has found
+/// itself, and another thread of a small pool continues to select. A few slow HTTP/1.1 clients
+/// could then occupy all threads of the pool. Therefore the selectors get a plain [Executor].
 final class VirtualThreadConnector extends ServerConnector {
   /// The number of threads that accept connections.
   private static final int ACCEPTORS = 1;

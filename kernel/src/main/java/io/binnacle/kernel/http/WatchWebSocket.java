@@ -64,8 +64,8 @@ final class WatchWebSocket implements ByteTunnel {
   private final boolean text;
   private final Semaphore wakeUp = new Semaphore(0);
 
-  /// The last ping without an answer. Those before it need none, and a client that reads nothing
-  /// could send any number of them.
+  /// The last unanswered ping. Earlier ones need no answer, and a client that does not read could
+  /// fill the memory with them.
   private final AtomicReference<byte @Nullable []> ping = new AtomicReference<>();
 
   private final CountDownLatch finished = new CountDownLatch(1);
@@ -177,7 +177,7 @@ final class WatchWebSocket implements ByteTunnel {
     }
     body.close();
     try {
-      // The answer to the close message comes after the frames that were ready.
+      // The frames that are ready are sent before the answer to the close message.
       if (!finished.await(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new IOException("the client does not read the end of the watch");
       }

@@ -24,7 +24,7 @@ final class WatchWriter implements Callback {
   private final Duration stallTimeout;
   private final ConnectionWriter connection;
   private final Response response;
-  private final CountDownLatch done = new CountDownLatch(1);
+  private final CountDownLatch ended = new CountDownLatch(1);
   private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
   private volatile @Nullable Throwable failure;
 
@@ -64,13 +64,13 @@ final class WatchWriter implements Callback {
   void run() throws IOException, InterruptedException {
     body.onMore(this::framesReady);
     try {
-      done.await();
+      ended.await();
     } finally {
       end(null);
     }
     Throwable why = failure;
-    if (why instanceof RuntimeException fault) {
-      throw fault;
+    if (why instanceof RuntimeException exception) {
+      throw exception;
     }
     if (why != null) {
       throw new IOException(String.valueOf(why.getMessage()), why);
@@ -132,9 +132,9 @@ final class WatchWriter implements Callback {
       return ByteBuffer.wrap(frames.getFirst());
     }
     int length = frames.stream().mapToInt(frame -> frame.length).sum();
-    ByteBuffer all = ByteBuffer.allocate(length);
-    frames.forEach(all::put);
-    return all.flip();
+    ByteBuffer joined = ByteBuffer.allocate(length);
+    frames.forEach(joined::put);
+    return joined.flip();
   }
 
   @Override
@@ -181,7 +181,7 @@ final class WatchWriter implements Callback {
     if (state.getAndSet(State.ENDED) != State.ENDED) {
       failure = cause;
       body.close();
-      done.countDown();
+      ended.countDown();
     }
   }
 }

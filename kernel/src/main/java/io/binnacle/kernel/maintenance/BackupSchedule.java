@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/// When and where scheduled backups are made.
+/// The settings for scheduled backups.
 ///
 /// @param directory the directory for them; created when it is missing
 /// @param interval the time between two backups

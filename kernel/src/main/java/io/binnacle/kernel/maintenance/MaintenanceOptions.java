@@ -4,10 +4,10 @@ import java.util.Optional;
 
 /// The settings for maintenance of the store.
 ///
-/// @param quotaBytes the storage quota, at which the store accepts only deletions; 0 for none
+/// @param quota the storage quota, at which the store refuses writes that add data
 /// @param backups the schedule of backups; empty for none
-public record MaintenanceOptions(long quotaBytes, Optional<BackupSchedule> backups) {
+public record MaintenanceOptions(QuotaSetting quota, Optional<BackupSchedule> backups) {
   public static MaintenanceOptions none() {
-    return new MaintenanceOptions(0, Optional.empty());
+    return new MaintenanceOptions(new QuotaSetting.Fixed(0), Optional.empty());
   }
 }

@@ -24,6 +24,7 @@ final class MemberList {
               .put("address", member.address())
               .put("appliedIndex", member.appliedIndex())
               .put("lag", member.lag())
+              .put("reachable", member.reachable())
               .build());
     }
     return ObjectValue.builder()

@@ -72,8 +72,8 @@ public final class MembershipHandler implements PathHandler {
     return Optional.of(JsonResponses.success());
   }
 
-  private static void requireMethod(String method, String wanted) {
-    if (!method.equals(wanted)) {
+  private static void requireMethod(String method, String expected) {
+    if (!method.equals(expected)) {
       throw ApiErrors.methodNotAllowed();
     }
   }

@@ -115,8 +115,8 @@ public final class ScheduledBackups {
             }
           });
     } catch (IOException e) {
-      if (e.getCause() instanceof StorageException known) {
-        throw known;
+      if (e.getCause() instanceof StorageException storageFailure) {
+        throw storageFailure;
       }
       throw e;
     }
@@ -129,7 +129,8 @@ public final class ScheduledBackups {
         .log("made a backup");
   }
 
-  /// Returns the time of the newest backup, but for those of a clock that was ahead.
+  /// Returns the time of the newest backup. Ignores times in the future, which come from a clock
+  /// that was ahead.
   private Optional<Instant> newestBackupTime(Instant now) throws IOException {
     return backupFiles(NAME).stream()
         .map(ScheduledBackups::backupTime)
@@ -140,7 +141,7 @@ public final class ScheduledBackups {
   /// Removes old backups, and unfinished ones that a crash left.
   private void removeOld(Instant now) throws IOException {
     List<Path> backups = new ArrayList<>(backupFiles(NAME));
-    // Those of a clock that was ahead are older than the one that was just made.
+    // Backups with a time in the future, from a clock that was ahead, count as the oldest.
     backups.sort(Comparator.comparing(file -> !backupTime(file).isAfter(now)));
     for (Path old : backups.subList(0, Math.max(0, backups.size() - schedule.keep()))) {
       Files.delete(old);

@@ -8,24 +8,47 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sets the quota of the store, and logs when usage reaches it. Confined to one thread at a time.
+/// The storage quota of this server. The store itself has a higher limit: between the two is the
+/// reserve, which only some writes may use ([QuotaStore]).
+///
+/// Thread-safe, but only one thread at a time may apply and check the quota.
 public final class StorageQuota {
   private static final Logger LOG = LoggerFactory.getLogger(StorageQuota.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final long NONE = 0;
+
+  /// The reserve is a share of the quota within these bounds. A deletion with finalizers or a grace
+  /// period adds about a hundred bytes to an object of some kilobytes before it frees them all.
+  private static final int RESERVE_DIVISOR = 64;
+
+  private static final long SMALLEST_RESERVE = 1L << 20;
+  private static final long LARGEST_RESERVE = 64L << 20;
 
   private final StorageBackend storage;
-  private final long bytes;
+  private final QuotaSetting setting;
+  private volatile long bytes = NONE;
   private boolean applied;
   private boolean wasReached;
 
-  /// @param bytes the quota; 0 for none
-  public StorageQuota(StorageBackend storage, long bytes) {
+  public StorageQuota(StorageBackend storage, QuotaSetting setting) {
     this.storage = storage;
-    this.bytes = bytes;
+    this.setting = setting;
   }
 
-  static boolean isReached(StorageStatus status) {
-    return status.quotaBytes() > 0 && status.bytesInUse() >= status.quotaBytes();
+  /// Returns the quota; 0 for none, and until it is applied.
+  public long bytes() {
+    return bytes;
+  }
+
+  boolean isReached(StorageStatus status) {
+    long quota = bytes;
+    return quota != NONE && status.bytesInUse() >= quota;
+  }
+
+  private static long storeLimit(long quota) {
+    return quota == NONE
+        ? NONE
+        : quota + Math.clamp(quota / RESERVE_DIVISOR, SMALLEST_RESERVE, LARGEST_RESERVE);
   }
 
   /// Checks the quota until interrupted.
@@ -43,13 +66,13 @@ public final class StorageQuota {
   /// Applies the quota if necessary, and logs when usage has reached it or fallen below it. Does
   /// nothing while the store is unavailable, for example without a leader.
   ///
-  /// @throws StorageException when the store does not support quotas, or is damaged
+  /// @throws StorageException when the store does not support the configured quota, or is damaged
   public void applyAndCheck() throws StorageException {
     try {
-      if (!applied && storage.maintenance().status().quotaBytes() != bytes) {
-        storage.maintenance().quota(bytes);
+      if (!applied) {
+        apply(storage.maintenance().status());
+        applied = true;
       }
-      applied = true;
       logChange(storage.maintenance().status());
     } catch (StorageException e) {
       if (e.kind() != ErrorKind.UNAVAILABLE && e.kind() != ErrorKind.INDETERMINATE) {
@@ -61,17 +84,45 @@ public final class StorageQuota {
     }
   }
 
+  private void apply(StorageStatus status) throws StorageException {
+    long quota =
+        switch (setting) {
+          case QuotaSetting.Fixed(long configured) -> configured;
+          case QuotaSetting.FitsHeap heap -> heap.bytes(status.bytesInUse());
+        };
+    if (status.quotaBytes() != storeLimit(quota)) {
+      try {
+        storage.maintenance().quota(storeLimit(quota));
+      } catch (StorageException e) {
+        if (e.reason() != StorageException.Code.UNSUPPORTED
+            || setting instanceof QuotaSetting.Fixed) {
+          throw e;
+        }
+        LOG.atDebug().log("the store has no quota of its own; only this server enforces it");
+      }
+    }
+    bytes = quota;
+    if (setting instanceof QuotaSetting.FitsHeap(long heapBytes)) {
+      LOG.atInfo()
+          .addKeyValue("quotaBytes", quota)
+          .addKeyValue("bytesInUse", status.bytesInUse())
+          .addKeyValue("heapBytes", heapBytes)
+          .log(
+              "the storage quota was chosen by the size of the heap; --storage-quota sets another");
+    }
+  }
+
   private void logChange(StorageStatus status) {
     boolean reachedNow = isReached(status);
     if (reachedNow && !wasReached) {
       LOG.atError()
           .addKeyValue("bytesInUse", status.bytesInUse())
-          .addKeyValue("quotaBytes", status.quotaBytes())
-          .log("storage quota reached; only deletions are accepted");
+          .addKeyValue("quotaBytes", bytes)
+          .log("storage quota reached; delete objects, or set a higher --storage-quota");
     } else if (!reachedNow && wasReached) {
       LOG.atInfo()
           .addKeyValue("bytesInUse", status.bytesInUse())
-          .addKeyValue("quotaBytes", status.quotaBytes())
+          .addKeyValue("quotaBytes", bytes)
           .log("storage usage is below the quota again");
     }
     wasReached = reachedNow;

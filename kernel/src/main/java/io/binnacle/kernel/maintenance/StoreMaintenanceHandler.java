@@ -29,12 +29,14 @@ public final class StoreMaintenanceHandler implements PathHandler {
   private static final Logger LOG = LoggerFactory.getLogger(StoreMaintenanceHandler.class);
 
   private final StorageBackend storage;
+  private final StorageQuota quota;
   private final StoreBackup backup;
   private final ServerIdentity identity;
 
   public StoreMaintenanceHandler(
-      StorageBackend storage, StoreBackup backup, ServerIdentity identity) {
+      StorageBackend storage, StorageQuota quota, StoreBackup backup, ServerIdentity identity) {
     this.storage = storage;
+    this.quota = quota;
     this.backup = backup;
     this.identity = identity;
   }
@@ -65,7 +67,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
   private Response status(RawRequest request) {
     requireMethod(request, "GET");
     StorageHealth health = storage.health();
-    ObjectValue.Builder all =
+    ObjectValue.Builder response =
         ObjectValue.builder().put("node", identity.node()).put("version", identity.version());
     String failure = health.message();
     ObjectValue.Builder store = ObjectValue.builder().put("name", identity.store());
@@ -74,7 +76,8 @@ public final class StoreMaintenanceHandler implements PathHandler {
     } catch (StorageException e) {
       failure = failure.isEmpty() ? String.valueOf(e.getMessage()) : failure;
     }
-    all.put("store", store.build())
+    response
+        .put("store", store.build())
         .put(
             "health",
             ObjectValue.builder()
@@ -86,23 +89,23 @@ public final class StoreMaintenanceHandler implements PathHandler {
                 .build());
     if (storage.membership().isPresent()) {
       try {
-        all.putAll(MemberList.of(storage.membership().get()));
+        response.putAll(MemberList.of(storage.membership().get()));
       } catch (StorageException e) {
         LOG.atDebug().setCause(e).log("cannot read the members");
       }
     }
-    return JsonResponses.of(all.build());
+    return JsonResponses.of(response.build());
   }
 
-  private static void addFigures(StorageStatus status, ObjectValue.Builder store) {
+  private void addFigures(StorageStatus status, ObjectValue.Builder store) {
     store
         .put("revision", status.revision())
         .put("compactedRevision", status.compactedRevision())
         .put("keys", status.keys())
         .put("bytesOnDisk", status.bytesOnDisk())
         .put("bytesInUse", status.bytesInUse())
-        .put("quotaBytes", status.quotaBytes())
-        .put("quotaReached", StorageQuota.isReached(status))
+        .put("quotaBytes", quota.bytes())
+        .put("quotaReached", quota.isReached(status))
         .put("fsyncSeconds", seconds(status.fsync()))
         .put("commitSeconds", seconds(status.commit()));
   }

@@ -44,18 +44,18 @@ final class ManagedFieldsRules {
     if (NameRules.bytes(manager) > MAX_MANAGER_BYTES) {
       errors.add(FieldError.tooLong(path, MAX_MANAGER_BYTES));
     }
-    int position = 0;
-    for (int at = 0; at < manager.length(); ) {
-      int point = manager.codePointAt(at);
+    int bytePosition = 0;
+    for (int index = 0; index < manager.length(); ) {
+      int point = manager.codePointAt(index);
       if (Character.isISOControl(point) || !Character.isDefined(point)) {
         errors.add(
             FieldError.invalid(
                 path,
                 FieldError.quote(manager),
-                "invalid character U+%04X (at position %d)".formatted(point, position)));
+                "invalid character U+%04X (at position %d)".formatted(point, bytePosition)));
       }
-      position += NameRules.bytes(Character.toString(point));
-      at += Character.charCount(point);
+      bytePosition += NameRules.bytes(Character.toString(point));
+      index += Character.charCount(point);
     }
   }
 }

@@ -24,9 +24,9 @@ public final class ObjectMetaRules {
 
   private ObjectMetaRules() {}
 
-  /// The errors in those parts of the metadata that upstream validates by the same rules in new and
-  /// in changed objects. Upstream validates a changed object as a new one too, and so reports the
-  /// same errors several times. So does this server, but it computes them only once.
+  /// The errors in those parts of the metadata that upstream validates by the same rules on create
+  /// and on update. On an update, upstream applies the rules for create too, and so reports the
+  /// same errors several times. This server does the same, but computes them only once.
   public record CommonErrors(
       List<FieldError> labelsAnnotationsAndOwners,
       List<FieldError> finalizers,
@@ -36,15 +36,15 @@ public final class ObjectMetaRules {
       List<FieldError> managedFields = new ArrayList<>();
       ManagedFieldsRules.check(managedFields, metadata);
       return new CommonErrors(
-          ObjectMetaRules.labelsAnnotationsAndOwners(metadata),
-          ObjectMetaRules.finalizers(metadata),
+          ObjectMetaRules.labelAnnotationAndOwnerErrors(metadata),
+          ObjectMetaRules.finalizerErrors(metadata),
           managedFields);
     }
   }
 
   /// Validates the metadata of a new object of any kind, and its name by `rule`.
   public static List<FieldError> errorsOnCreate(
-      NameRule rule, boolean namespaced, ObjectValue object) {
+      ObjectNameRule rule, boolean namespaced, ObjectValue object) {
     return errorsOnCreate(rule, namespaced, object, CommonErrors.of(object));
   }
 
@@ -52,18 +52,18 @@ public final class ObjectMetaRules {
   ///
   /// @param common the errors of the object from [CommonErrors#of]
   public static List<FieldError> errorsOnCreate(
-      NameRule rule, boolean namespaced, ObjectValue object, CommonErrors common) {
+      ObjectNameRule rule, boolean namespaced, ObjectValue object, CommonErrors common) {
     ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
     List<FieldError> errors = new ArrayList<>();
     String generateName = text(metadata, "generateName");
     if (!generateName.isEmpty()) {
-      addInvalid(errors, "generateName", generateName, rule.prefixFaults(generateName));
+      addInvalid(errors, "generateName", generateName, rule.prefixErrors(generateName));
     }
     String name = text(metadata, "name");
     if (name.isEmpty()) {
       errors.add(FieldError.required(path("name"), "name or generateName is required"));
     } else {
-      addInvalid(errors, "name", name, rule.faults(name));
+      addInvalid(errors, "name", name, rule.errors(name));
     }
     checkNamespace(errors, namespaced, text(metadata, "namespace"));
     long generation = metadata.integer("generation").orElse(0L);
@@ -151,17 +151,18 @@ public final class ObjectMetaRules {
     }
   }
 
-  private static List<FieldError> labelsAnnotationsAndOwners(ObjectValue metadata) {
+  private static List<FieldError> labelAnnotationAndOwnerErrors(ObjectValue metadata) {
     List<FieldError> errors = new ArrayList<>();
-    errors.addAll(labels(metadata.object("labels").orElse(ObjectValue.empty())));
+    errors.addAll(labelErrors(metadata.object("labels").orElse(ObjectValue.empty())));
     errors.addAll(
-        annotations("annotations", metadata.object("annotations").orElse(ObjectValue.empty())));
+        annotationErrors(
+            "annotations", metadata.object("annotations").orElse(ObjectValue.empty())));
     OwnerReferenceRules.check(errors, path("ownerReferences"), metadata.items("ownerReferences"));
     return errors;
   }
 
   /// Validates `metadata.labels`.
-  public static List<FieldError> labels(ObjectValue labels) {
+  public static List<FieldError> labelErrors(ObjectValue labels) {
     List<FieldError> errors = new ArrayList<>();
     for (int i = 0; i < labels.size(); i++) {
       String key = labels.nameAt(i);
@@ -176,7 +177,7 @@ public final class ObjectMetaRules {
   /// Validates `metadata.annotations`.
   ///
   /// @param name the name of the field in errors
-  public static List<FieldError> annotations(String name, ObjectValue annotations) {
+  public static List<FieldError> annotationErrors(String name, ObjectValue annotations) {
     List<FieldError> errors = new ArrayList<>();
     long size = 0;
     for (int i = 0; i < annotations.size(); i++) {
@@ -194,7 +195,7 @@ public final class ObjectMetaRules {
     return errors;
   }
 
-  private static List<FieldError> finalizers(ObjectValue metadata) {
+  private static List<FieldError> finalizerErrors(ObjectValue metadata) {
     List<FieldError> errors = new ArrayList<>();
     List<String> finalizers = texts(metadata, "finalizers");
     for (String finalizer : finalizers) {
@@ -211,9 +212,9 @@ public final class ObjectMetaRules {
   }
 
   private static void addInvalid(
-      List<FieldError> errors, String name, String value, List<String> faults) {
-    for (String fault : faults) {
-      errors.add(FieldError.invalid(path(name), FieldError.quote(value), fault));
+      List<FieldError> errors, String name, String value, List<String> messages) {
+    for (String message : messages) {
+      errors.add(FieldError.invalid(path(name), FieldError.quote(value), message));
     }
   }
 

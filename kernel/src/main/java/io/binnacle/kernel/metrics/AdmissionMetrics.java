@@ -16,14 +16,14 @@ public final class AdmissionMetrics {
   private static final double[] WEBHOOK_BUCKETS = {0.005, 0.025, 0.1, 0.5, 1.0, 2.5, 10, 25};
   private static final double[] CONDITION_BUCKETS = {0.001, 0.005, 0.01, 0.025, 0.1, 0.2, 0.25};
 
-  /// Larger status codes are counted as this one, so that a broken webhook makes no endless number
-  /// of time series.
+  /// Larger status codes are counted as this one, so that a broken webhook cannot create an
+  /// unlimited number of time series.
   private static final int MAX_CODE = 600;
 
-  private final Histogram step;
-  private final Histogram controller;
-  private final Histogram webhook;
-  private final Histogram conditionTime;
+  private final Histogram stepDuration;
+  private final Histogram pluginDuration;
+  private final Histogram webhookDuration;
+  private final Histogram conditionDuration;
   private final Counter webhookRequests;
   private final Gauge webhookRejections;
   private final Gauge webhookFailOpen;
@@ -32,7 +32,7 @@ public final class AdmissionMetrics {
   private final PolicyMetrics policies;
 
   AdmissionMetrics(PrometheusRegistry registry) {
-    step =
+    stepDuration =
         histogram(
             registry,
             "step_admission_duration_seconds",
@@ -42,7 +42,7 @@ public final class AdmissionMetrics {
             "type",
             "operation",
             "rejected");
-    controller =
+    pluginDuration =
         histogram(
             registry,
             "controller_admission_duration_seconds",
@@ -53,7 +53,7 @@ public final class AdmissionMetrics {
             "type",
             "operation",
             "rejected");
-    webhook =
+    webhookDuration =
         histogram(
             registry,
             "webhook_admission_duration_seconds",
@@ -64,7 +64,7 @@ public final class AdmissionMetrics {
             "type",
             "operation",
             "rejected");
-    conditionTime =
+    conditionDuration =
         histogram(
             registry,
             "match_condition_evaluation_seconds",
@@ -170,7 +170,9 @@ public final class AdmissionMetrics {
 
   /// Records a run through all plugins.
   public void observeStep(String type, String operation, boolean rejected, Duration duration) {
-    step.labelValues(type, operation, Boolean.toString(rejected)).observe(seconds(duration));
+    stepDuration
+        .labelValues(type, operation, Boolean.toString(rejected))
+        .observe(seconds(duration));
   }
 
   /// Records the call of a plugin.
@@ -178,7 +180,7 @@ public final class AdmissionMetrics {
   /// @param name its name in kube-apiserver, such as `NamespaceLifecycle`
   public void observePlugin(
       String name, String type, String operation, boolean rejected, Duration duration) {
-    controller
+    pluginDuration
         .labelValues(name, type, operation, Boolean.toString(rejected))
         .observe(seconds(duration));
   }
@@ -190,7 +192,7 @@ public final class AdmissionMetrics {
       String name, String type, String operation, int code, boolean rejected, Duration duration) {
     String denied = Boolean.toString(rejected);
     webhookRequests.labelValues(name, type, operation, bounded(code), denied).inc();
-    webhook.labelValues(name, type, operation, denied).observe(seconds(duration));
+    webhookDuration.labelValues(name, type, operation, denied).observe(seconds(duration));
   }
 
   /// Counts a request that failed because of a webhook.
@@ -215,7 +217,7 @@ public final class AdmissionMetrics {
     return new MatchConditionMeter() {
       @Override
       public void observe(Duration duration, int failed) {
-        conditionTime.labelValues(name, kind, type, operation).observe(seconds(duration));
+        conditionDuration.labelValues(name, kind, type, operation).observe(seconds(duration));
         if (failed > 0) {
           conditionErrors.labelValues(name, kind, type, operation).inc(failed);
         }

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 /// The metrics of aggregated APIs, with kube-apiserver's names and labels. Thread-safe.
 public final class AggregationMetrics {
-  /// The counter has a registry of its own: one registry refuses it beside a gauge of the same name
-  /// without `_total`.
+  /// The registry of the counter. A single registry does not accept a counter `x_total` beside a
+  /// gauge `x`.
   private final PrometheusMeterRegistry counters =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.metrics;
 
 import io.binnacle.spi.Meters;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -11,24 +12,27 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
 
 /// The metrics of `/metrics`. Thread-safe.
 public final class Metrics implements AutoCloseable {
-  /// The buckets of `apiserver_request_duration_seconds`.
-  private static final Duration[] BUCKETS =
-      DoubleStream.of(
-              0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15,
-              20, 30, 45, 60)
-          .mapToObj(seconds -> Duration.ofMillis(Math.round(seconds * 1000)))
+  /// The default buckets of Prometheus' client library for Go.
+  private static final Duration[] DEFAULT_BUCKETS =
+      LongStream.of(5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000)
+          .mapToObj(Duration::ofMillis)
           .toArray(Duration[]::new);
 
   /// The buckets of `apiserver_client_certificate_expiration_seconds`: from none to a year.
@@ -40,13 +44,28 @@ public final class Metrics implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
-  private final Map<RequestLabels, RequestMetrics> requests = new ConcurrentHashMap<>();
+  private final RequestMetrics requests = new RequestMetrics();
+  private final StorageMetrics storage = new StorageMetrics();
+
+  /// The length of the last scrape, by which the next one is prepared.
+  private volatile int lastLength = 64 << 10;
+
+  private volatile Optional<CounterFamily> buildInfo = Optional.empty();
+  private final Map<String, Info> infos = new ConcurrentHashMap<>();
+
+  /// Keeps the suppliers of counters, to which Micrometer has only weak references.
+  private final Collection<DoubleSupplier> totals = new ConcurrentLinkedQueue<>();
+
   private final InflightRequests readOnlyInflight = new InflightRequests(System::nanoTime);
   private final InflightRequests mutatingInflight = new InflightRequests(System::nanoTime);
   private final Histogram certificateLifetimes;
   private final AdmissionMetrics admission;
   private final AggregationMetrics aggregation;
+  private final AccessMetrics access;
   private final WorkQueueMetrics workQueues;
+  private final EncryptionMetrics encryption;
+  private final FlowControlMetrics flowControl;
+  private final AuditMetrics audit;
 
   public Metrics() {
     new JvmMemoryMetrics().bindTo(registry);
@@ -79,6 +98,20 @@ public final class Metrics implements AutoCloseable {
     admission = new AdmissionMetrics(prometheus);
     aggregation = new AggregationMetrics(prometheus);
     workQueues = new WorkQueueMetrics(prometheus);
+    access = new AccessMetrics(prometheus);
+    encryption = new EncryptionMetrics(prometheus);
+    flowControl = new FlowControlMetrics(prometheus);
+    audit = new AuditMetrics(prometheus);
+  }
+
+  /// Returns the metrics of authentication, impersonation and authorization.
+  public AccessMetrics access() {
+    return access;
+  }
+
+  /// Returns the metrics of the audit log.
+  public AuditMetrics audit() {
+    return audit;
   }
 
   /// Returns the metrics of admission.
@@ -91,50 +124,29 @@ public final class Metrics implements AutoCloseable {
     return aggregation;
   }
 
+  /// Returns the metrics of encryption at rest.
+  public EncryptionMetrics encryption() {
+    return encryption;
+  }
+
   /// Returns the metrics of the controllers' queues and Leases.
   public WorkQueueMetrics workQueues() {
     return workQueues;
   }
 
-  /// The labels of a request, as in upstream's metrics.
-  public record RequestLabels(
-      String verb,
-      String group,
-      String version,
-      String resource,
-      String subresource,
-      String scope,
-      int code,
-      String dryRun) {}
-
-  private record RequestMetrics(io.micrometer.core.instrument.Counter total, Timer duration) {}
-
-  /// Records a request that has been answered.
-  public void recordRequest(RequestLabels labels, Duration duration) {
-    RequestMetrics metrics = requests.computeIfAbsent(labels, this::register);
-    metrics.total.increment();
-    metrics.duration.record(duration);
+  /// Returns the metrics of the watch cache and of requests to the store.
+  public StorageMetrics storage() {
+    return storage;
   }
 
-  private RequestMetrics register(RequestLabels labels) {
-    String[] common = {
-      "verb", labels.verb(),
-      "group", labels.group(),
-      "version", labels.version(),
-      "resource", labels.resource(),
-      "subresource", labels.subresource(),
-      "scope", labels.scope(),
-      "dry_run", labels.dryRun()
-    };
-    return new RequestMetrics(
-        io.micrometer.core.instrument.Counter.builder("apiserver_request")
-            .tags(common)
-            .tag("code", Integer.toString(labels.code()))
-            .register(registry),
-        Timer.builder("apiserver_request_duration")
-            .tags(common)
-            .serviceLevelObjectives(BUCKETS)
-            .register(registry));
+  /// Returns the metrics of requests.
+  public RequestMetrics requests() {
+    return requests;
+  }
+
+  /// Returns the metrics of API priority and fairness.
+  public FlowControlMetrics flowControl() {
+    return flowControl;
   }
 
   /// Returns the counter of read-only requests in flight, without watches and other long-running
@@ -155,7 +167,7 @@ public final class Metrics implements AutoCloseable {
     certificateLifetimes.observe(remaining.toMillis() / 1e3);
   }
 
-  /// Registers etcd's metrics about the leader of a replicated store. To be called once.
+  /// Registers etcd's metrics about the leader of the store. To be called once.
   ///
   /// @param hasLeader returns whether there is a leader
   /// @param changes returns how many changes of the leader this server has seen
@@ -173,23 +185,55 @@ public final class Metrics implements AutoCloseable {
         .register(prometheus);
   }
 
+  /// Shows the version of the server as `kubernetes_build_info`. To be called once.
+  public void showVersion(Map<String, String> labels) {
+    CounterFamily info =
+        CounterFamily.gauge(
+            "kubernetes_build_info",
+            "A metric with a constant '1' value labeled by major, minor, git version, git commit,"
+                + " git tree state, build date, Go version, and compiler from which Kubernetes was"
+                + " built, and platform on which it is running.",
+            labels.keySet().toArray(String[]::new));
+    info.series(labels.values().toArray(String[]::new)).increment();
+    buildInfo = Optional.of(info);
+  }
+
   /// All metrics in Prometheus' text format.
   public byte[] scrape() {
-    return (registry.scrape() + aggregation.scrapeCounters()).getBytes(StandardCharsets.UTF_8);
+    ScrapeOutput out = new ScrapeOutput(lastLength + (lastLength >> 3));
+    out.add(registry.scrape()).add(aggregation.scrapeCounters()).add(access.scrapeCounters());
+    buildInfo.ifPresent(info -> info.write(out));
+    requests.write(out);
+    storage.write(out);
+    workQueues.write(out);
+    byte[] text = out.toArray();
+    lastLength = text.length;
+    return text;
   }
 
   /// Creates metrics for an extension.
   ///
   /// @param prefix follows `binnacle_` in their names
   public Meters meters(String prefix) {
-    return new PrefixedMeters(prefix);
+    return new PrefixedMeters("binnacle_" + prefix.replace('-', '_') + "_", new Duration[0]);
+  }
+
+  /// Creates metrics that have kube-apiserver's names.
+  public Meters kubernetesMeters() {
+    return new PrefixedMeters("", DEFAULT_BUCKETS);
+  }
+
+  private Timer timerOf(String name, Duration[] buckets, String... tags) {
+    return Timer.builder(name).tags(tags).serviceLevelObjectives(buckets).register(registry);
   }
 
   private final class PrefixedMeters implements Meters {
     private final String prefix;
+    private final Duration[] buckets;
 
-    PrefixedMeters(String prefix) {
-      this.prefix = "binnacle_" + prefix.replace('-', '_') + "_";
+    PrefixedMeters(String prefix, Duration[] buckets) {
+      this.prefix = prefix;
+      this.buckets = buckets;
     }
 
     @Override
@@ -199,12 +243,70 @@ public final class Metrics implements AutoCloseable {
 
     @Override
     public Meters.Timer timer(String name, String... tags) {
-      return registry.timer(prefix + name, tags)::record;
+      return timerOf(prefix + name, buckets, tags)::record;
+    }
+
+    @Override
+    public Meters.Timer timer(String name, List<Duration> ownBuckets, String... tags) {
+      return timerOf(prefix + name, ownBuckets.toArray(Duration[]::new), tags)::record;
+    }
+
+    @Override
+    public void counter(String name, DoubleSupplier total, String... tags) {
+      totals.add(total);
+      FunctionCounter.builder(prefix + name, total, DoubleSupplier::getAsDouble)
+          .tags(tags)
+          .register(registry);
     }
 
     @Override
     public void gauge(String name, DoubleSupplier value, String... tags) {
       Gauge.builder(prefix + name, value::getAsDouble).tags(tags).register(registry);
+    }
+
+    @Override
+    public Meters.InfoMetric info(String name, String label, String... tags) {
+      List<String> labels = new ArrayList<>();
+      List<String> values = new ArrayList<>();
+      for (int i = 0; i < tags.length; i += 2) {
+        labels.add(tags[i]);
+        values.add(tags[i + 1]);
+      }
+      labels.add(label);
+      io.prometheus.metrics.core.metrics.Info metric =
+          infos.computeIfAbsent(
+              prefix + name,
+              full ->
+                  io.prometheus.metrics.core.metrics.Info.builder()
+                      .name(full)
+                      .labelNames(labels.toArray(String[]::new))
+                      .register(registry.getPrometheusRegistry()));
+      return new SingleRowInfo(metric, values);
+    }
+  }
+
+  /// An info metric with a single row, which shows the text that was set last.
+  private static final class SingleRowInfo implements Meters.InfoMetric {
+    private final Info metric;
+    private final List<String> values;
+    private String current = "";
+
+    SingleRowInfo(Info metric, List<String> values) {
+      this.metric = metric;
+      this.values = values;
+    }
+
+    @Override
+    public synchronized void set(String text) {
+      metric.remove(row(current));
+      metric.addLabelValues(row(text));
+      current = text;
+    }
+
+    private String[] row(String text) {
+      List<String> row = new ArrayList<>(values);
+      row.add(text);
+      return row.toArray(String[]::new);
     }
   }
 

@@ -12,9 +12,9 @@ public final class PolicyMetrics {
   private static final double[] BUCKETS = {0.0000005, 0.001, 0.01, 0.1, 1.0};
 
   private final Counter validations;
-  private final Histogram validationTime;
+  private final Histogram validationDuration;
   private final Counter mutations;
-  private final Histogram mutationTime;
+  private final Histogram mutationDuration;
 
   PolicyMetrics(PrometheusRegistry registry) {
     String[] validationLabels = {"policy", "policy_binding", "error_type", "enforcement_action"};
@@ -25,7 +25,7 @@ public final class PolicyMetrics {
             "Validation admission policy check total, labeled by policy and further identified by"
                 + " binding and enforcement action taken.",
             validationLabels);
-    validationTime =
+    validationDuration =
         histogram(
             registry,
             "validating",
@@ -40,7 +40,7 @@ public final class PolicyMetrics {
             "Mutation admission policy check total, labeled by policy and further identified by"
                 + " binding.",
             mutationLabels);
-    mutationTime =
+    mutationDuration =
         histogram(
             registry,
             "mutating",
@@ -50,9 +50,9 @@ public final class PolicyMetrics {
   }
 
   private static Counter counter(
-      PrometheusRegistry registry, String sort, String help, String... labels) {
+      PrometheusRegistry registry, String type, String help, String... labels) {
     return Counter.builder()
-        .name("apiserver_" + sort + "_admission_policy_check_total")
+        .name("apiserver_" + type + "_admission_policy_check_total")
         .help(help)
         .labelNames(labels)
         .withoutExemplars()
@@ -60,9 +60,9 @@ public final class PolicyMetrics {
   }
 
   private static Histogram histogram(
-      PrometheusRegistry registry, String sort, String help, String... labels) {
+      PrometheusRegistry registry, String type, String help, String... labels) {
     return Histogram.builder()
-        .name("apiserver_" + sort + "_admission_policy_check_duration_seconds")
+        .name("apiserver_" + type + "_admission_policy_check_duration_seconds")
         .help(help)
         .labelNames(labels)
         .withoutExemplars()
@@ -78,7 +78,7 @@ public final class PolicyMetrics {
   public void observeValidation(
       String policy, String binding, String errorType, String action, Duration duration) {
     validations.labelValues(policy, binding, errorType, action).inc();
-    validationTime
+    validationDuration
         .labelValues(policy, binding, errorType, action)
         .observe(AdmissionMetrics.seconds(duration));
   }
@@ -88,7 +88,7 @@ public final class PolicyMetrics {
   /// @param errorType `no_error` if it succeeded
   public void observeMutation(String policy, String binding, String errorType, Duration duration) {
     mutations.labelValues(policy, binding, errorType).inc();
-    mutationTime
+    mutationDuration
         .labelValues(policy, binding, errorType)
         .observe(AdmissionMetrics.seconds(duration));
   }

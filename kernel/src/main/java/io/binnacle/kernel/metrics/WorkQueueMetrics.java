@@ -1,8 +1,8 @@
 package io.binnacle.kernel.metrics;
 
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.Map;
@@ -22,40 +22,56 @@ public final class WorkQueueMetrics {
   private final Map<String, Boolean> leases = new ConcurrentHashMap<>();
   private final Counter additions;
   private final Counter retries;
-  private final Histogram waits;
-  private final Histogram work;
+  private final HistogramFamily waits =
+      new HistogramFamily(
+          "workqueue_queue_duration_seconds",
+          "How long in seconds an item stays in workqueue before being requested.",
+          BUCKETS,
+          "name");
+  private final HistogramFamily work =
+      new HistogramFamily(
+          "workqueue_work_duration_seconds",
+          "How long in seconds processing an item from workqueue takes.",
+          BUCKETS,
+          "name");
 
   /// The state of a queue.
   ///
   /// @param depth the number of keys that wait for a worker
-  /// @param unfinishedSeconds for how long the workers have had their keys, in sum
-  /// @param longestSeconds for how long the slowest worker has had its key
+  /// @param unfinishedSeconds the total time for which the workers have had their current keys
+  /// @param longestSeconds the longest time for which a worker has had its current key
   public record QueueState(int depth, double unfinishedSeconds, double longestSeconds) {}
 
-  /// Records the events of one queue.
-  public final class Recorder {
-    private final String name;
+  /// Records the events of one queue, whose time series are there from the beginning.
+  public static final class Recorder {
+    private final CounterDataPoint additions;
+    private final CounterDataPoint retries;
+    private final HistogramFamily.Series waits;
+    private final HistogramFamily.Series work;
 
-    private Recorder(String name) {
-      this.name = name;
+    private Recorder(WorkQueueMetrics metrics, String name) {
+      this.additions = metrics.additions.labelValues(name);
+      this.retries = metrics.retries.labelValues(name);
+      this.waits = metrics.waits.series(name);
+      this.work = metrics.work.series(name);
     }
 
     public void countAddition() {
-      additions.labelValues(name).inc();
+      additions.inc();
     }
 
     public void countRetry() {
-      retries.labelValues(name).inc();
+      retries.inc();
     }
 
     /// Records how long a key has waited for a worker.
     public void recordWait(Duration time) {
-      waits.labelValues(name).observe(time.toNanos() / 1e9);
+      waits.observe(time.toNanos() / 1e9);
     }
 
     /// Records how long a worker has had a key.
     public void recordWork(Duration time) {
-      work.labelValues(name).observe(time.toNanos() / 1e9);
+      work.observe(time.toNanos() / 1e9);
     }
   }
 
@@ -65,16 +81,6 @@ public final class WorkQueueMetrics {
     retries =
         counter(
             registry, "workqueue_retries_total", "Total number of retries handled by workqueue");
-    waits =
-        histogram(
-            registry,
-            "workqueue_queue_duration_seconds",
-            "How long in seconds an item stays in workqueue before being requested.");
-    work =
-        histogram(
-            registry,
-            "workqueue_work_duration_seconds",
-            "How long in seconds processing an item from workqueue takes.");
     gauge(registry, "workqueue_depth", "Current depth of workqueue", QueueState::depth);
     gauge(
         registry,
@@ -106,17 +112,6 @@ public final class WorkQueueMetrics {
         .register(registry);
   }
 
-  private static Histogram histogram(PrometheusRegistry registry, String name, String help) {
-    return Histogram.builder()
-        .name(name)
-        .help(help)
-        .labelNames("name")
-        .withoutExemplars()
-        .classicOnly()
-        .classicUpperBounds(BUCKETS)
-        .register(registry);
-  }
-
   private void gauge(
       PrometheusRegistry registry, String name, String help, ToDoubleFunction<QueueState> value) {
     GaugeWithCallback.builder()
@@ -134,7 +129,7 @@ public final class WorkQueueMetrics {
   ///
   /// @param name the name of the controller
   public Recorder recorder(String name) {
-    return new Recorder(name);
+    return new Recorder(this, name);
   }
 
   /// Shows the state of a queue until [#unregister].
@@ -149,5 +144,11 @@ public final class WorkQueueMetrics {
   /// Sets whether this server holds a Lease of controllers.
   public void setHeld(String lease, boolean isHeld) {
     leases.put(lease, isHeld);
+  }
+
+  /// Writes the histograms, which are not in the registry.
+  void write(ScrapeOutput out) {
+    waits.write(out);
+    work.write(out);
   }
 }

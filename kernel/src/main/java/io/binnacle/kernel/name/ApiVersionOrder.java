@@ -16,17 +16,17 @@ public final class ApiVersionOrder {
 
   private ApiVersionOrder() {}
 
-  private static int compare(String one, String other) {
-    if (one.equals(other)) {
+  private static int compare(String left, String right) {
+    if (left.equals(right)) {
       return 0;
     }
-    Matcher first = VERSION.matcher(one);
-    Matcher second = VERSION.matcher(other);
+    Matcher first = VERSION.matcher(left);
+    Matcher second = VERSION.matcher(right);
     boolean firstFits = first.matches();
     boolean secondFits = second.matches();
     if (!firstFits || !secondFits) {
       return firstFits == secondFits
-          ? other.compareTo(one)
+          ? right.compareTo(left)
           : Boolean.compare(firstFits, secondFits);
     }
     int stability = Integer.compare(stability(first), stability(second));

@@ -49,10 +49,10 @@ public final class NameRules {
 
   /// Validates a DNS label (RFC 1123).
   public static List<String> dnsLabel(String name) {
-    List<String> faults = new ArrayList<>();
-    checkLength(name, LONGEST_DNS_LABEL, "", CHARACTERS, faults);
+    List<String> errors = new ArrayList<>();
+    checkLength(name, LONGEST_DNS_LABEL, "", CHARACTERS, errors);
     if (!DNS_LABEL_PATTERN.matcher(name).matches()) {
-      faults.add(
+      errors.add(
           SUBDOMAIN_PATTERN.matcher(name).matches()
               ? "must not contain dots"
               : ruleMessage(
@@ -62,7 +62,7 @@ public final class NameRules {
                   "my-name",
                   "123-abc"));
     }
-    return faults;
+    return errors;
   }
 
   /// Validates a DNS subdomain (RFC 1123).
@@ -76,25 +76,25 @@ public final class NameRules {
   }
 
   private static List<String> subdomain(String name, String unit) {
-    List<String> faults = new ArrayList<>();
-    checkLength(name, LONGEST_SUBDOMAIN, "", unit, faults);
+    List<String> errors = new ArrayList<>();
+    checkLength(name, LONGEST_SUBDOMAIN, "", unit, errors);
     if (!SUBDOMAIN_PATTERN.matcher(name).matches()) {
-      faults.add(
+      errors.add(
           ruleMessage(
               "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters,"
                   + " '-' or '.', and must start and end with an alphanumeric character",
               SUBDOMAIN,
               "example.com"));
     }
-    return faults;
+    return errors;
   }
 
   /// Validates a DNS label (RFC 1035), which begins with a letter.
   public static List<String> dns1035Label(String name) {
-    List<String> faults = new ArrayList<>();
-    checkLength(name, LONGEST_DNS_LABEL, "", CHARACTERS, faults);
+    List<String> errors = new ArrayList<>();
+    checkLength(name, LONGEST_DNS_LABEL, "", CHARACTERS, errors);
     if (!DNS_1035_PATTERN.matcher(name).matches()) {
-      faults.add(
+      errors.add(
           ruleMessage(
               "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start"
                   + " with an alphabetic character, and end with an alphanumeric character",
@@ -102,7 +102,7 @@ public final class NameRules {
               "my-name",
               "abc-123"));
     }
-    return faults;
+    return errors;
   }
 
   /// Validates a name that only has to be usable as one segment of a URL path.
@@ -114,19 +114,19 @@ public final class NameRules {
 
   /// Validates the beginning of a path segment, for `generateName`.
   public static List<String> pathSegmentPrefix(String name) {
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (String illegal : List.of("/", "%")) {
       if (name.contains(illegal)) {
-        faults.add("may not contain '" + illegal + "'");
+        errors.add("may not contain '" + illegal + "'");
       }
     }
-    return faults;
+    return errors;
   }
 
   /// Validates a label key: a name, optionally after a DNS subdomain and a slash. Annotation keys
   /// and finalizers have the same form.
   public static List<String> labelKey(String key) {
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     String[] parts = key.split("/", -1);
     if (parts.length > 2) {
       return List.of(
@@ -136,21 +136,21 @@ public final class NameRules {
     }
     if (parts.length == 2) {
       if (parts[0].isEmpty()) {
-        faults.add("prefix part must be non-empty");
+        errors.add("prefix part must be non-empty");
       } else {
-        subdomain(parts[0], BYTES).forEach(fault -> faults.add("prefix part " + fault));
+        subdomain(parts[0], BYTES).forEach(error -> errors.add("prefix part " + error));
       }
     }
     String name = parts[parts.length - 1];
     if (name.isEmpty()) {
-      faults.add("name part must be non-empty");
+      errors.add("name part must be non-empty");
     } else {
-      checkLength(name, LONGEST_LABEL_PART, "name part ", BYTES, faults);
+      checkLength(name, LONGEST_LABEL_PART, "name part ", BYTES, errors);
     }
     if (!NAME_PART_PATTERN.matcher(name).matches()) {
-      faults.add("name part " + namePartMessage());
+      errors.add("name part " + namePartMessage());
     }
-    return faults;
+    return errors;
   }
 
   private static String namePartMessage() {
@@ -158,10 +158,10 @@ public final class NameRules {
   }
 
   public static List<String> labelValue(String value) {
-    List<String> faults = new ArrayList<>();
-    checkLength(value, LONGEST_LABEL_PART, "", BYTES, faults);
+    List<String> errors = new ArrayList<>();
+    checkLength(value, LONGEST_LABEL_PART, "", BYTES, errors);
     if (!value.isEmpty() && !NAME_PART_PATTERN.matcher(value).matches()) {
-      faults.add(
+      errors.add(
           ruleMessage(
               "a valid label must be an empty string or consist of alphanumeric characters, '-',"
                   + " '_' or '.', and must start and end with an alphanumeric character",
@@ -170,13 +170,13 @@ public final class NameRules {
               "my_value",
               "12345"));
     }
-    return faults;
+    return errors;
   }
 
   private static void checkLength(
-      String name, int longest, String part, String unit, List<String> faults) {
+      String name, int longest, String part, String unit, List<String> errors) {
     if (bytes(name) > longest) {
-      faults.add(part + "must be no more than " + longest + unit);
+      errors.add(part + "must be no more than " + longest + unit);
     }
   }
 

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The conditions of a terminating namespace, with the reasons and messages of
-/// kube-controller-manager. `NamespaceContentRemaining` counts more objects than upstream's: also
-/// those that could not be deleted, and the pods while the other objects wait until all pods are
-/// gone. Pure.
+/// kube-controller-manager. Unlike upstream's, `NamespaceContentRemaining` also counts objects that
+/// could not be deleted, and pods as long as the deletion of the other objects waits for them.
+/// Pure.
 final class NamespaceConditions {
   private NamespaceConditions() {}
 
   private record Condition(String type, boolean isTrue, String reason, String message) {}
 
   /// Whether two states of a namespace's content lead to the same conditions.
-  static boolean areEqual(NamespaceContent left, NamespaceContent right) {
+  static boolean haveSameConditions(NamespaceContent left, NamespaceContent right) {
     return conditions(left).equals(conditions(right));
   }
 
@@ -30,38 +30,38 @@ final class NamespaceConditions {
     for (Condition condition : conditions(content)) {
       int index = indexOf(conditions, condition.type());
       if (index < 0) {
-        conditions.add(value(condition, now.toString()));
+        conditions.add(toValue(condition, now.toString()));
       } else if (conditions.get(index) instanceof ObjectValue old && differs(old, condition)) {
         boolean transitioned = !old.text("status").equals(Optional.of(status(condition)));
         String since = transitioned ? now.toString() : old.text("lastTransitionTime").orElse("");
-        conditions.set(index, value(condition, since));
+        conditions.set(index, toValue(condition, since));
       }
     }
-    ListValue all = new ListValue(conditions);
-    return all.equals(new ListValue(namespace.items("status", "conditions")))
+    ListValue updated = new ListValue(conditions);
+    return updated.equals(new ListValue(namespace.items("status", "conditions")))
         ? namespace
-        : namespace.withAt(all, "status", "conditions");
+        : namespace.withAt(updated, "status", "conditions");
   }
 
-  /// The conditions in the order in which they are written. Parsing cannot fail here.
+  /// The conditions in the order in which they are written. All group versions can be parsed here.
   private static List<Condition> conditions(NamespaceContent content) {
     List<String> failures = content.failures();
     return List.of(
-        discovery(content.staleVersions()),
+        discoveryCondition(content.staleVersions()),
         new Condition(
             "NamespaceDeletionGroupVersionParsingFailure",
-            false,
+            /* isTrue= */ false,
             "ParsedGroupVersions",
             "All legacy kube types successfully parsed"),
         failures.isEmpty()
             ? new Condition(
                 "NamespaceDeletionContentFailure",
-                false,
+                /* isTrue= */ false,
                 "ContentDeleted",
                 "All content successfully deleted, may be waiting on finalization")
             : new Condition(
                 "NamespaceDeletionContentFailure",
-                true,
+                /* isTrue= */ true,
                 "ContentDeletionFailed",
                 "Failed to delete all resource types, "
                     + failures.size()
@@ -70,38 +70,38 @@ final class NamespaceConditions {
         content.byResource().isEmpty()
             ? new Condition(
                 "NamespaceContentRemaining",
-                false,
+                /* isTrue= */ false,
                 "ContentRemoved",
                 "All content successfully removed")
             : new Condition(
                 "NamespaceContentRemaining",
-                true,
+                /* isTrue= */ true,
                 "SomeResourcesRemain",
                 "Some resources are remaining: " + describeCounts(byName(content), " has ")),
         content.byFinalizer().isEmpty()
             ? new Condition(
                 "NamespaceFinalizersRemaining",
-                false,
+                /* isTrue= */ false,
                 "ContentHasNoFinalizers",
                 "All content-preserving finalizers finished")
             : new Condition(
                 "NamespaceFinalizersRemaining",
-                true,
+                /* isTrue= */ true,
                 "SomeFinalizersRemain",
                 "Some content in the namespace has finalizers remaining: "
                     + describeCounts(content.byFinalizer(), " in ")));
   }
 
-  private static Condition discovery(List<String> staleVersions) {
+  private static Condition discoveryCondition(List<String> staleVersions) {
     return staleVersions.isEmpty()
         ? new Condition(
             "NamespaceDeletionDiscoveryFailure",
-            false,
+            /* isTrue= */ false,
             "ResourcesDiscovered",
             "All resources successfully discovered")
         : new Condition(
             "NamespaceDeletionDiscoveryFailure",
-            true,
+            /* isTrue= */ true,
             "DiscoveryFailed",
             "Discovery failed for some groups, "
                 + staleVersions.size()
@@ -146,7 +146,7 @@ final class NamespaceConditions {
     return condition.isTrue() ? "True" : "False";
   }
 
-  private static ObjectValue value(Condition condition, String since) {
+  private static ObjectValue toValue(Condition condition, String since) {
     return ObjectValue.builder()
         .put("type", condition.type())
         .put("status", status(condition))

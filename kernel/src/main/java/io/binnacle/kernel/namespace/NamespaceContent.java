@@ -28,7 +28,8 @@ record NamespaceContent(
     boolean isPartlyRemote,
     long estimateSeconds) {
   static final NamespaceContent NONE =
-      new NamespaceContent(Map.of(), Map.of(), List.of(), List.of(), false, 0);
+      new NamespaceContent(
+          Map.of(), Map.of(), List.of(), List.of(), /* isPartlyRemote= */ false, 0);
 
   /// The estimate for objects with finalizers.
   private static final long FINALIZER_SECONDS = 15;
@@ -108,7 +109,7 @@ record NamespaceContent(
     }
 
     /// Adds the remaining objects of other servers.
-    void add(RemoteObjects.Remaining remaining) {
+    void add(RemoteObjectDeleter.Remaining remaining) {
       remaining.objects().forEach((resource, objects) -> add(resource, objects, ""));
       failures.addAll(remaining.failures());
       staleVersions.addAll(remaining.staleVersions());

@@ -12,9 +12,9 @@ import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.registry.Watcher.Batch;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,52 +56,55 @@ public final class NamespaceController {
   private final NamespacedResourcesDeleter deleter;
   private final BooleanSupplier isLeader;
   private final TaskScope threads;
+  private final ServerTime time;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
   /// The uids of the namespaces for which a thread is running.
   private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
 
-  /// @param remoteObjects the objects that other servers have
+  /// @param remoteDeleter deletes the objects that other servers have
   /// @param isLeader whether this server is the leader: only the leader deletes objects
   /// @param threads runs tasks for namespaces and for the objects in them
   public NamespaceController(
       Supplier<ResourceCatalog> catalog,
       ObjectStore store,
       OperationDispatcher operations,
-      RemoteObjects remoteObjects,
+      RemoteObjectDeleter remoteDeleter,
       BooleanSupplier isLeader,
       TaskScope threads,
-      Clock clock) {
+      ServerTime time) {
     this.catalog = catalog;
     this.store = store;
     this.deleter =
-        new NamespacedResourcesDeleter(catalog, store, operations, remoteObjects, threads, clock);
+        new NamespacedResourcesDeleter(
+            catalog, store, operations, remoteDeleter, threads, time.clock());
     this.isLeader = isLeader;
     this.threads = threads;
+    this.time = time;
   }
 
   /// Runs until interrupted.
   public void run() throws InterruptedException {
     threads.run(
-        start -> {
+        starter -> {
           while (true) {
-            watchNamespaces(start);
+            watchNamespaces(starter);
           }
         });
   }
 
-  private void watchNamespaces(Consumer<Runnable> start) throws InterruptedException {
+  private void watchNamespaces(TaskScope.TaskStarter starter) throws InterruptedException {
     try (Watcher watcher = watch()) {
       Batch batch;
       do {
         batch = watcher.poll(1, TimeUnit.SECONDS);
-        batch.events().forEach(event -> startIfTerminating(event, start));
+        batch.events().forEach(event -> startIfTerminating(event, starter));
       } while (!batch.ended());
     } catch (ApiException failed) {
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("cause", failed.getMessage())
           .log("cannot watch namespaces");
-      Thread.sleep(PAUSE_AFTER_FAILURE);
+      time.pause(PAUSE_AFTER_FAILURE);
     }
   }
 
@@ -120,19 +122,19 @@ public final class NamespaceController {
         Deadline.usual());
   }
 
-  private void startIfTerminating(WatchEvent event, Consumer<Runnable> start) {
+  private void startIfTerminating(WatchEvent event, TaskScope.TaskStarter starter) {
     ObjectValue namespace = event.object().value();
     String uid = NamespacedResourcesDeleter.uid(namespace);
     if (event.type() != WatchEvent.Type.DELETED
         && NamespacedResourcesDeleter.isTerminating(namespace)
         && inProgress.add(uid)) {
-      start.accept(() -> process(event.object().key().name(), uid));
+      starter.start(() -> process(event.object().key().name(), uid));
     }
   }
 
   private void process(String name, String uid) {
     try {
-      Thread.sleep(START_DELAY);
+      time.pause(START_DELAY);
       deleteUntilGone(name, uid);
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
@@ -150,12 +152,12 @@ public final class NamespaceController {
         // Another leader may overwrite the namespace's conditions in the meantime: report them
         // again.
         reported = Optional.empty();
-        Thread.sleep(POLL_INTERVAL);
+        time.pause(POLL_INTERVAL);
         continue;
       }
       Optional<NamespaceContent> content = tryDelete(name, uid, reported);
       if (content.isEmpty()) {
-        Thread.sleep(PAUSE_AFTER_FAILURE);
+        time.pause(PAUSE_AFTER_FAILURE);
         continue;
       }
       failures = content.get().hasFailures() ? failures + 1 : 0;
@@ -193,10 +195,10 @@ public final class NamespaceController {
   private void await(String name, NamespaceContent content, Duration longest)
       throws InterruptedException {
     long end = System.nanoTime() + longest.toNanos();
-    long left = longest.toNanos();
-    while (left > 0 && deleter.hasRemaining(name, content)) {
-      Thread.sleep(Duration.ofNanos(Math.min(left, POLL_INTERVAL.toNanos())));
-      left = end - System.nanoTime();
+    long remaining = longest.toNanos();
+    while (remaining > 0 && deleter.hasRemaining(name, content)) {
+      time.pause(Duration.ofNanos(Math.min(remaining, POLL_INTERVAL.toNanos())));
+      remaining = end - System.nanoTime();
     }
   }
 }

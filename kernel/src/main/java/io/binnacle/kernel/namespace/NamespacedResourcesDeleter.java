@@ -58,7 +58,7 @@ final class NamespacedResourcesDeleter {
   private final Supplier<ResourceCatalog> catalog;
   private final ObjectStore store;
   private final OperationDispatcher operations;
-  private final RemoteObjects remoteObjects;
+  private final RemoteObjectDeleter remoteDeleter;
   private final ParallelDeleter deleter;
   private final Clock clock;
 
@@ -66,13 +66,13 @@ final class NamespacedResourcesDeleter {
       Supplier<ResourceCatalog> catalog,
       ObjectStore store,
       OperationDispatcher operations,
-      RemoteObjects remoteObjects,
+      RemoteObjectDeleter remoteDeleter,
       TaskScope threads,
       Clock clock) {
     this.catalog = catalog;
     this.store = store;
     this.operations = operations;
-    this.remoteObjects = remoteObjects;
+    this.remoteDeleter = remoteDeleter;
     this.deleter = new ParallelDeleter(operations, threads, USER);
     this.clock = clock;
   }
@@ -92,9 +92,9 @@ final class NamespacedResourcesDeleter {
 
   /// Tries once to delete all objects. Reports in the namespace's conditions which objects remain.
   ///
-  /// @param reported the content that was last reported, which is not written again: another
-  ///   controller may write the conditions with other messages, and the two would overwrite each
-  ///   other forever
+  /// @param reported the content that was last reported. It is not reported again, since another
+  ///   controller may write the same conditions with other messages, and the two would overwrite
+  ///   each other forever
   /// @return what remains; [NamespaceContent#NONE] when the namespace is no longer terminating
   NamespaceContent delete(String name, String uid, Optional<NamespaceContent> reported)
       throws InterruptedException {
@@ -103,25 +103,26 @@ final class NamespacedResourcesDeleter {
     if (namespace.isEmpty()) {
       return NamespaceContent.NONE;
     }
-    List<ResourceDefinition> all = resources();
-    List<ResourceDefinition> pods = all.stream().filter(r -> r.address().equals(PODS)).toList();
+    List<ResourceDefinition> resources = resources();
+    List<ResourceDefinition> pods =
+        resources.stream().filter(r -> r.address().equals(PODS)).toList();
     NamespaceContent.Counter remaining =
         new NamespaceContent.Counter(namespace.get(), clock.instant());
     deleteObjects(namespace.get(), pods, remaining);
     if (remaining.content().isEmpty()) {
-      deleteObjects(namespace.get(), all, remaining);
+      deleteObjects(namespace.get(), resources, remaining);
       if (isTerminating(name, uid)) {
-        remaining.add(remoteObjects.delete(name, USER));
+        remaining.add(remoteDeleter.delete(name, USER));
       }
     }
-    NamespaceContent found = remaining.content();
-    if (reported.isEmpty() || !NamespaceConditions.areEqual(reported.get(), found)) {
-      report(name, uid, found);
+    NamespaceContent content = remaining.content();
+    if (reported.isEmpty() || !NamespaceConditions.haveSameConditions(reported.get(), content)) {
+      report(name, uid, content);
     }
-    if (found.isEmpty()) {
+    if (content.isEmpty()) {
       write(name, uid, "finalize", NamespacedResourcesDeleter::withoutFinalizer);
     }
-    return found;
+    return content;
   }
 
   private void report(String name, String uid, NamespaceContent content) {

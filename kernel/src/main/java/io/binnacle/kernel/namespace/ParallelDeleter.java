@@ -36,23 +36,23 @@ public final class ParallelDeleter {
     this.user = user;
   }
 
-  /// Deletes exactly these objects: not others that have got their names meanwhile.
+  /// Deletes these objects, but not others that were created with the same names in the meantime.
   ///
   /// @return why some of the objects were not deleted; empty when all were
   public String delete(GroupVersionResource resource, List<ObjectValue> objects)
       throws InterruptedException {
     AtomicReference<String> failure = new AtomicReference<>("");
     threads.run(
-        start -> {
+        starter -> {
           for (ObjectValue object : objects) {
             deletions.acquire();
-            // What rejected one deletion, such as a webhook, would reject the others too, and may
-            // be slow.
+            // The cause of a failure, such as a webhook, would make the other deletions fail too,
+            // and may be slow.
             if (!failure.get().isEmpty()) {
               deletions.release();
               return;
             }
-            start.accept(
+            starter.start(
                 () -> {
                   try {
                     delete(resource, object);
@@ -68,8 +68,8 @@ public final class ParallelDeleter {
   }
 
   private void delete(GroupVersionResource resource, ObjectValue object) {
-    // Some kinds orphan their dependents by default: the object would then stay until a garbage
-    // collector has released its dependents, which are deleted as well.
+    // Some kinds orphan their dependents by default, and the object would then wait for the garbage
+    // collector. There is no need for that, since the dependents are in the namespace too.
     ObjectValue options =
         ObjectValue.builder()
             .put("propagationPolicy", "Background")

@@ -1,15 +1,19 @@
 package io.binnacle.kernel.namespace;
 
-import java.util.function.Consumer;
-
 /// Runs tasks on threads of their own, all of which end before [#run] returns.
 @FunctionalInterface
 public interface TaskScope {
+  /// Starts tasks that end with the scope.
+  @FunctionalInterface
+  interface TaskStarter {
+    /// Starts a task on a thread of its own.
+    void start(Runnable task);
+  }
+
   /// Work that starts tasks, which run in parallel.
   @FunctionalInterface
   interface Work {
-    /// @param start starts a task
-    void run(Consumer<Runnable> start) throws InterruptedException;
+    void run(TaskStarter starter) throws InterruptedException;
   }
 
   /// Runs the work, and returns when it and all its tasks have ended. When the work is interrupted,

@@ -1,8 +1,10 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
+import io.binnacle.spi.model.Status;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ final class ActiveWatchBody implements WatchBody {
       new Watcher.Batch(
           List.of(),
           /* revision= */ 0,
-          /* more= */ false,
+          /* hasMore= */ false,
           /* ended= */ false,
           /* failure= */ Optional.empty());
 
@@ -107,7 +109,7 @@ final class ActiveWatchBody implements WatchBody {
       frames.add(encoder.endOfInitialEvents(polled.revision()));
     }
     // Events may have come since the last poll, and the listener was already called for them.
-    if (polled.more() || !(polledNow || polled.ended())) {
+    if (polled.hasMore() || !(polledNow || polled.ended())) {
       return new Batch(frames, Next.MORE);
     }
     if (polled.ended()) {
@@ -144,6 +146,11 @@ final class ActiveWatchBody implements WatchBody {
       scheduledCall = due;
       watcher.callListenerAfter(due - now);
     }
+  }
+
+  @Override
+  public void fail(Status why) {
+    watcher.fail(new ApiException(why));
   }
 
   @Override

@@ -47,6 +47,7 @@ final class ApplyOperation {
 
   Response execute(RequestTarget target, OutputFormat format, byte[] body) {
     WriteOptions options = WriteOptions.ofApply(target.request().query());
+    target.request().audit().patched(body);
     ObjectView view = target.view();
     String subresource = target.request().subresource();
     String qualifiedSubresource =

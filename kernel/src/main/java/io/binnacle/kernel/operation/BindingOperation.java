@@ -76,8 +76,8 @@ final class BindingOperation implements Operation {
     }
     if (!errors.isEmpty()) {
       // Upstream returns these errors with status 500, not 422.
-      String all = errors.size() == 1 ? errors.getFirst().toString() : errors.toString();
-      throw ApiErrors.withoutReason(all);
+      String message = errors.size() == 1 ? errors.getFirst().toString() : errors.toString();
+      throw ApiErrors.withoutReason(message);
     }
   }
 
@@ -111,11 +111,11 @@ final class BindingOperation implements Operation {
   private static void checkIdentity(ResourceDefinition pods, ObjectValue pod, ObjectValue binding) {
     ObjectKey key = new ObjectKey(Metadata.text(pod, "namespace"), Metadata.name(pod));
     for (String field : List.of("uid", "resourceVersion")) {
-      String wanted = Metadata.text(binding, field);
-      String found = Metadata.text(pod, field);
-      if (!wanted.isEmpty() && !wanted.equals(found)) {
+      String expected = Metadata.text(binding, field);
+      String actual = Metadata.text(pod, field);
+      if (!expected.isEmpty() && !expected.equals(actual)) {
         String what = field.equals("uid") ? "UID" : "ResourceVersion";
-        throw PreconditionErrors.failed(pods, key, what, wanted, found);
+        throw PreconditionErrors.failed(pods, key, what, expected, actual);
       }
     }
   }
@@ -125,12 +125,12 @@ final class BindingOperation implements Operation {
   }
 
   private static ObjectValue mergeMetadata(ObjectValue pod, ObjectValue binding, String field) {
-    ObjectValue more = binding.object("metadata", field).orElse(ObjectValue.empty());
-    if (more.isEmpty()) {
+    ObjectValue added = binding.object("metadata", field).orElse(ObjectValue.empty());
+    if (added.isEmpty()) {
       return pod;
     }
     ObjectValue existing = pod.object("metadata", field).orElse(ObjectValue.empty());
-    ObjectValue merged = ObjectValue.builder().putAll(existing).putAll(more).build();
+    ObjectValue merged = ObjectValue.builder().putAll(existing).putAll(added).build();
     return pod.withAt(merged, "metadata", field);
   }
 

@@ -66,7 +66,7 @@ public record CollectionOptions(
     return sendInitialEvents.orElse(watch && namesNoRevision());
   }
 
-  /// Whether the client names no revision: `0` stands for any.
+  /// Whether the resourceVersion is missing or `0`, which stands for any revision.
   private boolean namesNoRevision() {
     return resourceVersion.isEmpty() || resourceVersion.equals("0");
   }

@@ -5,6 +5,7 @@ import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -39,7 +40,7 @@ record ConnectSteps(
         .get(
             catalog.get().find(resource).orElseThrow(ApiErrors::resourceNotServed),
             key,
-            ResourceVersionParser.NEWEST,
+            ResourceVersions.NEWEST,
             target.request().deadline())
         .orElseThrow(() -> ApiErrors.notFound(target.definition().address(), key.name()))
         .value();

@@ -20,16 +20,16 @@ final class ContainerSelection {
     if (name.isEmpty() && main.size() == 1) {
       return main.getFirst();
     }
-    List<String> all = new ArrayList<>(names(pod, "initContainers"));
-    all.addAll(main);
-    all.addAll(names(pod, "ephemeralContainers"));
+    List<String> candidates = new ArrayList<>(names(pod, "initContainers"));
+    candidates.addAll(main);
+    candidates.addAll(names(pod, "ephemeralContainers"));
     if (name.isEmpty()) {
       throw ApiErrors.badRequest(
           "a container name must be specified for pod "
               + Metadata.name(pod)
-              + (main.isEmpty() ? "" : ", choose one of: [" + String.join(" ", all) + "]"));
+              + (main.isEmpty() ? "" : ", choose one of: [" + String.join(" ", candidates) + "]"));
     }
-    if (!all.contains(name)) {
+    if (!candidates.contains(name)) {
       throw ApiErrors.badRequest(
           "container " + name + " is not valid for pod " + Metadata.name(pod));
     }

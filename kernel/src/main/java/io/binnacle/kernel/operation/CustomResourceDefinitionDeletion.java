@@ -1,6 +1,5 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
@@ -9,7 +8,6 @@ import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Decides what the first deletion of a CustomResourceDefinition does: the definition becomes
 /// Terminating and gets a finalizer, so that it stays until its objects are deleted. Pure.
@@ -28,9 +26,7 @@ final class CustomResourceDefinitionDeletion {
 
   static DeletionPlan plan(
       ObjectValue definition, GroupVersionResource resource, DeleteOptions options, Instant now) {
-    checkPrecondition(definition, resource, "UID", options.uid(), Metadata.uid(definition));
-    String version = Metadata.text(definition, "resourceVersion");
-    checkPrecondition(definition, resource, "ResourceVersion", options.resourceVersion(), version);
+    PreconditionErrors.throwIfUnmet(definition, resource, options);
     List<String> finalizers = new ArrayList<>(Metadata.finalizers(definition));
     if (!finalizers.contains(FINALIZER)) {
       finalizers.add(FINALIZER);
@@ -55,19 +51,5 @@ final class CustomResourceDefinitionDeletion {
         Metadata.withFinalizers(definition, finalizers)
             .withAt(Value.of(now.toString()), "metadata", "deletionTimestamp")
             .withAt(new ListValue(conditions), "status", "conditions"));
-  }
-
-  private static void checkPrecondition(
-      ObjectValue definition,
-      GroupVersionResource resource,
-      String what,
-      Optional<String> wanted,
-      String found) {
-    if (wanted.isPresent() && !wanted.get().equals(found)) {
-      throw ApiErrors.conflict(
-          resource,
-          Metadata.name(definition),
-          PreconditionErrors.difference(what, wanted.get(), found));
-    }
   }
 }

@@ -39,7 +39,7 @@ record DeleteOptions(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        false);
+        /* dryRun= */ false);
   }
 
   /// The options in the query, which are used when there is no body.
@@ -135,7 +135,12 @@ record DeleteOptions(
 
   DeleteOptions withDryRun() {
     return new DeleteOptions(
-        gracePeriodSeconds, uid, resourceVersion, orphanDependents, propagationPolicy, true);
+        gracePeriodSeconds,
+        uid,
+        resourceVersion,
+        orphanDependents,
+        propagationPolicy,
+        /* dryRun= */ true);
   }
 
   DeleteOptions withResourceVersion(String expected) {

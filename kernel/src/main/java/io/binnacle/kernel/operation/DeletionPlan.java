@@ -95,9 +95,9 @@ sealed interface DeletionPlan {
     return new GracePeriod.Changed(withDeletionTime(object, deletionTime, seconds), seconds);
   }
 
-  private static ObjectValue withDeletionTime(ObjectValue object, Instant when, long seconds) {
+  private static ObjectValue withDeletionTime(ObjectValue object, Instant time, long seconds) {
     return object
-        .withAt(Value.of(when.toString()), "metadata", "deletionTimestamp")
+        .withAt(Value.of(time.toString()), "metadata", "deletionTimestamp")
         .withAt(NumberValue.of(seconds), "metadata", "deletionGracePeriodSeconds");
   }
 

@@ -7,6 +7,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -110,10 +111,7 @@ final class EvictionOperation implements Operation {
   private ObjectValue readPod(RequestTarget target) {
     return store
         .get(
-            target.definition(),
-            target.key(),
-            ResourceVersionParser.NEWEST,
-            target.request().deadline())
+            target.definition(), target.key(), ResourceVersions.NEWEST, target.request().deadline())
         .map(ObjectVersion::value)
         .orElseThrow(() -> ApiErrors.notFound(target.definition().address(), target.key().name()));
   }

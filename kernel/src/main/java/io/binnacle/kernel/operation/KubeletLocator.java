@@ -38,16 +38,18 @@ record KubeletLocator(ConnectSteps steps, List<String> addressTypes) {
         }
       }
     }
-    StringJoiner known = new StringJoiner(" ", "[", "]");
+    StringJoiner knownAddresses = new StringJoiner(" ", "[", "]");
     for (Value address : addresses) {
       if (address instanceof ObjectValue entry) {
-        known.add(
+        knownAddresses.add(
             "{" + entry.text("type").orElse("") + " " + entry.text("address").orElse("") + "}");
       }
     }
     // Upstream returns 500 without a reason here; 503 tells clients that they may retry.
     throw new ApiException(
         Status.failure(
-            503, "ServiceUnavailable", "no preferred addresses found; known addresses: " + known));
+            503,
+            "ServiceUnavailable",
+            "no preferred addresses found; known addresses: " + knownAddresses));
   }
 }

@@ -24,7 +24,7 @@ final class ListOperation implements Operation {
           + " results in an inconsistent list - objects that were created, modified, or deleted"
           + " between the time the first chunk was returned and now may show up in the list.";
 
-  /// In place of the last key of the previous page.
+  /// Stands for the last key of the previous page where there is no such page.
   private static final String NO_PREVIOUS_PAGE = "";
 
   private final ObjectStore store;
@@ -46,7 +46,9 @@ final class ListOperation implements Operation {
       return watch.execute(target);
     }
     SelectionPredicate selection = SelectionPredicate.of(target, options);
-    return rendering.list(target, format, page(target, options, selection));
+    Page page = page(target, options, selection);
+    store.recordList(target.definition(), page.examined(), page.objects().size());
+    return rendering.list(target, format, page);
   }
 
   /// A page of a list.
@@ -55,8 +57,13 @@ final class ListOperation implements Operation {
   /// @param objects the objects
   /// @param continueToken the `continue` token; empty for the last page
   /// @param remaining the number of objects on further pages, if known
+  /// @param examined the number of objects that the selectors were applied to
   record Page(
-      long revision, List<ObjectVersion> objects, String continueToken, OptionalLong remaining) {}
+      long revision,
+      List<ObjectVersion> objects,
+      String continueToken,
+      OptionalLong remaining,
+      int examined) {}
 
   Page page(RequestTarget target, CollectionOptions options, SelectionPredicate selection) {
     String namespace = target.key().namespace();
@@ -91,10 +98,10 @@ final class ListOperation implements Operation {
   /// Returns the maximum number of objects; 0 for no maximum. Upstream's watch cache ignores
   /// `limit` for resourceVersion `0`, except for Events, which it does not cache.
   private static long limit(RequestTarget target, CollectionOptions options) {
-    boolean all =
+    boolean ignoresLimit =
         options.resourceVersion().equals("0")
             && !target.definition().address().resource().equals("events");
-    return all ? 0 : options.limit();
+    return ignoresLimit ? 0 : options.limit();
   }
 
   /// Returns the state at the revision of the first page. If that revision is compacted, the error
@@ -117,7 +124,7 @@ final class ListOperation implements Operation {
   private static Page pageOfOne(
       ResourceSnapshot snapshot, ObjectKey onlyKey, SelectionPredicate selection) {
     List<ObjectVersion> objects = snapshot.get(onlyKey).filter(selection).stream().toList();
-    return new Page(snapshot.revision(), objects, "", OptionalLong.empty());
+    return new Page(snapshot.revision(), objects, "", OptionalLong.empty(), 1);
   }
 
   /// @param after the last key of the previous page
@@ -129,15 +136,17 @@ final class ListOperation implements Operation {
       long limit,
       SelectionPredicate selection) {
     List<ObjectVersion> objects = new ArrayList<>();
-    Iterator<ObjectVersion> all = snapshot.after(namespace, after).iterator();
-    while (all.hasNext() && (limit <= 0 || objects.size() < limit)) {
-      ObjectVersion object = all.next();
+    int examined = 0;
+    Iterator<ObjectVersion> remainingObjects = snapshot.after(namespace, after).iterator();
+    while (remainingObjects.hasNext() && (limit <= 0 || objects.size() < limit)) {
+      ObjectVersion object = remainingObjects.next();
+      examined++;
       if (selection.test(object)) {
         objects.add(object);
       }
     }
-    if (!all.hasNext() || objects.isEmpty()) {
-      return new Page(snapshot.revision(), objects, "", OptionalLong.empty());
+    if (!remainingObjects.hasNext() || objects.isEmpty()) {
+      return new Page(snapshot.revision(), objects, "", OptionalLong.empty(), examined);
     }
     ObjectKey last = objects.getLast().key();
     String relative = namespace.isEmpty() ? last.toString() : last.name();
@@ -149,6 +158,7 @@ final class ListOperation implements Operation {
         snapshot.revision(),
         objects,
         ContinueToken.after(snapshot.revision(), relative).encode(),
-        remaining);
+        remaining,
+        examined);
   }
 }

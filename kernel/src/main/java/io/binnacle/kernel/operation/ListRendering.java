@@ -3,6 +3,8 @@ package io.binnacle.kernel.operation;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.exchange.AuditObject;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.ListOperation.Page;
 import io.binnacle.kernel.operation.OutputFormat.Encoding;
@@ -16,10 +18,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes lists by concatenating the encoded objects, which are shared by all responses.
-/// Thread-safe.
+/// Writes the page of a list in the negotiated format, from encodings of the objects that responses
+/// share. Thread-safe.
 final class ListRendering {
   private static final byte[] COMMA = {','};
+  private static final byte[] NEWLINE = {'\n'};
   private static final byte[] END = "]}\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Rendering rendering;
@@ -46,8 +49,20 @@ final class ListRendering {
         items.add(
             metadataOnly ? protobuf.metadata(target, object) : protobuf.message(target, object));
       }
-      return protobuf.list(kind, metadata(page), items);
+      return protobuf
+          .list(kind, metadata(page), items)
+          .withAuditObject(new AuditObject.Json(() -> json(target, format.shape(), kind, page)));
     }
+    ContentBody body = json(target, format.shape(), kind, page);
+    return format.isCompactJson()
+        ? new Response.Content(200, Encoding.JSON.mediaType(), List.of(), body, AuditObject.BODY)
+        : rendering.value(format, 200, JsonReader.readStored(body.toArray()));
+  }
+
+  /// The list in compact JSON.
+  private static ContentBody json(
+      RequestTarget target, Shape shape, GroupVersionKind kind, Page page) {
+    boolean metadataOnly = showsOnlyMetadata(target, shape);
     boolean unstructured = target.view().isUnstructured() && !metadataOnly;
     ObjectValue head =
         ObjectValue.builder()
@@ -57,28 +72,27 @@ final class ListRendering {
             .build();
     if (metadataOnly && page.objects().isEmpty()) {
       // As upstream: the converted list has `null` instead of an empty array.
-      return rendering.value(format, 200, head.with("items", NullValue.NULL));
+      return new ContentBody.Chunks(
+          List.of(JsonWriter.write(head.with("items", NullValue.NULL)), NEWLINE));
     }
-    List<byte[]> chunks = new ArrayList<>(2 * page.objects().size() + 2);
     byte[] start = JsonWriter.write(head);
     // The items are added to this object, so it stays open: its last brace is left out.
     String open = new String(start, 0, start.length - 1, StandardCharsets.UTF_8) + ",\"items\":[";
-    chunks.add(open.getBytes(StandardCharsets.UTF_8));
-    boolean first = true;
-    for (ObjectVersion object : page.objects()) {
-      if (!first) {
-        chunks.add(COMMA);
-      }
-      first = false;
-      chunks.add(
-          metadataOnly ? encodedMetadata(target, format.shape(), object) : object.listItem());
+    byte[] beginning = open.getBytes(StandardCharsets.UTF_8);
+    return metadataOnly
+        ? metadataItems(target, shape, beginning, page.objects())
+        : new JsonListBody(beginning, page.objects(), END);
+  }
+
+  private static ContentBody metadataItems(
+      RequestTarget target, Shape shape, byte[] beginning, List<ObjectVersion> objects) {
+    List<byte[]> chunks = new ArrayList<>(2 * objects.size() + 2);
+    for (ObjectVersion object : objects) {
+      chunks.add(chunks.isEmpty() ? beginning : COMMA);
+      chunks.add(encodedMetadata(target, shape, object));
     }
     chunks.add(END);
-    if (format.encoding() == Encoding.JSON && !format.pretty()) {
-      return new Response.Content(200, Encoding.JSON.mediaType(), List.of(), chunks);
-    }
-    return rendering.value(
-        format, 200, JsonReader.readStored(ProtobufRendering.join(chunks.toArray(byte[][]::new))));
+    return new ContentBody.Chunks(chunks);
   }
 
   private static boolean showsOnlyMetadata(RequestTarget target, Shape shape) {
@@ -126,9 +140,9 @@ final class ListRendering {
     GroupVersionKind kind = shape.metadataKind();
     return object.encoded(
         kind,
-        version ->
+        value ->
             JsonWriter.write(
                 Rendering.partialObjectMetadata(
-                    kind, target.strategy().withoutVersionSpecificMetadata(version.value()))));
+                    kind, target.strategy().withoutVersionSpecificMetadata(value))));
   }
 }

@@ -1,13 +1,11 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
-import java.util.Optional;
 
 /// Decides what the deletion of a Namespace does: the Namespace becomes Terminating and stays until
 /// the namespace controller has deleted its objects. Pure.
@@ -20,9 +18,7 @@ final class NamespaceDeletion {
 
   static DeletionPlan plan(
       ObjectValue namespace, GroupVersionResource resource, DeleteOptions options, Instant now) {
-    checkPrecondition(namespace, resource, "UID", options.uid(), Metadata.uid(namespace));
-    String version = Metadata.text(namespace, "resourceVersion");
-    checkPrecondition(namespace, resource, "ResourceVersion", options.resourceVersion(), version);
+    PreconditionErrors.throwIfUnmet(namespace, resource, options);
     if (Metadata.isBeingDeleted(namespace)) {
       boolean hasFinalizers =
           !namespace.items("spec", "finalizers").isEmpty()
@@ -37,20 +33,5 @@ final class NamespaceDeletion {
         GarbageCollectionFinalizers.finalizers(terminating, options, DefaultPropagation.BACKGROUND)
             .map(f -> Metadata.withFinalizers(terminating, f))
             .orElse(terminating));
-  }
-
-  /// Upstream checks preconditions of namespaces separately, with other messages.
-  private static void checkPrecondition(
-      ObjectValue namespace,
-      GroupVersionResource resource,
-      String what,
-      Optional<String> wanted,
-      String found) {
-    if (wanted.isPresent() && !wanted.get().equals(found)) {
-      throw ApiErrors.conflict(
-          resource,
-          Metadata.name(namespace),
-          PreconditionErrors.difference(what, wanted.get(), found));
-    }
   }
 }

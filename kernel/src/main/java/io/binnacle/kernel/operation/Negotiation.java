@@ -29,22 +29,22 @@ final class Negotiation {
   /// The formats for the `Accept` headers of kubectl and client-go, which are recognised without
   /// parsing.
   private static final OutputFormat PLAIN_JSON =
-      new OutputFormat(Encoding.JSON, Shape.OBJECT, false);
+      new OutputFormat(Encoding.JSON, Shape.OBJECT, /* pretty= */ false);
 
   private static final OutputFormat PLAIN_PROTOBUF =
-      new OutputFormat(Encoding.PROTOBUF, Shape.OBJECT, false);
+      new OutputFormat(Encoding.PROTOBUF, Shape.OBJECT, /* pretty= */ false);
 
   private Negotiation() {}
 
   /// The format of a response with objects, on a route that does not serve watches.
   static OutputFormat output(RequestTarget target) {
-    return output(target, false);
+    return output(target, /* servesWatches= */ false);
   }
 
   /// The format of a response with objects, on a route that also serves watches. Its error message
   /// lists the media types of watches too.
   static OutputFormat outputOfWatchableRoute(RequestTarget target) {
-    return output(target, true);
+    return output(target, /* servesWatches= */ true);
   }
 
   private static OutputFormat output(RequestTarget target, boolean servesWatches) {
@@ -156,8 +156,8 @@ final class Negotiation {
   /// parameters, and accepts `*/*`.
   ///
   /// @param produced the media types that the route produces
-  /// @param more further media types for the error message
-  static void checkRoute(String accept, List<String> produced, List<String> more) {
+  /// @param additional further media types for the error message
+  static void checkRoute(String accept, List<String> produced, List<String> additional) {
     for (String part : accept.split(",", -1)) {
       int parameters = part.indexOf(';');
       String name = (parameters < 0 ? part : part.substring(0, parameters)).strip();
@@ -166,7 +166,7 @@ final class Negotiation {
       }
     }
     List<String> available = new ArrayList<>(produced);
-    available.addAll(more);
+    available.addAll(additional);
     throw routeFailure(
         406,
         "NotAcceptable",

@@ -43,8 +43,8 @@ final class ObjectDecoder {
   /// The maximum number of strict decoding errors that Go's JSON decoder reports.
   private static final int MAX_STRICT_ERRORS = 100;
 
-  /// The end of upstream's messages about unknown kinds. Upstream names its scheme, which knows the
-  /// kinds, by a line of its source.
+  /// The end of upstream's messages about unknown kinds. They name the scheme by the source line
+  /// that creates it.
   private static final String IN_SCHEME = " in scheme \"pkg/runtime/scheme.go:111\"";
 
   /// The kinds of `meta/v1` that upstream registers in every group and version.
@@ -57,6 +57,10 @@ final class ObjectDecoder {
       Map.of(
           new GroupVersionKind("policy", "v1beta1", "Eviction"),
           new GroupVersionKind("policy", "v1", "Eviction"));
+
+  /// The type of options in upstream's audit log, whatever the client sends.
+  private static final GroupVersionKind RECORDED_DELETE_OPTIONS =
+      new GroupVersionKind("meta.k8s.io", "__internal", "DeleteOptions");
 
   private static final String DELETE_OPTIONS = "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
 
@@ -73,68 +77,77 @@ final class ObjectDecoder {
       Encoding encoding,
       byte[] body,
       FieldValidation validation) {
-    GroupVersionKind wanted = view.kind();
+    GroupVersionKind expected = view.kind();
     if (view.isUnstructured() && encoding == Encoding.PROTOBUF) {
       throw ApiErrors.unsupportedMediaType(
           List.of(Encoding.JSON.mediaType(), Encoding.YAML.mediaType()));
     }
-    ParsedDocument parsed = parse(encoding, body, wanted.kind(), view.schema());
-    ObjectValue document = requireObject(parsed.value(), body, wanted.kind());
+    ParsedDocument parsed = parse(encoding, body, expected.kind(), view.schema());
+    ObjectValue document = requireObject(parsed.value(), body, expected.kind());
     Optional<String> typeMetaError =
         encoding == Encoding.PROTOBUF ? Optional.empty() : TypeMetaErrors.of(document);
     if (typeMetaError.isPresent()) {
-      throw unrecognized(wanted.kind(), typeMetaError.get(), body);
+      throw unrecognized(expected.kind(), typeMetaError.get(), body);
     }
     if (view.isUnstructured()) {
-      checkUnstructuredType(document, wanted, body);
+      checkUnstructuredType(document, expected, body);
     }
-    GroupVersionKind sent = typeOf(document, wanted);
-    if (!SUCCESSORS.getOrDefault(sent, sent).equals(wanted)) {
-      throw otherType(sent, wanted);
+    GroupVersionKind sent = typeOf(document, expected);
+    if (!SUCCESSORS.getOrDefault(sent, sent).equals(expected)) {
+      throw otherType(sent, expected);
     }
     NormalizedObject normalized;
     try {
-      normalized = view.decode(withType(document, wanted));
+      normalized = view.decode(withType(document, expected));
     } catch (IllTypedException illTyped) {
-      throw unusable(sent, wanted, String.valueOf(illTyped.getMessage()));
+      throw unusable(sent, expected, String.valueOf(illTyped.getMessage()));
     }
     Optional<String> conversionError = conversionError(target, view, normalized.object());
     if (conversionError.isPresent()) {
-      throw unusable(sent, wanted, conversionError.get());
+      throw unusable(sent, expected, conversionError.get());
     }
     List<String> strictErrors = strictErrors(encoding, body, parsed, normalized);
     if (!strictErrors.isEmpty()) {
       switch (validation) {
         case STRICT ->
             throw unusable(
-                sent, wanted, "strict decoding error: " + String.join(", ", strictErrors));
+                sent, expected, "strict decoding error: " + String.join(", ", strictErrors));
         case WARN -> target.warnings().addDecodingErrors(strictErrors);
         case IGNORE -> {}
       }
     }
-    return submittedObject(
-        target, withManagedFieldsReset(document, normalized.object()), view, document);
+    ObjectValue object = withManagedFieldsReset(document, normalized.object());
+    target
+        .request()
+        .audit()
+        .submitted(
+            object,
+            () ->
+                view.hasStoredType()
+                    ? target.strategy().normalize(target.resource().withDefaults(object))
+                    : object);
+    return submittedObject(target, object, view, document);
   }
 
   /// Checks the type of an object without a Go type. Upstream decodes a wrong kind too, and refuses
   /// it only when it validates the object.
   private static void checkUnstructuredType(
-      ObjectValue document, GroupVersionKind wanted, byte[] body) {
+      ObjectValue document, GroupVersionKind expected, byte[] body) {
     if (document.text("kind").orElse("").isEmpty()) {
       throw unrecognized(
-          wanted.kind(), missingKind(new String(body, StandardCharsets.UTF_8)), body);
+          expected.kind(), missingKind(new String(body, StandardCharsets.UTF_8)), body);
     }
     String apiVersion = document.text("apiVersion").orElse("");
-    if (!apiVersion.equals(wanted.apiVersion())) {
-      throw otherVersion(apiVersion, wanted);
+    if (!apiVersion.equals(expected.apiVersion())) {
+      throw otherVersion(apiVersion, expected);
     }
-    requireType(document, wanted);
+    requireType(document, expected);
   }
 
-  private static void requireType(ObjectValue object, GroupVersionKind wanted) {
-    List<FieldError> errors = CustomResourceStrategy.typeErrors(object, wanted);
+  private static void requireType(ObjectValue object, GroupVersionKind expected) {
+    List<FieldError> errors = CustomResourceStrategy.typeErrors(object, expected);
     if (!errors.isEmpty()) {
-      throw ApiErrors.invalid(typeOf(object, wanted), Metadata.name(object), errors);
+      throw ApiErrors.invalid(typeOf(object, expected), Metadata.name(object), errors);
     }
   }
 
@@ -171,7 +184,7 @@ final class ObjectDecoder {
     return view.hasStoredType() ? target.strategy().conversionError(object) : Optional.empty();
   }
 
-  /// Keeps an empty `managedFields`, which resets the field managers, unlike an absent one.
+  /// Keeps an empty `managedFields`: unlike an absent one, it resets the field managers.
   static ObjectValue withManagedFieldsReset(ObjectValue sent, ObjectValue normalized) {
     return sent.at("metadata", "managedFields").filter(ListValue.empty()::equals).isPresent()
         ? normalized.withAt(ListValue.empty(), "metadata", "managedFields")
@@ -195,7 +208,7 @@ final class ObjectDecoder {
   /// request body, but directly into the internal version.
   DecodeResult decodePatched(RequestTarget target, ObjectValue object) {
     ObjectView view = target.view();
-    GroupVersionKind wanted = view.kind();
+    GroupVersionKind expected = view.kind();
     Optional<String> typeMetaError = TypeMetaErrors.of(object);
     if (typeMetaError.isPresent()) {
       return new DecodeResult.DecodeFailure(typeMetaError.get());
@@ -209,14 +222,14 @@ final class ObjectDecoder {
         throw ApiErrors.internal(
             "Object 'apiVersion' is missing in 'object has no apiVersion field'");
       }
-      requireType(object, wanted);
+      requireType(object, expected);
     }
     if (version.isEmpty()) {
-      return decodeUnversioned(object, wanted);
+      return decodeUnversioned(object, expected);
     }
-    GroupVersionKind sent = typeOf(object, wanted);
-    if (!sent.equals(wanted)) {
-      return new DecodeResult.DecodeFailure(typeMismatch(sent, wanted));
+    GroupVersionKind sent = typeOf(object, expected);
+    if (!sent.equals(expected)) {
+      return new DecodeResult.DecodeFailure(typeMismatch(sent, expected));
     }
     try {
       return normalize(target, object);
@@ -226,18 +239,18 @@ final class ObjectDecoder {
   }
 
   /// Decodes an object without `apiVersion` as the internal version, where all fields are unknown.
-  private static DecodeResult decodeUnversioned(ObjectValue object, GroupVersionKind wanted) {
-    String kind = object.text("kind").filter(k -> !k.isEmpty()).orElse(wanted.kind());
-    if (!kind.equals(wanted.kind())) {
+  private static DecodeResult decodeUnversioned(ObjectValue object, GroupVersionKind expected) {
+    String kind = object.text("kind").filter(k -> !k.isEmpty()).orElse(expected.kind());
+    if (!kind.equals(expected.kind())) {
       return new DecodeResult.DecodeFailure(
           "no kind "
               + FieldError.quote(kind)
               + " is registered for the internal version of group "
-              + FieldError.quote(wanted.group())
+              + FieldError.quote(expected.group())
               + IN_SCHEME);
     }
     return new DecodeResult.Success(
-        SubmittedObject.of(withType(ObjectValue.empty(), wanted)),
+        SubmittedObject.of(withType(ObjectValue.empty(), expected)),
         object.names().stream()
             .filter(name -> !name.equals("apiVersion") && !name.equals("kind"))
             .map(name -> "unknown field " + FieldError.quote(name))
@@ -320,12 +333,12 @@ final class ObjectDecoder {
   }
 
   /// The type in a document; the expected one if it has none.
-  private static GroupVersionKind typeOf(ObjectValue document, GroupVersionKind wanted) {
-    String kind = document.text("kind").filter(k -> !k.isEmpty()).orElse(wanted.kind());
+  private static GroupVersionKind typeOf(ObjectValue document, GroupVersionKind expected) {
+    String kind = document.text("kind").filter(k -> !k.isEmpty()).orElse(expected.kind());
     Optional<String> apiVersion = document.text("apiVersion").filter(v -> !v.isEmpty());
     return apiVersion
         .map(v -> GroupVersionKind.of(v, kind))
-        .orElseGet(() -> new GroupVersionKind(wanted.group(), wanted.version(), kind));
+        .orElseGet(() -> new GroupVersionKind(expected.group(), expected.version(), kind));
   }
 
   private static ObjectValue withType(ObjectValue document, GroupVersionKind kind) {
@@ -334,25 +347,25 @@ final class ObjectDecoder {
         .with("apiVersion", Value.of(kind.apiVersion()));
   }
 
-  private ApiException otherType(GroupVersionKind sent, GroupVersionKind wanted) {
-    boolean known = catalog.get().ofKind(sent).isPresent();
-    if (known && sent.group().equals(wanted.group()) && sent.kind().equals(wanted.kind())) {
-      return otherVersion(sent.apiVersion(), wanted);
+  private ApiException otherType(GroupVersionKind sent, GroupVersionKind expected) {
+    boolean isServed = catalog.get().ofKind(sent).isPresent();
+    if (isServed && sent.group().equals(expected.group()) && sent.kind().equals(expected.kind())) {
+      return otherVersion(sent.apiVersion(), expected);
     }
-    return unusable(sent, wanted, typeMismatch(sent, wanted));
+    return unusable(sent, expected, typeMismatch(sent, expected));
   }
 
-  private static ApiException otherVersion(String apiVersion, GroupVersionKind wanted) {
+  private static ApiException otherVersion(String apiVersion, GroupVersionKind expected) {
     return ApiErrors.badRequest(
         "the API version in the data ("
             + apiVersion
             + ") does not match the expected API version ("
-            + wanted.apiVersion()
+            + expected.apiVersion()
             + ")");
   }
 
   /// The error for an object of another type than expected.
-  private String typeMismatch(GroupVersionKind sent, GroupVersionKind wanted) {
+  private String typeMismatch(GroupVersionKind sent, GroupVersionKind expected) {
     return catalog.get().ofKind(sent).isEmpty()
         ? "no kind "
             + FieldError.quote(sent.kind())
@@ -364,9 +377,9 @@ final class ObjectDecoder {
             + "."
             + sent.kind()
             + ") to ("
-            + internalPackage(wanted.group())
+            + internalPackage(expected.group())
             + "."
-            + wanted.kind()
+            + expected.kind()
             + "): unknown conversion";
   }
 
@@ -376,13 +389,14 @@ final class ObjectDecoder {
     return group.isEmpty() ? "core" : dot < 0 ? group : group.substring(0, dot);
   }
 
-  private static ApiException unusable(GroupVersionKind sent, GroupVersionKind wanted, String why) {
+  private static ApiException unusable(
+      GroupVersionKind sent, GroupVersionKind expected, String why) {
     return ApiErrors.badRequest(
         sent.kind()
             + " in version "
             + FieldError.quote(sent.version())
             + " cannot be handled as a "
-            + wanted.kind()
+            + expected.kind()
             + ": "
             + why);
   }
@@ -403,11 +417,11 @@ final class ObjectDecoder {
       return "<empty>";
     }
     byte[] start = Arrays.copyOf(body, Math.min(body.length, SUMMARY_LENGTH));
-    String more = body.length > SUMMARY_LENGTH ? " ..." : "";
+    String ellipsis = body.length > SUMMARY_LENGTH ? " ..." : "";
     return (body[0] == '{'
             ? new String(start, StandardCharsets.UTF_8)
             : HexFormat.of().formatHex(start))
-        + more;
+        + ellipsis;
   }
 
   /// The error for a body that is not a `DeleteOptions`.
@@ -436,9 +450,11 @@ final class ObjectDecoder {
         if (!kind.equals("DeleteOptions")) {
           throw ApiErrors.badRequest(notDeleteOptions(kind, object));
         }
-        return DeleteOptions.of(
+        ObjectValue options =
             ObjectNormalizer.normalize(object, catalog.get().schemas().get(DELETE_OPTIONS))
-                .object());
+                .object();
+        request.audit().submitted(options, () -> withType(options, RECORDED_DELETE_OPTIONS));
+        return DeleteOptions.of(options);
       }
       if (parsed.value() == NullValue.NULL) {
         return DeleteOptions.of(ObjectValue.empty());

@@ -29,12 +29,12 @@ final class ObjectDeleter {
   record DeletionResult(ObjectValue object, boolean wasDeleted) {}
 
   DeletionResult delete(RequestTarget target, DeleteOptions options) {
-    return delete(target, options, true);
+    return delete(target, options, /* needsAdmission= */ true);
   }
 
   /// Deletes an object without asking the admission plugins: they have admitted the eviction.
   DeletionResult deleteEvicted(RequestTarget target, DeleteOptions options) {
-    return delete(target, options, false);
+    return delete(target, options, /* needsAdmission= */ false);
   }
 
   private DeletionResult delete(
@@ -105,7 +105,8 @@ final class ObjectDeleter {
       };
     }
 
-    /// Returns whether an earlier deletion goes on unchanged. Its repetition needs no admission.
+    /// Returns whether the object is being deleted already and this request changes nothing, so
+    /// that it needs no admission.
     private boolean isUnderWay(DeletionPlan plan, ObjectValue object) {
       return plan instanceof DeletionPlan.NoChange
           || (NamespaceDeletion.appliesTo(target.definition())

@@ -10,8 +10,8 @@ import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 
-/// How a path shows a stored object: as it is, or as an object of another type, such as a Scale.
-/// Pure.
+/// The form in which the path of a request shows a stored object: the object itself, or an object
+/// of another type, such as a Scale. Pure.
 interface ObjectView {
 
   /// The type of the shown object.

@@ -6,10 +6,11 @@ import io.binnacle.kernel.codec.NestingDepth;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
-import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Allocation;
 import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
@@ -30,7 +31,7 @@ final class ObjectWriter {
   /// Upstream's `maxNameGenerationCreateAttempts`.
   private static final int NAME_TRIES = 8;
 
-  /// In place of the revision of an object that is not stored yet.
+  /// The revision that stands for an object that is not stored yet.
   private static final long NOT_STORED = 0;
 
   private final ObjectStore store;
@@ -136,10 +137,8 @@ final class ObjectWriter {
         Metadata.text(object, "generateName").isEmpty()
             ? ApiErrors.alreadyExists(target.definition().address(), target.key().name())
             : ApiErrors.nameNotGenerated(target.definition().address(), target.key().name());
-    boolean deleting =
-        current(target).map(ObjectVersion::value).filter(Metadata::isBeingDeleted).isPresent();
     Status status = error.status();
-    return deleting
+    return isBeingDeleted(target)
         ? new ApiException(
             new Status(
                 status.code(),
@@ -149,12 +148,18 @@ final class ObjectWriter {
         : error;
   }
 
+  /// Returns whether the stored object is being deleted; false if it cannot be read.
+  private boolean isBeingDeleted(RequestTarget target) {
+    try {
+      return current(target).map(ObjectVersion::value).filter(Metadata::isBeingDeleted).isPresent();
+    } catch (ApiException unreadable) {
+      return false;
+    }
+  }
+
   private Optional<ObjectVersion> current(RequestTarget target) {
     return store.get(
-        target.definition(),
-        target.key(),
-        ResourceVersionParser.NEWEST,
-        target.request().deadline());
+        target.definition(), target.key(), ResourceVersions.NEWEST, target.request().deadline());
   }
 
   /// An update that can be applied to any state of the stored object.
@@ -169,7 +174,7 @@ final class ObjectWriter {
 
     /// Returns an update that fails if there is no object.
     static Update ofExisting(Function<ObjectValue, SubmittedObject> object) {
-      return new Update(object, ANY_UID, false);
+      return new Update(object, ANY_UID, /* mayCreate= */ false);
     }
   }
 
@@ -196,7 +201,9 @@ final class ObjectWriter {
     }
 
     UpdateAction nextAction(Optional<ObjectVersion> current) {
-      return current.map(ObjectVersion::json).filter(NestingDepth::mayBeDeep).isPresent()
+      return current
+              .filter(object -> NestingDepth.mayBeDeep(object.stored().unsafeArray()))
+              .isPresent()
           ? LargeStackThread.run(() -> attempt(current))
           : attempt(current);
     }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -29,7 +30,7 @@ import java.util.List;
 /// @param body the body
 /// @param deadline when the caller stops waiting; watches have their own timeout
 /// @param warnings collects warnings for the client
-/// @param auditAnnotations collects annotations for the audit event
+/// @param audit records the request in the audit log
 /// @param raw the original request, for proxying
 public record OperationRequest(
     Verb verb,
@@ -45,13 +46,13 @@ public record OperationRequest(
     RequestBody body,
     Deadline deadline,
     Warnings warnings,
-    AuditAnnotations auditAnnotations,
+    AuditTrail audit,
     RawRequest raw) {
 
-  /// In place of a subresource, in requests for the resource itself.
+  /// The subresource of requests for the resource itself.
   public static final String NO_SUBRESOURCE = "";
 
-  /// In place of a subpath.
+  /// The subpath of requests without one.
   public static final String NO_SUBPATH = "";
 
   /// Creates a request that the server makes itself.
@@ -82,7 +83,7 @@ public record OperationRequest(
         body,
         deadline,
         warnings,
-        new AuditAnnotations(),
+        AuditTrail.NONE,
         new RawRequest("", "", query, headers, body, InetAddress.getLoopbackAddress(), List.of()));
   }
 
@@ -102,7 +103,7 @@ public record OperationRequest(
         newBody,
         deadline,
         warnings,
-        auditAnnotations,
+        audit,
         raw);
   }
 }

@@ -86,6 +86,10 @@ record OutputFormat(Encoding encoding, Shape shape, boolean pretty) {
 
   /// Whether stored JSON can be sent unchanged.
   boolean isPlainJson() {
-    return encoding == Encoding.JSON && shape == Shape.OBJECT && !pretty;
+    return isCompactJson() && shape == Shape.OBJECT;
+  }
+
+  boolean isCompactJson() {
+    return encoding == Encoding.JSON && !pretty;
   }
 }

@@ -71,6 +71,7 @@ final class PatchOperation implements Operation {
       return apply.execute(target, format, body);
     }
     WriteOptions options = WriteOptions.of(WriteOptions.Kind.PATCH, target.request().query());
+    target.request().audit().patched(body);
     // Parsed on first use: a missing object is reported before errors of the patch.
     AtomicReference<Optional<Patch>> patch = new AtomicReference<>(Optional.empty());
     ObjectView view = target.view();
@@ -106,8 +107,8 @@ final class PatchOperation implements Operation {
     }
 
     static Patch of(String type, byte[] body, FieldValidation validation) {
-      boolean ignore = validation == FieldValidation.IGNORE;
-      ParsedDocument parsed = parse(type, body, ignore);
+      boolean unvalidated = validation == FieldValidation.IGNORE;
+      ParsedDocument parsed = parse(type, body, unvalidated);
       List<String> strictErrors = new ArrayList<>();
       String prefix = type.equals(JSON_PATCH) ? "json patch " : "";
       for (String duplicate : parsed.duplicates()) {
@@ -116,7 +117,7 @@ final class PatchOperation implements Operation {
       return switch (type) {
         case JSON_PATCH -> {
           JsonPatch patch =
-              ignore ? JsonPatch.ofUnvalidated(parsed.value()) : JsonPatch.of(parsed.value());
+              unvalidated ? JsonPatch.ofUnvalidated(parsed.value()) : JsonPatch.of(parsed.value());
           strictErrors.addAll(patch.unknownFields());
           yield new Patch((object, _) -> patch.apply(object), strictErrors, "");
         }
@@ -128,7 +129,7 @@ final class PatchOperation implements Operation {
               GoValueFormatter.of(patch));
         }
         default ->
-            ignore
+            unvalidated
                 ? new Patch(
                     (object, _) -> MergePatch.applyUnvalidated(object, parsed.value()),
                     strictErrors,
@@ -138,16 +139,16 @@ final class PatchOperation implements Operation {
       };
     }
 
-    private static ParsedDocument parse(String type, byte[] body, boolean ignore) {
+    private static ParsedDocument parse(String type, byte[] body, boolean unvalidated) {
       try {
         return JsonReader.parse(body);
       } catch (MalformedException malformed) {
         String why = String.valueOf(malformed.getMessage());
         // "Invalid JSON Patch" is the error of upstream's library for merge patches too.
         throw ApiErrors.badRequest(
-            type.equals(MERGE_PATCH) && ignore
+            type.equals(MERGE_PATCH) && unvalidated
                 ? "Invalid JSON Patch"
-                : type.equals(STRATEGIC_MERGE_PATCH) || ignore
+                : type.equals(STRATEGIC_MERGE_PATCH) || unvalidated
                     ? why
                     : "error decoding patch: " + why);
       }

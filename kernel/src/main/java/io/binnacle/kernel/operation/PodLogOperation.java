@@ -22,7 +22,7 @@ final class PodLogOperation implements Operation {
   /// The read timeout. With `follow` a much longer one applies.
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
-  private static final int LONGEST_ERROR = 50_000;
+  private static final int MAX_ERROR_BYTES = 50_000;
 
   private final ConnectSteps steps;
   private final KubeletLocator kubelets;
@@ -68,17 +68,17 @@ final class PodLogOperation implements Operation {
             + path
             + (query.isEmpty() ? "" : "?" + query);
     try {
-      OutboundResponse answer =
+      OutboundResponse response =
           proxy.get(
               request.raw(),
               kubelet,
               path,
               query,
               options.follow() ? OutboundClient.IDLE_TIMEOUT : READ_TIMEOUT);
-      if (answer.status() < 200 || answer.status() > 206) {
-        throw kubeletError(answer, url, request.name());
+      if (response.status() < 200 || response.status() > 206) {
+        throw kubeletError(response, url, request.name());
       }
-      return new Response.Proxied(200, "text/plain", List.of(), answer.proxiedBody());
+      return new Response.Proxied(200, "text/plain", List.of(), response.proxiedBody());
     } catch (OutboundException e) {
       throw requestError(url, e.message());
     } catch (IOException e) {
@@ -86,21 +86,21 @@ final class PodLogOperation implements Operation {
     }
   }
 
-  private static ApiException requestError(String url, String words) {
-    return ApiErrors.withoutReason("Get \"" + url + "\": " + words);
+  private static ApiException requestError(String url, String message) {
+    return ApiErrors.withoutReason("Get \"" + url + "\": " + message);
   }
 
-  private static ApiException kubeletError(OutboundResponse answer, String url, String name)
+  private static ApiException kubeletError(OutboundResponse response, String url, String name)
       throws IOException {
-    try (answer) {
-      if (answer.status() / 100 == 3 && answer.header("Location").isPresent()) {
+    try (response) {
+      if (response.status() / 100 == 3 && response.header("Location").isPresent()) {
         return requestError(url, "redirects forbidden");
       }
-      String text = new String(answer.body().readNBytes(LONGEST_ERROR), StandardCharsets.UTF_8);
-      return switch (answer.status()) {
+      String text = new String(response.body().readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
+      return switch (response.status()) {
         case 500 -> ApiErrors.internal(text);
         case 400 -> ApiErrors.badRequest(text);
-        default -> KubeletErrors.of(answer.status(), "pods/log", name, text);
+        default -> KubeletErrors.of(response.status(), "pods/log", name, text);
       };
     }
   }

@@ -4,7 +4,10 @@ import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// The errors for failed preconditions, as upstream's store words them.
 final class PreconditionErrors {
@@ -14,24 +17,51 @@ final class PreconditionErrors {
   ///
   /// @param what `UID` or `ResourceVersion`
   static ApiException failed(
-      ResourceDefinition resource, ObjectKey key, String what, String wanted, String found) {
+      ResourceDefinition resource, ObjectKey key, String what, String expected, String actual) {
     return ApiErrors.conflict(
         resource.address(),
         key.name(),
         "StorageError: invalid object, Code: 4, Key: "
             + ObjectStore.keyOf(resource, key)
             + ", ResourceVersion: 0, AdditionalErrorMsg: "
-            + difference(what, wanted, found));
+            + difference(what, expected, actual));
   }
 
-  static String difference(String what, String wanted, String found) {
+  /// Checks the preconditions for deleting a Namespace or a CustomResourceDefinition. Upstream
+  /// checks these separately, with other messages than for other kinds.
+  ///
+  /// @throws ApiException 409 when the object has another uid or resourceVersion than required
+  static void throwIfUnmet(
+      ObjectValue object, GroupVersionResource resource, DeleteOptions options) {
+    throwIfDifferent(object, resource, "UID", options.uid(), Metadata.uid(object));
+    throwIfDifferent(
+        object,
+        resource,
+        "ResourceVersion",
+        options.resourceVersion(),
+        Metadata.text(object, "resourceVersion"));
+  }
+
+  private static void throwIfDifferent(
+      ObjectValue object,
+      GroupVersionResource resource,
+      String what,
+      Optional<String> expected,
+      String actual) {
+    if (expected.isPresent() && !expected.get().equals(actual)) {
+      throw ApiErrors.conflict(
+          resource, Metadata.name(object), difference(what, expected.get(), actual));
+    }
+  }
+
+  static String difference(String what, String expected, String actual) {
     return "Precondition failed: "
         + what
         + " in precondition: "
-        + wanted
+        + expected
         + ", "
         + what
         + " in object meta: "
-        + found;
+        + actual;
   }
 }

@@ -34,14 +34,14 @@ final class ProtobufRendering {
   /// The message of a stored object.
   byte[] message(RequestTarget target, ObjectVersion object) {
     StructSchema schema = target.definition().schema();
-    return object.encoded("protobuf", version -> ProtobufWriter.message(version.value(), schema));
+    return object.encoded("protobuf", value -> ProtobufWriter.message(value, schema));
   }
 
   /// The message of the `PartialObjectMetadata` of a stored object.
   byte[] metadata(RequestTarget target, ObjectVersion object) {
     return object.encoded(
         "protobuf metadata",
-        version -> metadata(target.strategy().withoutVersionSpecificMetadata(version.value())));
+        value -> metadata(target.strategy().withoutVersionSpecificMetadata(value)));
   }
 
   /// The message of the `PartialObjectMetadata` of an object.
@@ -60,7 +60,7 @@ final class ProtobufRendering {
 
   /// @param metadata the metadata of the list
   /// @param items the messages of the objects
-  Response list(GroupVersionKind kind, ObjectValue metadata, List<byte[]> items) {
+  Response.Content list(GroupVersionKind kind, ObjectValue metadata, List<byte[]> items) {
     byte[] meta = ProtobufWriter.message(metadata, listMeta);
     List<byte[]> chunks = new ArrayList<>(2 * items.size() + 2);
     chunks.add(ProtobufWriter.fieldHead(METADATA_FIELD, meta.length));
@@ -95,12 +95,12 @@ final class ProtobufRendering {
     for (byte[] chunk : chunks) {
       length += chunk.length;
     }
-    byte[] all = new byte[length];
+    byte[] joined = new byte[length];
     int at = 0;
     for (byte[] chunk : chunks) {
-      System.arraycopy(chunk, 0, all, at, chunk.length);
+      System.arraycopy(chunk, 0, joined, at, chunk.length);
       at += chunk.length;
     }
-    return all;
+    return joined;
   }
 }

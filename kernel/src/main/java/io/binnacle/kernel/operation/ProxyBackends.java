@@ -76,9 +76,9 @@ record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerato
 
   private static String firstPort(ObjectValue pod) {
     for (Value container : pod.items("spec", "containers")) {
-      if (container instanceof ObjectValue known
-          && !known.items("ports").isEmpty()
-          && known.items("ports").getFirst() instanceof ObjectValue port) {
+      if (container instanceof ObjectValue object
+          && !object.items("ports").isEmpty()
+          && object.items("ports").getFirst() instanceof ObjectValue port) {
         return Long.toString(port.integer("containerPort").orElse(0L));
       }
     }
@@ -86,16 +86,18 @@ record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerato
   }
 
   private static Destination workloadAt(BackendName backend, String host, String port) {
-    String wanted = port.isEmpty() ? backend.usesHttps() ? "443" : "80" : port;
-    if (!wanted.matches("\\d{1,5}") || Integer.parseInt(wanted) > 65_535) {
+    String portOrDefault = port.isEmpty() ? backend.usesHttps() ? "443" : "80" : port;
+    if (!portOrDefault.matches("\\d{1,5}") || Integer.parseInt(portOrDefault) > 65_535) {
       throw new ApiException(
           Status.failure(
               503,
               "ServiceUnavailable",
-              "error trying to reach service: dial tcp: lookup tcp/" + wanted + ": unknown port"));
+              "error trying to reach service: dial tcp: lookup tcp/"
+                  + portOrDefault
+                  + ": unknown port"));
     }
     return new Destination(
-        backend.usesHttps(), host, Integer.parseInt(wanted), OutboundTls.Backend.WORKLOAD);
+        backend.usesHttps(), host, Integer.parseInt(portOrDefault), OutboundTls.Backend.WORKLOAD);
   }
 
   /// An endpoint of a service: a pod in its namespace.
@@ -173,8 +175,8 @@ record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerato
         .toList();
   }
 
-  private <T> List<T> shuffled(List<T> all) {
-    List<T> copy = new ArrayList<>(all);
+  private <T> List<T> shuffled(List<T> items) {
+    List<T> copy = new ArrayList<>(items);
     Collections.shuffle(copy, Random.from(random));
     return copy;
   }

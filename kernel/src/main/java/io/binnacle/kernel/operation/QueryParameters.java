@@ -31,9 +31,9 @@ final class QueryParameters {
     if (value.isEmpty()) {
       return OptionalLong.empty();
     }
-    Optional<String> fault = GoInteger.fault(value.get());
-    if (fault.isPresent()) {
-      throw ApiErrors.badRequest(fault.get());
+    Optional<String> error = GoInteger.error(value.get());
+    if (error.isPresent()) {
+      throw ApiErrors.badRequest(error.get());
     }
     return OptionalLong.of(GoInteger.parse(value.get()).orElse(0L));
   }
@@ -41,11 +41,11 @@ final class QueryParameters {
   static List<FieldError> dryRunErrors(List<String> dryRun) {
     for (String value : dryRun) {
       if (!value.equals("All")) {
-        String all =
+        String quoted =
             dryRun.stream()
                 .map(FieldError::quote)
                 .collect(java.util.stream.Collectors.joining(",", "[", "]"));
-        return List.of(FieldError.notSupported("dryRun", all, List.of("All")));
+        return List.of(FieldError.notSupported("dryRun", quoted, List.of("All")));
       }
     }
     return List.of();
@@ -88,13 +88,13 @@ final class QueryParameters {
     StringBuilder manager = new StringBuilder();
     int size = 0;
     for (int c : userAgent.codePoints().toArray()) {
-      int more = bytes(Character.toString(c));
+      int length = bytes(Character.toString(c));
       if (isPrintable(c)) {
-        if (size + more > LONGEST_FIELD_MANAGER) {
+        if (size + length > LONGEST_FIELD_MANAGER) {
           break;
         }
         manager.appendCodePoint(c);
-        size += more;
+        size += length;
       }
     }
     return manager.toString();

@@ -5,6 +5,8 @@ import io.binnacle.kernel.codec.ProtobufWriter;
 import io.binnacle.kernel.codec.YamlWriter;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.exchange.AuditObject;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OutputFormat.Encoding;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -13,11 +15,13 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Writes responses with objects in the negotiated format. Stored JSON is sent unchanged where the
 /// format allows it. Thread-safe.
 final class Rendering {
   static final GroupVersionKind STATUS_KIND = new GroupVersionKind("", "v1", "Status");
+  private static final byte[] NOTHING = {};
   private static final byte[] NEWLINE = {'\n'};
 
   private final TableRendering tables;
@@ -43,12 +47,14 @@ final class Rendering {
   Response storedObject(
       RequestTarget target, ObjectView view, OutputFormat format, int code, ObjectVersion version) {
     if (format.isPlainJson() && view.isWholeObject()) {
-      return json(code, version.json());
+      return json(code, List.of(version.json(NOTHING, NEWLINE)));
     }
     if (format.encoding() == Encoding.PROTOBUF
         && format.shape() == OutputFormat.Shape.OBJECT
         && view.isWholeObject()) {
-      return protobufs.object(code, view.kind(), protobufs.message(target, version));
+      return protobufs
+          .object(code, view.kind(), protobufs.message(target, version))
+          .withAuditObject(jsonForAudit(() -> version.json(NOTHING, NOTHING)));
     }
     return object(target, view, format, code, version.value());
   }
@@ -61,13 +67,18 @@ final class Rendering {
     return switch (format.shape()) {
       case OBJECT ->
           protobuf
-              ? protobufs.object(code, view.kind(), ProtobufWriter.message(shown, view.schema()))
+              ? protobufs
+                  .object(code, view.kind(), ProtobufWriter.message(shown, view.schema()))
+                  .withAuditObject(jsonForAudit(() -> JsonWriter.write(shown)))
               : value(format, code, shown);
       case METADATA_V1, METADATA_V1BETA1 -> {
         GroupVersionKind kind = format.shape().metadataKind();
         ObjectValue bare = target.strategy().withoutVersionSpecificMetadata(shown);
         yield protobuf
-            ? protobufs.object(code, kind, protobufs.metadata(bare))
+            ? protobufs
+                .object(code, kind, protobufs.metadata(bare))
+                .withAuditObject(
+                    jsonForAudit(() -> JsonWriter.write(partialObjectMetadata(kind, bare))))
             : value(format, code, partialObjectMetadata(kind, bare));
       }
       case METADATA_LIST_V1, METADATA_LIST_V1BETA1 -> throw notAList(view);
@@ -95,9 +106,11 @@ final class Rendering {
 
   /// A Status, which is never converted to a Table or PartialObjectMetadata.
   Response status(OutputFormat format, int code, ObjectValue status) {
-    return format.encoding() == Encoding.PROTOBUF
-        ? protobufs.object(code, STATUS_KIND, protobufs.status(status))
-        : value(format, code, status);
+    Response.Content response =
+        format.encoding() == Encoding.PROTOBUF
+            ? protobufs.object(code, STATUS_KIND, protobufs.status(status))
+            : value(format, code, status);
+    return response.withAuditObject(new AuditObject.StatusObject(status));
   }
 
   /// A list of objects that are not in the store.
@@ -109,24 +122,37 @@ final class Rendering {
     for (Value item : list.items("items")) {
       items.add(ProtobufWriter.message((ObjectValue) item, target.definition().schema()));
     }
-    return protobufs.list(target.definition().listKind(), Metadata.of(list), items);
+    return protobufs
+        .list(target.definition().listKind(), Metadata.of(list), items)
+        .withAuditObject(jsonForAudit(() -> JsonWriter.write(list)));
   }
 
-  /// Any value as JSON or YAML.
-  Response value(OutputFormat format, int code, Value value) {
-    return switch (format.encoding()) {
-      case JSON ->
-          format.pretty()
-              ? new Response.Content(code, Encoding.JSON.mediaType(), JsonWriter.pretty(value))
-              : json(code, JsonWriter.write(value));
-      case YAML -> new Response.Content(code, Encoding.YAML.mediaType(), YamlWriter.write(value));
-      case PROTOBUF -> throw new IllegalStateException("not available as protobuf");
-    };
+  /// An object, a list or a Table as JSON or YAML.
+  Response.Content value(OutputFormat format, int code, Value value) {
+    if (format.isCompactJson()) {
+      return json(code, List.of(JsonWriter.write(value), NEWLINE));
+    }
+    byte[] body =
+        switch (format.encoding()) {
+          case JSON -> JsonWriter.pretty(value);
+          case YAML -> YamlWriter.write(value);
+          case PROTOBUF -> throw new IllegalStateException("not available as protobuf");
+        };
+    return new Response.Content(code, format.encoding().mediaType(), body)
+        .withAuditObject(jsonForAudit(() -> JsonWriter.write(value)));
   }
 
-  private static Response json(int code, byte[] bytes) {
+  private static Response.Content json(int code, List<byte[]> chunks) {
     return new Response.Content(
-        code, Encoding.JSON.mediaType(), List.of(), List.of(bytes, NEWLINE));
+        code,
+        Encoding.JSON.mediaType(),
+        List.of(),
+        new ContentBody.Chunks(chunks),
+        AuditObject.BODY);
+  }
+
+  private static AuditObject jsonForAudit(Supplier<byte[]> json) {
+    return new AuditObject.Json(() -> new ContentBody.Chunks(List.of(json.get())));
   }
 
   static ApiException notAList(ObjectView view) {

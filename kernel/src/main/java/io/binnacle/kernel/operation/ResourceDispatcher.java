@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Finds the operation for a request, as go-restful's routes do upstream: 404 for unknown paths,
-/// 405 for unsupported methods. Custom resources have no such routes, but errors of their own.
+/// 405 for unsupported methods. Custom resources have no such routes upstream, and other errors.
 /// Thread-safe.
 final class ResourceDispatcher implements OperationDispatcher {
   private final LiveCatalog catalog;
@@ -175,7 +175,13 @@ final class ResourceDispatcher implements OperationDispatcher {
 
   private static RequestTarget target(
       OperationRequest request, ServedResource resource, ObjectKey key, ObjectView view) {
-    resource.deprecationWarning().ifPresent(request.warnings()::add);
+    resource
+        .deprecationWarning()
+        .ifPresent(
+            warning -> {
+              request.warnings().add(warning);
+              request.audit().annotate("k8s.io/deprecated", "true");
+            });
     return new RequestTarget(request, resource, key, view);
   }
 
@@ -197,14 +203,14 @@ final class ResourceDispatcher implements OperationDispatcher {
 
   /// Refuses names that cannot be a path segment.
   private static void checkName(String name) {
-    String fault =
+    String error =
         switch (name) {
           case ".", ".." -> "may not be '" + name + "'";
           default -> name.indexOf('%') >= 0 ? "may not contain '%'" : "";
         };
-    if (!fault.isEmpty()) {
+    if (!error.isEmpty()) {
       throw ApiErrors.badRequest(
-          "Name parameter invalid: " + FieldError.quote(name) + ": " + fault);
+          "Name parameter invalid: " + FieldError.quote(name) + ": " + error);
     }
   }
 

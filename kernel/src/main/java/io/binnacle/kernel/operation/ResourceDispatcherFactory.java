@@ -5,6 +5,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.outbound.Proxy;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.AllocationSources;
@@ -147,26 +148,27 @@ public final class ResourceDispatcherFactory {
     Proxy proxy = settings.proxy();
     KubeletLocator kubelets = new KubeletLocator(connectSteps, settings.addressTypes());
     ProxyBackends backends = new ProxyBackends(connectSteps, kubelets, parts.random());
-    Map<String, Operation> all = new HashMap<>();
-    all.put("get pods/log", new PodLogOperation(connectSteps, kubelets, proxy));
+    Map<String, Operation> operations = new HashMap<>();
+    operations.put("get pods/log", new PodLogOperation(connectSteps, kubelets, proxy));
     Map.of("exec", "exec", "attach", "attach", "portforward", "portForward")
         .forEach(
             (subresource, path) -> {
               Operation stream =
                   new PodStreamOperation(
                       connectSteps, kubelets, proxy, settings.authorizer(), path);
-              all.put("get pods/" + subresource, stream);
-              all.put("create pods/" + subresource, stream);
+              operations.put("get pods/" + subresource, stream);
+              operations.put("create pods/" + subresource, stream);
             });
     for (Verb verb : List.of(Verb.GET, Verb.CREATE, Verb.UPDATE, Verb.PATCH, Verb.DELETE)) {
-      all.put(
+      operations.put(
           verb.word() + " nodes/proxy", new ProxyOperation(connectSteps, proxy, backends::node));
-      all.put(verb.word() + " pods/proxy", new ProxyOperation(connectSteps, proxy, backends::pod));
-      all.put(
+      operations.put(
+          verb.word() + " pods/proxy", new ProxyOperation(connectSteps, proxy, backends::pod));
+      operations.put(
           verb.word() + " services/proxy",
           new ProxyOperation(connectSteps, proxy, backends::service));
     }
-    return all;
+    return operations;
   }
 
   private static boolean hasAdminAccess(
@@ -175,7 +177,7 @@ public final class ResourceDispatcherFactory {
         .get(
             requireResource(catalog, GroupVersionResource.core("namespaces")),
             new ObjectKey("", namespace),
-            ResourceVersionParser.NEWEST,
+            ResourceVersions.NEWEST,
             Deadline.usual())
         .flatMap(version -> version.labels().text("resource.kubernetes.io/admin-access"))
         .filter("true"::equals)

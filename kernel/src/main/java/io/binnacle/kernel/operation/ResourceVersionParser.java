@@ -6,12 +6,6 @@ import io.binnacle.kernel.registry.ListVersion;
 
 /// Parses resourceVersions of requests and objects, with upstream's errors.
 final class ResourceVersionParser {
-  /// The resourceVersion with which a GET returns the newest state.
-  static final String NEWEST = "";
-
-  /// The resourceVersion with which a GET returns the state in the watch cache.
-  static final String CACHED = "0";
-
   private ResourceVersionParser() {}
 
   /// Checks the resourceVersion of a GET.

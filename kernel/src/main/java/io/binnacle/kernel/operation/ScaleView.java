@@ -4,8 +4,8 @@ import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.apply.ScaleHandler;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.metadata.NameRule;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
+import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.structural.ScaleObjects;
 import io.binnacle.kernel.validation.FinalizerRules;
@@ -53,7 +53,7 @@ record ScaleView(GroupVersionKind kind, StructSchema schema, GroupVersionResourc
     List<FieldError> errors =
         new ArrayList<>(
             ObjectMetaRules.errorsOnCreate(
-                NameRule.DNS_SUBDOMAIN,
+                ObjectNameRule.DNS_SUBDOMAIN,
                 /* namespaced= */ true,
                 Metadata.inNamespace(shown, Metadata.text(stored, "namespace"))));
     errors.addAll(FinalizerRules.checkQualified(shown));
@@ -82,10 +82,7 @@ record ScaleView(GroupVersionKind kind, StructSchema schema, GroupVersionResourc
           new GroupVersionResource(
               resource.group(), resource.version(), resource.resource() + "/scale"),
           Metadata.name(stored),
-          "Precondition failed: UID in precondition: "
-              + uid
-              + ", UID in object meta: "
-              + Metadata.uid(stored));
+          PreconditionErrors.difference("UID", uid, Metadata.uid(stored)));
     }
   }
 

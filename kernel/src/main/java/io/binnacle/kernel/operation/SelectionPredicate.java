@@ -49,7 +49,7 @@ final class SelectionPredicate implements Predicate<ObjectVersion> {
     }
     String name = target.key().name();
     if (!name.isEmpty() && requirements.isEmpty()) {
-      requirements.add(requirementOf(NAME, true, name));
+      requirements.add(requirementOf(NAME, /* equal= */ true, name));
     } else if (!name.isEmpty() && !requiresName(requirements, name)) {
       throw ApiErrors.badRequest("fieldSelector metadata.name doesn't match requested name");
     }
@@ -68,7 +68,7 @@ final class SelectionPredicate implements Predicate<ObjectVersion> {
     return new Requirement(field, List.of(field.split("\\.", -1)), equal, value);
   }
 
-  /// Whether it selects everything.
+  /// Whether it selects every object.
   boolean selectsEverything() {
     return labels.isEmpty() && requirements.isEmpty();
   }
@@ -96,7 +96,21 @@ final class SelectionPredicate implements Predicate<ObjectVersion> {
 
   @Override
   public boolean test(ObjectVersion version) {
-    return matchesFields(version.value()) && (labels.isEmpty() || labels.matches(version.labels()));
+    return (labels.isEmpty() || labels.matches(version.labels())) && matchesFields(version);
+  }
+
+  /// Parses the object only for fields that cannot be read without that.
+  private boolean matchesFields(ObjectVersion version) {
+    for (Requirement requirement : requirements) {
+      String value =
+          version
+              .selectorField(requirement.field())
+              .orElseGet(() -> field(version.value(), requirement));
+      if (value.equals(requirement.value()) != requirement.equal()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Whether it selects an object that is not stored and has no labels: a ComponentStatus.

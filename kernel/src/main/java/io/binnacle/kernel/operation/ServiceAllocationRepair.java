@@ -127,12 +127,12 @@ public final class ServiceAllocationRepair {
     // that is created in between would seem leaked.
     Map<Allocation, ObjectValue> stored = new HashMap<>();
     for (Allocation.Type type : Allocation.Type.values()) {
-      for (ObjectVersion object : all(allocations.resource(type))) {
+      for (ObjectVersion object : list(allocations.resource(type))) {
         stored.put(new Allocation(type, object.key().name()), object.value());
       }
     }
     Map<Allocation, Set<ObjectKey>> used = new HashMap<>();
-    for (ObjectVersion service : all(services)) {
+    for (ObjectVersion service : list(services)) {
       for (Allocation allocation : ServiceAllocations.of(service.value())) {
         used.computeIfAbsent(allocation, _ -> new HashSet<>()).add(service.key());
       }
@@ -171,7 +171,7 @@ public final class ServiceAllocationRepair {
     suspects = wrong;
   }
 
-  private Iterable<ObjectVersion> all(ResourceDefinition resource) {
+  private Iterable<ObjectVersion> list(ResourceDefinition resource) {
     return store.snapshot(resource, new ListVersion.Latest(), Deadline.usual()).in(ALL_NAMESPACES);
   }
 

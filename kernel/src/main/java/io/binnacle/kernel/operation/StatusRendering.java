@@ -3,6 +3,7 @@ package io.binnacle.kernel.operation;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.YamlWriter;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -29,11 +30,12 @@ public final class StatusRendering {
   public Response failure(ApiException failure, Headers headers, Query query) {
     ObjectValue status = failure.toValue();
     Optional<OutputFormat> format = Negotiation.outputWithoutConversion(headers, query);
-    Response.Content answer =
+    Response.Content response =
         format.isPresent()
             ? render(failure.status().code(), format.get(), status)
+                .withAuditObject(new AuditObject.StatusObject(status))
             : json(failure.status().code(), List.of(JsonWriter.pretty(status)));
-    return answer.withHeaders(retryAfter(failure.status()));
+    return response.withHeaders(retryAfter(failure.status()));
   }
 
   private Response.Content render(int code, OutputFormat format, ObjectValue status) {

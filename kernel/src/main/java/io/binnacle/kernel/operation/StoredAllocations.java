@@ -2,9 +2,10 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.strategy.Allocation;
@@ -53,7 +54,7 @@ final class StoredAllocations implements AllocationLookup {
       new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
   private static final String SERVICES = "services";
 
-  /// In place of the revision of an object that must not exist yet.
+  /// The expected revision of an object that must not exist yet.
   private static final long ABSENT = 0;
 
   private final ObjectStore store;
@@ -80,8 +81,8 @@ final class StoredAllocations implements AllocationLookup {
   public boolean isAllocated(Allocation allocation, Freshness freshness) {
     String version =
         switch (freshness) {
-          case CACHED -> ResourceVersionParser.CACHED;
-          case NEWEST -> ResourceVersionParser.NEWEST;
+          case CACHED -> ResourceVersions.CACHED;
+          case NEWEST -> ResourceVersions.NEWEST;
         };
     return find(allocation, version).isPresent();
   }
@@ -172,10 +173,10 @@ final class StoredAllocations implements AllocationLookup {
   /// Whether the stored object has the labels that its type requires: those of a Service's address
   /// for an IPAddress, none for a node port.
   boolean hasRequiredLabels(Allocation allocation, ObjectValue stored) {
-    ObjectValue wanted = ServiceAllocations.ipAddressLabels(allocation.item());
+    ObjectValue required = ServiceAllocations.ipAddressLabels(allocation.item());
     return allocation.type() == Allocation.Type.NODE_PORT
-        || wanted.names().stream()
-            .allMatch(name -> stored.at("metadata", "labels", name).equals(wanted.get(name)));
+        || required.names().stream()
+            .allMatch(name -> stored.at("metadata", "labels", name).equals(required.get(name)));
   }
 
   static ObjectKey key(Allocation allocation) {

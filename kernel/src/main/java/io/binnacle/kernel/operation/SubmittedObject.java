@@ -19,12 +19,13 @@ record SubmittedObject(
 
   static SubmittedObject of(
       ObjectValue object, ObjectValue original, OmittedEmptyFields emptyFields) {
-    return new SubmittedObject(object, original, emptyFields, false);
+    return new SubmittedObject(object, original, emptyFields, /* hasNewManagedFields= */ false);
   }
 
   /// Returns a submitted object without an original.
   static SubmittedObject of(ObjectValue object) {
-    return new SubmittedObject(object, ObjectValue.empty(), OmittedEmptyFields.none(), false);
+    return new SubmittedObject(
+        object, ObjectValue.empty(), OmittedEmptyFields.none(), /* hasNewManagedFields= */ false);
   }
 
   SubmittedObject withObject(ObjectValue changed) {
@@ -32,6 +33,6 @@ record SubmittedObject(
   }
 
   SubmittedObject withNewManagedFields() {
-    return new SubmittedObject(object, original, emptyFields, true);
+    return new SubmittedObject(object, original, emptyFields, /* hasNewManagedFields= */ true);
   }
 }

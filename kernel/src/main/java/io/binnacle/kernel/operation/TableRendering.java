@@ -2,6 +2,7 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.table.IncludeObject;
 import io.binnacle.kernel.table.TablePrinter;
@@ -23,7 +24,13 @@ final class TableRendering {
 
   /// The table of one object.
   ObjectValue ofObject(RequestTarget target, OutputFormat format, ObjectValue object) {
-    return table(target, format, versionOf(object), true, List.of(object), includeObject(target));
+    return table(
+        target,
+        format,
+        versionOf(object),
+        /* columns= */ true,
+        List.of(object),
+        includeObject(target));
   }
 
   /// The table of a list.
@@ -38,8 +45,8 @@ final class TableRendering {
         target,
         format,
         metadata,
-        true,
-        objects.stream().map(ObjectVersion::value).toList(),
+        /* columns= */ true,
+        ObjectHandle.valuesOf(objects),
         includeObject(target));
   }
 

@@ -33,8 +33,7 @@ final class UpdateStrategies {
                   raiseGenerationIfSpecChanged(withEphemeralContainers(object, old), old));
       case "resize" ->
           Optional.of(
-              (object, old, _) ->
-                  raiseGenerationIfSpecChanged(withResizedContainers(object, old), old));
+              (object, old, _) -> raiseGenerationIfSpecChanged(withNewSizes(object, old), old));
       default -> Optional.empty();
     };
   }
@@ -96,28 +95,33 @@ final class UpdateStrategies {
     return ManagedFields.withEntries(old, new ListValue(ManagedFields.entries(changed)));
   }
 
-  /// `/resize` changes only `resources` and `resizePolicy` of existing containers.
-  private static ObjectValue withResizedContainers(ObjectValue object, ObjectValue old) {
-    ObjectValue pod = withFieldManagersOf(old, object);
+  /// `/resize` changes only the `resources` of a pod, and `resources` and `resizePolicy` of its
+  /// containers. Other containers than the pod has are left for validation to refuse.
+  private static ObjectValue withNewSizes(ObjectValue object, ObjectValue old) {
+    ObjectValue spec = old.object("spec").orElse(ObjectValue.empty());
+    ObjectValue changed = object.object("spec").orElse(ObjectValue.empty());
     for (String list : List.of("containers", "initContainers")) {
+      if (!namesOf(changed, list).equals(namesOf(spec, list))) {
+        return object;
+      }
       List<Value> containers = new ArrayList<>();
-      for (Value value : old.items("spec", list)) {
-        containers.add(value instanceof ObjectValue c ? withResources(c, object, list) : value);
+      for (int i = 0; i < spec.items(list).size(); i++) {
+        ObjectValue container = (ObjectValue) spec.items(list).get(i);
+        ObjectValue wanted = (ObjectValue) changed.items(list).get(i);
+        containers.add(
+            copyMember(copyMember(container, wanted, "resources"), wanted, "resizePolicy"));
       }
       if (!containers.isEmpty()) {
-        pod = pod.withAt(new ListValue(containers), "spec", list);
+        spec = spec.with(list, new ListValue(containers));
       }
     }
-    return pod;
+    return withFieldManagersOf(old, object).with("spec", copyMember(spec, changed, "resources"));
   }
 
-  private static ObjectValue withResources(ObjectValue container, ObjectValue pod, String list) {
-    for (Value value : pod.items("spec", list)) {
-      if (value instanceof ObjectValue wanted && wanted.get("name").equals(container.get("name"))) {
-        return copyMember(copyMember(container, wanted, "resources"), wanted, "resizePolicy");
-      }
-    }
-    return container;
+  private static List<Optional<Value>> namesOf(ObjectValue spec, String list) {
+    return spec.items(list).stream()
+        .map(container -> ((ObjectValue) container).get("name"))
+        .toList();
   }
 
   private static ObjectValue raiseGenerationIfSpecChanged(ObjectValue pod, ObjectValue old) {

@@ -28,8 +28,8 @@ public final class Warnings {
     }
   }
 
-  public void addAll(List<String> more) {
-    more.forEach(this::add);
+  public void addAll(List<String> warnings) {
+    warnings.forEach(this::add);
   }
 
   /// Adds the errors of strict decoding. An error of the YAML decoder becomes one warning for each

@@ -32,12 +32,11 @@ final class WatchEncoding {
   }
 
   private static byte[] frame(String type, byte[] object) {
-    byte[] start = ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII);
-    byte[] frame = new byte[start.length + object.length + END.length];
-    System.arraycopy(start, 0, frame, 0, start.length);
-    System.arraycopy(object, 0, frame, start.length, object.length);
-    System.arraycopy(END, 0, frame, start.length + object.length, END.length);
-    return frame;
+    return ProtobufRendering.join(start(type), object, END);
+  }
+
+  private static byte[] start(String type) {
+    return ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII);
   }
 
   /// Returns a protobuf `WatchEvent`, preceded by its length in four bytes.
@@ -95,7 +94,7 @@ final class WatchEncoding {
       String type = event.type().name();
       return isProtobuf()
           ? message(type, target.definition().kind(), protobufs.message(target, event.object()))
-          : frame(type, event.object().json());
+          : event.object().json(start(type), END);
     }
 
     private byte[] metadata(WatchEvent event) {
@@ -119,12 +118,12 @@ final class WatchEncoding {
 
     /// A bookmark for a revision, up to which all events have been sent.
     byte[] bookmark(long revision) {
-      return bookmark(revision, false);
+      return bookmark(revision, /* marksInitialEventsEnd= */ false);
     }
 
     /// The bookmark that marks the end of the initial events.
     byte[] endOfInitialEvents(long revision) {
-      return bookmark(revision, true);
+      return bookmark(revision, /* marksInitialEventsEnd= */ true);
     }
 
     private byte[] bookmark(long revision, boolean marksInitialEventsEnd) {

@@ -17,7 +17,8 @@ import java.util.Optional;
 /// @param kind which of the three
 /// @param dryRun whether this is a dry run, which stores nothing
 /// @param fieldValidation what happens to unknown and duplicate fields
-/// @param choosesFieldValidation whether the client said so, or it is the default
+/// @param choosesFieldValidation whether the client set `fieldValidation`, so that it is not the
+///   default
 /// @param fieldManager the field manager; empty to take it from the user agent
 /// @param force whether server-side apply takes fields from other field managers
 record WriteOptions(
@@ -47,12 +48,12 @@ record WriteOptions(
   }
 
   static WriteOptions of(Kind kind, Query query) {
-    return of(kind, query, false);
+    return of(kind, query, /* apply= */ false);
   }
 
   /// The options of a server-side apply.
   static WriteOptions ofApply(Query query) {
-    return of(Kind.PATCH, query, true);
+    return of(Kind.PATCH, query, /* apply= */ true);
   }
 
   private static WriteOptions of(Kind kind, Query query, boolean apply) {
@@ -90,9 +91,9 @@ record WriteOptions(
   }
 
   /// The same options for another kind of write, such as a create on update.
-  WriteOptions as(Kind other) {
+  WriteOptions as(Kind newKind) {
     return new WriteOptions(
-        other, dryRun, fieldValidation, choosesFieldValidation, fieldManager, force);
+        newKind, dryRun, fieldValidation, choosesFieldValidation, fieldManager, force);
   }
 
   /// The field manager: that of the options, or else the first part of the user agent.

@@ -12,6 +12,7 @@ import io.binnacle.kernel.strategy.KindTraits.StatusRule;
 import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.value.ListValue;
@@ -61,9 +62,9 @@ final class WriteSteps {
         : object;
   }
 
-  /// Whether server-side apply changed nothing but field managers of a custom resource. It then
-  /// gets no defaults: stored in another version it may lack some, and would change with every
-  /// apply.
+  /// Whether server-side apply changed nothing but field managers of a custom resource. Such an
+  /// object gets no defaults: it may lack some because it is stored in another version, and would
+  /// then change with every apply.
   private static boolean isUnchangedByApply(WriteRequest write) {
     return write.submitted().hasNewManagedFields()
         && isCustomResource(write)
@@ -122,6 +123,7 @@ final class WriteSteps {
     }
     ObjectValue mutated =
         runMutatingAdmission(write.admissionRequest(object), object, target.request());
+    RequestTrace.completed("mutating admission");
     // A plugin must not move the object: it is stored where the request was authorized.
     ObjectValue admitted = Metadata.inNamespace(mutated, target.key().namespace());
     boolean hasDefaults =
@@ -138,8 +140,8 @@ final class WriteSteps {
     if (ManagedFields.entries(mutated).equals(ManagedFields.entries(object))) {
       return mutated;
     }
-    Optional<String> fault = ManagedFields.decodingError(mutated);
-    if (fault.isEmpty()) {
+    Optional<String> error = ManagedFields.decodingError(mutated);
+    if (error.isEmpty()) {
       return mutated;
     }
     origin
@@ -147,7 +149,7 @@ final class WriteSteps {
         .add(
             ".metadata.managedFields was in an invalid state after admission; this could be caused"
                 + " by an outdated mutating admission controller; please fix your requests: "
-                + fault.get());
+                + error.get());
     return ManagedFields.withEntries(mutated, new ListValue(ManagedFields.entries(object)));
   }
 
@@ -220,13 +222,12 @@ final class WriteSteps {
     target.warnings().addAll(write.resource().updateWarnings(update));
   }
 
-  /// Runs the validating admission plugins, and warns of fields that this server does not enforce.
+  /// Runs the validating admission plugins.
   void runValidatingAdmission(WriteRequest write, ObjectValue object) {
     RequestTarget target = write.target();
+    RequestTrace.completed("preparation and validation");
     admission.validate(write.admissionRequest(target.view().show(object)), target.request());
-    if (write.creates() || target.updateStrategy().usesMainStrategy()) {
-      target.warnings().addAll(write.resource().unenforcedWarnings(object));
-    }
+    RequestTrace.completed("validating admission");
   }
 
   /// Returns the object as upstream would read it from its store, whose encoding does not keep

@@ -20,12 +20,12 @@ public final class CompleteResponse {
 
   /// Reads the rest of a response.
   ///
-  /// @param longest the most bytes that the body may have
-  static CompleteResponse read(OutboundResponse response, long longest) throws IOException {
-    int most = (int) Math.min(longest, Integer.MAX_VALUE - 16);
-    byte[] body = response.body().readNBytes(most + 1);
-    if (body.length > most) {
-      throw new ProtocolException("the body has more than " + most + " bytes");
+  /// @param maxBytes the maximum length of the body
+  static CompleteResponse read(OutboundResponse response, long maxBytes) throws IOException {
+    int limit = (int) Math.min(maxBytes, Integer.MAX_VALUE - 16);
+    byte[] body = response.body().readNBytes(limit + 1);
+    if (body.length > limit) {
+      throw new ProtocolException("the body has more than " + limit + " bytes");
     }
     return new CompleteResponse(response.status(), response.headers(), body);
   }

@@ -18,15 +18,15 @@ import java.util.Optional;
 
 /// Sends an HTTP/1.1 request over a connection and reads the headers of the response.
 final class HttpExchange {
-  private static final int LARGEST_HEADERS = 1 << 20;
+  private static final int MAX_HEADER_BYTES = 1 << 20;
   private static final int CHUNK = 32 << 10;
 
   private HttpExchange() {}
 
-  /// Sends a request over a connection that something else closes at the request's deadline, so
-  /// that reading needs no timeout. Closes the connection if the request fails.
-  static OutboundResponse sendUntilClosed(RequestMessage request, OutboundConnection connection)
-      throws OutboundException {
+  /// Sends a request without a read timeout: the caller has the connection closed at the request's
+  /// deadline. Closes the connection if the request fails.
+  static OutboundResponse sendWithoutReadTimeout(
+      RequestMessage request, OutboundConnection connection) throws OutboundException {
     boolean succeeded = false;
     try {
       connection.setReadTimeout(Duration.ZERO);
@@ -48,7 +48,8 @@ final class HttpExchange {
     try {
       return readResponse(request, connection, sendFailure.isEmpty());
     } catch (IOException e) {
-      // The error from sending the body says more than the closed connection that follows it.
+      // The error from sending the body is more specific than that of the closed connection that
+      // follows it.
       throw sendFailure.orElse(e);
     }
   }
@@ -93,8 +94,8 @@ final class HttpExchange {
     return copy(body, out, chunked);
   }
 
-  /// Refuses a request in which a text would end its line early: what follows would be another
-  /// header, or another request.
+  /// Refuses control characters in the request line and the headers: after a line break, the rest
+  /// would be read as another header or another request.
   private static void checkHead(RequestMessage request) throws ProtocolException {
     if (!isOneWord(request.method()) || !isOneWord(request.target())) {
       throw new ProtocolException("net/http: invalid request line");
@@ -161,7 +162,7 @@ final class HttpExchange {
 
   private static OutboundResponse readResponse(
       RequestMessage request, OutboundConnection connection, boolean sentAll) throws IOException {
-    LineReader reader = new LineReader(connection.in(), LARGEST_HEADERS);
+    LineReader reader = new LineReader(connection.in(), MAX_HEADER_BYTES);
     while (true) {
       String statusLine = reader.readLine();
       int status = parseStatus(statusLine);

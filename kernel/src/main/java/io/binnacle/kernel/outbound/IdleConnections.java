@@ -34,9 +34,9 @@ final class IdleConnections {
 
   /// Takes a connection that can be used again, the one that was used last.
   ///
-  /// @param wanted selects the connections that suit the request
-  Optional<OutboundConnection> take(Predicate<OutboundConnection> wanted) {
-    for (Optional<IdleConnection> next = remove(wanted); next.isPresent(); next = remove(wanted)) {
+  /// @param filter selects the connections that suit the request
+  Optional<OutboundConnection> take(Predicate<OutboundConnection> filter) {
+    for (Optional<IdleConnection> next = remove(filter); next.isPresent(); next = remove(filter)) {
       OutboundConnection connection = next.get().connection();
       if (next.get().remaining().isPositive() && !connection.isStale()) {
         return Optional.of(connection);
@@ -46,11 +46,11 @@ final class IdleConnections {
     return Optional.empty();
   }
 
-  private synchronized Optional<IdleConnection> remove(Predicate<OutboundConnection> wanted) {
-    for (Iterator<IdleConnection> all = idle.iterator(); all.hasNext(); ) {
-      IdleConnection next = all.next();
-      if (wanted.test(next.connection())) {
-        all.remove();
+  private synchronized Optional<IdleConnection> remove(Predicate<OutboundConnection> filter) {
+    for (Iterator<IdleConnection> iterator = idle.iterator(); iterator.hasNext(); ) {
+      IdleConnection next = iterator.next();
+      if (filter.test(next.connection())) {
+        iterator.remove();
         return Optional.of(next);
       }
     }
@@ -71,7 +71,7 @@ final class IdleConnections {
     idle.addFirst(new IdleConnection(connection, System.nanoTime()));
     if (!timerRuns) {
       timerRuns = true;
-      Expiry.after(IDLE_TIMEOUT).thenRun(this::closeExpired);
+      Timeout.after(IDLE_TIMEOUT).thenRun(this::closeExpired);
     }
     return true;
   }
@@ -87,7 +87,7 @@ final class IdleConnections {
     }
     timerRuns = !idle.isEmpty();
     if (timerRuns) {
-      Expiry.after(idle.getLast().remaining()).thenRun(this::closeExpired);
+      Timeout.after(idle.getLast().remaining()).thenRun(this::closeExpired);
     }
     return expired;
   }

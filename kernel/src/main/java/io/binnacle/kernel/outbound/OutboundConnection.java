@@ -133,7 +133,7 @@ final class OutboundConnection implements AutoCloseable {
   }
 
   /// Whether the connection was opened to that address.
-  boolean leadsTo(InetSocketAddress other) {
+  boolean isConnectedTo(InetSocketAddress other) {
     return address.equals(other);
   }
 

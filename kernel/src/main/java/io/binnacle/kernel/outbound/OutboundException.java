@@ -17,12 +17,12 @@ public final class OutboundException extends SpiException {
 
   /// Returns the error for a connection that could not be opened.
   static OutboundException whileConnecting(String message, Throwable cause) {
-    return new OutboundException(message, cause, true);
+    return new OutboundException(message, cause, /* failedToConnect= */ true);
   }
 
   /// Returns the error for a failure on an open connection.
   static OutboundException afterConnecting(String message, Throwable cause) {
-    return new OutboundException(message, cause, false);
+    return new OutboundException(message, cause, /* failedToConnect= */ false);
   }
 
   /// Whether no connection could be opened, so that no request was sent.

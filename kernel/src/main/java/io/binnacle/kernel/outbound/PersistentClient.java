@@ -11,15 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLSocketFactory;
 
-/// Sends requests to one HTTPS server over connections that stay open for later requests, and
-/// verifies the server. Idle connections are closed after a while, so that a client need not be
-/// closed. Thread-safe; blocks.
+/// Sends requests to one server over connections that stay open for later requests. Idle
+/// connections are closed after a while, so that a client need not be closed. Thread-safe; blocks.
 public final class PersistentClient {
   private final String authority;
-  private final String serverName;
-  private final SSLSocketFactory socketFactory;
+  private final Optional<TlsParameters> tls;
   private final AddressResolver addresses;
   private final IdleConnections idle = new IdleConnections();
 
@@ -33,16 +30,11 @@ public final class PersistentClient {
   }
 
   /// @param authority host and port as they stand in URLs
-  /// @param serverName the name or IP address that the server's certificate must have
-  /// @param socketFactory makes the sockets and decides which CAs they trust
+  /// @param tls how the connections are secured; empty for a server without TLS
   public PersistentClient(
-      String authority,
-      String serverName,
-      SSLSocketFactory socketFactory,
-      AddressResolver addresses) {
+      String authority, Optional<TlsParameters> tls, AddressResolver addresses) {
     this.authority = authority;
-    this.serverName = serverName;
-    this.socketFactory = socketFactory;
+    this.tls = tls;
     this.addresses = addresses;
   }
 
@@ -51,22 +43,23 @@ public final class PersistentClient {
   ///
   /// @param target path and query, escaped
   /// @param headers all headers but `Host` and those about the body's length
-  /// @param longestResponse the most bytes that the body of the response may have
+  /// @param maxResponseBytes the maximum length of the response's body
   /// @throws OutboundException with the message of client-go, which names the URL
   public CompleteResponse post(
-      String target, List<Header> headers, byte[] body, long longestResponse, Deadline deadline)
+      String target, List<Header> headers, byte[] body, long maxResponseBytes, Deadline deadline)
       throws OutboundException {
-    List<Header> all = new ArrayList<>(headers);
-    all.addFirst(new Header("Host", authority));
-    try (Expiry expiry = Expiry.after(deadline.remaining())) {
+    List<Header> headersWithHost = new ArrayList<>(headers);
+    headersWithHost.addFirst(new Header("Host", authority));
+    try (Timeout timeout = Timeout.after(deadline.remaining())) {
       OutboundResponse response;
       try {
-        response = send(target, all, body, expiry, deadline);
+        response = send(target, headersWithHost, body, timeout, deadline);
       } catch (OutboundException e) {
-        throw failure("Post \"https://" + authority + target + "\": ", e, deadline);
+        String scheme = tls.isPresent() ? "https://" : "http://";
+        throw failure("Post \"" + scheme + authority + target + "\": ", e, deadline);
       }
       try {
-        return readComplete(response, longestResponse, expiry);
+        return readComplete(response, maxResponseBytes, timeout);
       } catch (OutboundException e) {
         throw failure(
             "unexpected error when reading response body. Please retry. Original error: ",
@@ -83,27 +76,29 @@ public final class PersistentClient {
   }
 
   private OutboundResponse send(
-      String target, List<Header> headers, byte[] body, Expiry expiry, Deadline deadline)
+      String target, List<Header> headers, byte[] body, Timeout timeout, Deadline deadline)
       throws OutboundException {
-    Optional<OutboundConnection> kept = idle.take(_ -> true);
-    if (kept.isPresent()) {
-      expiry.thenRun(kept.get()::close);
+    Optional<OutboundConnection> idleConnection = idle.take(_ -> true);
+    if (idleConnection.isPresent()) {
+      timeout.thenRun(idleConnection.get()::close);
       try {
-        return HttpExchange.sendUntilClosed(message(target, headers, body), kept.get());
+        return HttpExchange.sendWithoutReadTimeout(
+            message(target, headers, body), idleConnection.get());
       } catch (OutboundException e) {
         if (deadline.passed() || e.getCause() instanceof ProtocolException) {
           throw e;
         }
       }
     }
-    return HttpExchange.sendUntilClosed(message(target, headers, body), open(expiry, deadline));
+    return HttpExchange.sendWithoutReadTimeout(
+        message(target, headers, body), open(timeout, deadline));
   }
 
   private static RequestMessage message(String target, List<Header> headers, byte[] body) {
     return new RequestMessage("POST", target, headers, new ByteArrayInputStream(body), body.length);
   }
 
-  private OutboundConnection open(Expiry expiry, Deadline deadline) throws OutboundException {
+  private OutboundConnection open(Timeout timeout, Deadline deadline) throws OutboundException {
     InetSocketAddress address;
     try {
       address = addresses.resolve();
@@ -113,19 +108,19 @@ public final class PersistentClient {
     Duration remaining = deadline.remaining();
     return OutboundConnection.open(
         address,
-        Optional.of(TlsParameters.verifyingName(socketFactory, serverName)),
+        tls,
         remaining.compareTo(OutboundConnection.DIAL_TIMEOUT) < 0
             ? remaining
             : OutboundConnection.DIAL_TIMEOUT,
-        expiry::thenRun);
+        timeout::thenRun);
   }
 
-  private CompleteResponse readComplete(OutboundResponse response, long longest, Expiry expiry)
+  private CompleteResponse readComplete(OutboundResponse response, long maxBytes, Timeout timeout)
       throws OutboundException {
     try {
-      CompleteResponse complete = CompleteResponse.read(response, longest);
-      // The timer must not close a connection that another request may already use.
-      if (response.isConnectionReusable() && expiry.cancel()) {
+      CompleteResponse complete = CompleteResponse.read(response, maxBytes);
+      // The timeout must not close a connection that another request may already use.
+      if (response.isConnectionReusable() && timeout.cancel()) {
         idle.keep(response.connection());
       } else {
         response.close();

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 
-/// Proxies requests to one HTTPS server, which may have several addresses. Connections stay open
-/// for later requests that only read: other requests could not be repeated if the server closed
-/// such a connection at the same moment. Thread-safe; blocks.
+/// Proxies requests to one HTTPS server, which may have several addresses. Only requests that read
+/// are sent over connections that were kept open: another request could not safely be sent again if
+/// the server closed the connection at the same moment. Thread-safe; blocks.
 public final class PersistentProxy {
   private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(60);
 
@@ -37,7 +37,7 @@ public final class PersistentProxy {
   ///
   /// @param ownHeaders headers of this server, which replace those of the client
   /// @param address a host, unresolved, and a port
-  /// @param deadline when the response must have ended; empty for one that may go on
+  /// @param deadline when the response must have ended; empty for long-running requests
   /// @throws OutboundException when the server cannot be reached or its response is not valid HTTP
   public Response.Proxied forward(
       RawRequest request,
@@ -95,8 +95,8 @@ public final class PersistentProxy {
             0);
     RequestCancellation cancellation =
         new RequestCancellation(request.client(), Optional.of(Deadline.after(UPGRADE_TIMEOUT)));
-    OutboundResponse response = send(message, false, address, cancellation);
-    if (response.status() == 101 && cancellation.complete()) {
+    OutboundResponse response = send(message, /* repeatable= */ false, address, cancellation);
+    if (response.status() == 101 && cancellation.tryComplete()) {
       request.client().onDisconnect(response::close);
       return new Response.Upgrade(response.headers(), response.tunnel());
     }
@@ -105,7 +105,7 @@ public final class PersistentProxy {
       throw new OutboundException(
           "invalid upgrade response: status code " + response.status(),
           new ProtocolException(),
-          false);
+          /* failedToConnect= */ false);
     }
     return new Response.Proxied(
         response.status(),
@@ -119,21 +119,23 @@ public final class PersistentProxy {
       String target,
       List<Header> headers,
       InetSocketAddress address,
-      long longestResponse,
+      long maxResponseBytes,
       Duration timeout)
       throws OutboundException {
-    return request("GET", target, headers, address, longestResponse, timeout);
+    return request("GET", target, headers, address, maxResponseBytes, timeout);
   }
 
-  /// Sends such a GET over a new connection: the response shows that the other server accepts some.
+  /// Sends a GET of this server itself over a new connection, to check that the other server
+  /// accepts connections, and reads the whole response.
   public CompleteResponse probe(
       String target,
       List<Header> headers,
       InetSocketAddress address,
-      long longestResponse,
+      long maxResponseBytes,
       Duration timeout)
       throws OutboundException {
-    return request("GET", target, headers, false, address, longestResponse, timeout);
+    return request(
+        "GET", target, headers, /* repeatable= */ false, address, maxResponseBytes, timeout);
   }
 
   /// Sends a request of this server itself, without a body, and reads the whole response.
@@ -142,16 +144,17 @@ public final class PersistentProxy {
   /// @param target path and query, escaped
   /// @param headers all headers but `Host`
   /// @param address a host, unresolved, and a port
-  /// @param longestResponse the most bytes that the body of the response may have
+  /// @param maxResponseBytes the maximum length of the response's body
   public CompleteResponse request(
       String method,
       String target,
       List<Header> headers,
       InetSocketAddress address,
-      long longestResponse,
+      long maxResponseBytes,
       Duration timeout)
       throws OutboundException {
-    return request(method, target, headers, true, address, longestResponse, timeout);
+    return request(
+        method, target, headers, /* repeatable= */ true, address, maxResponseBytes, timeout);
   }
 
   private CompleteResponse request(
@@ -160,19 +163,19 @@ public final class PersistentProxy {
       List<Header> headers,
       boolean repeatable,
       InetSocketAddress address,
-      long longestResponse,
+      long maxResponseBytes,
       Duration timeout)
       throws OutboundException {
-    List<Header> all = new ArrayList<>(headers);
-    all.addFirst(
+    List<Header> headersWithHost = new ArrayList<>(headers);
+    headersWithHost.addFirst(
         new Header("Host", Destination.hostAndPort(address.getHostString(), address.getPort())));
     RequestCancellation cancellation =
         new RequestCancellation(ClientConnection.permanent(), Optional.of(Deadline.after(timeout)));
     RequestMessage message =
-        new RequestMessage(method, target, all, InputStream.nullInputStream(), 0);
+        new RequestMessage(method, target, headersWithHost, InputStream.nullInputStream(), 0);
     OutboundResponse response = send(message, repeatable, address, cancellation);
     try {
-      CompleteResponse complete = CompleteResponse.read(response, longestResponse);
+      CompleteResponse complete = CompleteResponse.read(response, maxResponseBytes);
       end(response, cancellation);
       return complete;
     } catch (IOException e) {
@@ -187,12 +190,12 @@ public final class PersistentProxy {
       InetSocketAddress address,
       RequestCancellation cancellation)
       throws OutboundException {
-    Optional<OutboundConnection> kept =
-        repeatable ? idle.take(connection -> connection.leadsTo(address)) : Optional.empty();
-    if (kept.isPresent()) {
-      cancellation.closeBy(kept.get()::close);
+    Optional<OutboundConnection> idleConnection =
+        repeatable ? idle.take(connection -> connection.isConnectedTo(address)) : Optional.empty();
+    if (idleConnection.isPresent()) {
+      cancellation.setCloseAction(idleConnection.get()::close);
       try {
-        return HttpExchange.sendUntilClosed(message, kept.get());
+        return HttpExchange.sendWithoutReadTimeout(message, idleConnection.get());
       } catch (OutboundException e) {
         if (cancellation.isCancelled() || e.getCause() instanceof ProtocolException) {
           throw failure(e, cancellation);
@@ -200,10 +203,10 @@ public final class PersistentProxy {
       }
     }
     try {
-      return HttpExchange.sendUntilClosed(
+      return HttpExchange.sendWithoutReadTimeout(
           message,
           OutboundConnection.open(
-              address, Optional.of(tls), cancellation.dialTimeout(), cancellation::closeBy));
+              address, Optional.of(tls), cancellation.dialTimeout(), cancellation::setCloseAction));
     } catch (OutboundException e) {
       throw failure(e, cancellation);
     }
@@ -223,12 +226,12 @@ public final class PersistentProxy {
   private void end(OutboundResponse response, RequestCancellation cancellation) {
     if (!response.isConnectionReusable()) {
       cancellation.cancel();
-    } else if (cancellation.complete()) {
+    } else if (cancellation.tryComplete()) {
       idle.keep(response.connection());
     }
   }
 
-  /// The body of a response, whose connection serves other requests when it has been read.
+  /// The body of a response. Keeps the connection for other requests when it has been read.
   private final class Body implements ProxiedBody {
     private final OutboundResponse response;
     private final OutboundResponseBody bytes;

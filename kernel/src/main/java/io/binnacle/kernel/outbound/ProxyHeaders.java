@@ -80,9 +80,9 @@ final class ProxyHeaders {
     return passed;
   }
 
-  /// Returns the headers of a request with others, which replace those of the same names. They are
-  /// added after the choice of the client's headers, since a client can have any header dropped by
-  /// naming it in `Connection`.
+  /// Returns the headers with the replacements in place of those of the same names. To be called on
+  /// the result of [#forRequest] or [#forUpgrade]: before, a client could have a replacement
+  /// dropped by naming it in `Connection`.
   static List<Header> replace(List<Header> headers, List<Header> replacements) {
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     replacements.forEach(header -> names.add(header.name()));
@@ -97,7 +97,8 @@ final class ProxyHeaders {
       case "host", "authorization", "content-length", "transfer-encoding", "trailer", "expect" ->
           false;
       case "x-forwarded-for" -> false;
-      default -> !name.startsWith("impersonate-");
+      // Backends may trust the user that a front proxy names in `X-Remote-User`.
+      default -> !name.startsWith("impersonate-") && !name.startsWith("x-remote-");
     };
   }
 

@@ -5,12 +5,12 @@ import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Closes the connection of a proxied request when the client leaves or the deadline passes. When
-/// the response has been read the connection may serve other requests, and is no longer closed.
+/// Closes the connection of a proxied request when the client disconnects or the deadline passes.
+/// Does not close it after the response has been read, since it may then serve other requests.
 /// Thread-safe.
 final class RequestCancellation {
   private final Optional<Deadline> deadline;
-  private final Optional<Expiry> expiry;
+  private final Optional<Timeout> timeout;
   private Runnable close = () -> {};
   private State state = State.ACTIVE;
 
@@ -22,9 +22,9 @@ final class RequestCancellation {
 
   RequestCancellation(ClientConnection client, Optional<Deadline> deadline) {
     this.deadline = deadline;
-    this.expiry = deadline.map(end -> Expiry.after(end.remaining()));
+    this.timeout = deadline.map(end -> Timeout.after(end.remaining()));
     client.onDisconnect(this::cancel);
-    expiry.ifPresent(timer -> timer.thenRun(this::cancel));
+    timeout.ifPresent(end -> end.thenRun(this::cancel));
   }
 
   /// Returns how long connecting may take.
@@ -37,7 +37,7 @@ final class RequestCancellation {
 
   /// Sets the action that closes the current connection; runs it at once if the request was
   /// cancelled.
-  synchronized void closeBy(Runnable action) {
+  synchronized void setCloseAction(Runnable action) {
     close = action;
     if (state == State.CANCELLED) {
       action.run();
@@ -48,7 +48,7 @@ final class RequestCancellation {
   synchronized void cancel() {
     if (state == State.ACTIVE) {
       state = State.CANCELLED;
-      expiry.ifPresent(Expiry::close);
+      timeout.ifPresent(Timeout::close);
       close.run();
     }
   }
@@ -56,12 +56,12 @@ final class RequestCancellation {
   /// Ends the request without closing its connection.
   ///
   /// @return false if the request was cancelled before
-  synchronized boolean complete() {
+  synchronized boolean tryComplete() {
     if (state != State.ACTIVE) {
       return false;
     }
     state = State.COMPLETED;
-    expiry.ifPresent(Expiry::close);
+    timeout.ifPresent(Timeout::close);
     return true;
   }
 

@@ -4,7 +4,7 @@ import io.binnacle.kernel.exchange.Header;
 import java.io.InputStream;
 import java.util.List;
 
-/// An HTTP request to send.
+/// An HTTP request as it is sent over a connection.
 ///
 /// @param target path and query, escaped
 /// @param headers all headers except `Content-Length` and `Transfer-Encoding`

@@ -7,9 +7,10 @@ import javax.net.ssl.SSLSocketFactory;
 /// @param socketFactory makes the sockets and decides which CAs they trust
 /// @param serverName the name of the server, for SNI
 /// @param verifiesName whether the certificate must be for that name
-record TlsParameters(SSLSocketFactory socketFactory, String serverName, boolean verifiesName) {
+public record TlsParameters(
+    SSLSocketFactory socketFactory, String serverName, boolean verifiesName) {
   /// Returns the parameters of a connection on which the certificate must be for `serverName`.
-  static TlsParameters verifyingName(SSLSocketFactory socketFactory, String serverName) {
-    return new TlsParameters(socketFactory, serverName, true);
+  public static TlsParameters verifyingName(SSLSocketFactory socketFactory, String serverName) {
+    return new TlsParameters(socketFactory, serverName, /* verifiesName= */ true);
   }
 }

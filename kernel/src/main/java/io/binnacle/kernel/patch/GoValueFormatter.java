@@ -18,7 +18,7 @@ public final class GoValueFormatter {
   /// Formats with `%v`: `map[a:1 b:[x y]]`.
   public static String of(Value value) {
     StringBuilder text = new StringBuilder();
-    print(value, text, false);
+    print(value, text, /* marksNonStrings= */ false);
     return text.toString();
   }
 
@@ -29,7 +29,7 @@ public final class GoValueFormatter {
   /// Formats with `%s`, which marks all scalars except strings: `%!s(int64=1)`.
   static String asText(Value value) {
     StringBuilder text = new StringBuilder();
-    print(value, text, true);
+    print(value, text, /* marksNonStrings= */ true);
     return text.toString();
   }
 
@@ -67,7 +67,7 @@ public final class GoValueFormatter {
   private static String scalar(Value value) {
     return switch (value) {
       case NumberValue.IntegerNumber integer -> Long.toString(integer.number());
-      case NumberValue.FloatNumber floating -> GoFloat.text(floating.number());
+      case NumberValue.FloatNumber floating -> GoFloat.format(floating.number());
       case BoolValue flag -> Boolean.toString(flag.flag());
       default -> "<nil>";
     };

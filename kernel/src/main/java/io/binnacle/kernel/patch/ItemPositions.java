@@ -22,7 +22,7 @@ final class ItemPositions {
   ///
   /// @param key the merge key
   static ItemPositions ofObjects(List<Value> list, String key) {
-    return new ItemPositions(list, key, true);
+    return new ItemPositions(list, key, /* hasObjects= */ true);
   }
 
   /// @param key the merge key; not used for scalars

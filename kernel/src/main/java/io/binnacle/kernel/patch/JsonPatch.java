@@ -3,7 +3,7 @@ package io.binnacle.kernel.patch;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.patch.JsonPatchException.Fault;
+import io.binnacle.kernel.patch.JsonPatchException.Reason;
 import io.binnacle.kernel.schema.JsonTypeName;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -69,7 +69,7 @@ public record JsonPatch(List<ObjectValue> operations, List<String> unknownFields
     }
     if (operations.size() > MAX_OPERATIONS) {
       throw ApiErrors.tooLarge(
-          "The allowed maximum operations in a JSON patch is "
+          "Request entity too large: The allowed maximum operations in a JSON patch is "
               + MAX_OPERATIONS
               + ", got "
               + operations.size());
@@ -122,7 +122,7 @@ public record JsonPatch(List<ObjectValue> operations, List<String> unknownFields
         try {
           copied += applyOperation(operation, document, MAX_COPIED_BYTES - copied);
         } catch (JsonPatchException e) {
-          throw e.in(operation);
+          throw e.withMessageFor(operation);
         }
       }
       return document.value();
@@ -191,6 +191,6 @@ public record JsonPatch(List<ObjectValue> operations, List<String> unknownFields
 
   private static String member(ObjectValue operation, String name, String error)
       throws JsonPatchException {
-    return operation.text(name).orElseThrow(() -> new JsonPatchException(Fault.NO_POINTER, error));
+    return operation.text(name).orElseThrow(() -> new JsonPatchException(Reason.NO_POINTER, error));
   }
 }

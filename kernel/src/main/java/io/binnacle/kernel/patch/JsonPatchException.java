@@ -7,37 +7,36 @@ final class JsonPatchException extends Exception {
   private static final long serialVersionUID = 1L;
   private static final String MISSING_VALUE = ": missing value";
 
-  private final Fault fault;
+  private final Reason reason;
 
   /// What is wrong.
-  enum Fault {
+  enum Reason {
     /// The operation has no `path` or `from`.
     NO_POINTER,
-    /// The pointer leads through something that is not there.
+    /// The object or list that should contain the target does not exist.
     NO_PARENT,
-    /// The last step of the pointer leads to nothing.
+    /// The target does not exist in its object or list.
     NO_TARGET,
     OTHER
   }
 
   JsonPatchException(String message) {
-    this(Fault.OTHER, message);
+    this(Reason.OTHER, message);
   }
 
-  JsonPatchException(Fault fault, String message) {
+  JsonPatchException(Reason reason, String message) {
     super(message);
-    this.fault = fault;
+    this.reason = reason;
   }
 
-  /// Returns this error with the operation that it is about, in the words of the Go library, which
-  /// are others for each operation.
-  JsonPatchException in(ObjectValue operation) {
+  /// Returns this exception with the message that the Go library has for the operation.
+  JsonPatchException withMessageFor(ObjectValue operation) {
     String name = operation.text("op").orElse("");
     boolean moves = name.equals("move") || name.equals("copy");
     String pointer = operation.text(moves ? "from" : "path").orElse("");
     String doesNotApply = name + " operation does not apply: ";
     String message =
-        switch (fault) {
+        switch (reason) {
           case OTHER -> getMessage();
           case NO_POINTER -> {
             String undecoded = name + " operation failed to decode " + (moves ? "from" : "path");

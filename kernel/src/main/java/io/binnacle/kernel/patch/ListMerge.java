@@ -112,12 +112,12 @@ final class ListMerge {
   private static List<Value> sortScalars(
       List<Value> merged, List<Value> patchOrder, List<Value> serverOrder) {
     String noKey = "";
-    return sortItems(merged, patchOrder, serverOrder, noKey, false);
+    return sortItems(merged, patchOrder, serverOrder, noKey, /* hasObjects= */ false);
   }
 
   private static List<Value> sortObjects(
       List<Value> merged, List<Value> patchOrder, List<Value> serverOrder, String key) {
-    return sortItems(merged, patchOrder, serverOrder, key, true);
+    return sortItems(merged, patchOrder, serverOrder, key, /* hasObjects= */ true);
   }
 
   /// Sorts merged items: those in `patchOrder` in its order, and the others in the order of

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.patch;
 
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.patch.JsonPatchException.Fault;
+import io.binnacle.kernel.patch.JsonPatchException.Reason;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -111,7 +111,7 @@ final class MutableDocument {
         Node member = object.members.remove(step);
         if (member == null) {
           throw new JsonPatchException(
-              Fault.NO_TARGET, "Unable to remove nonexistent key: " + step + ": missing value");
+              Reason.NO_TARGET, "Unable to remove nonexistent key: " + step + ": missing value");
         }
         yield member;
       }
@@ -136,7 +136,7 @@ final class MutableDocument {
   private Node parent(String pointer, List<String> steps) throws JsonPatchException {
     Node parent = root;
     for (String step : steps.subList(0, steps.size() - 1)) {
-      Node inner = childOnTheWay(parent, step).orElseThrow(() -> missing(pointer));
+      Node inner = intermediateChild(parent, step).orElseThrow(() -> missing(pointer));
       if (inner instanceof UnchangedNode) {
         inner = makeMutable(inner);
         put(parent, step, inner);
@@ -146,9 +146,9 @@ final class MutableDocument {
     return parent;
   }
 
-  /// Returns a child that is not yet the target of the pointer. Like the Go library, does not tell
-  /// a wrong index from a missing member here.
-  private static Optional<Node> childOnTheWay(Node parent, String step) {
+  /// Returns a child on the way to the target of the pointer. Like the Go library, treats an
+  /// invalid index as a missing member here.
+  private static Optional<Node> intermediateChild(Node parent, String step) {
     try {
       return child(parent, step);
     } catch (JsonPatchException wrongIndex) {
@@ -228,7 +228,7 @@ final class MutableDocument {
       index = Integer.parseInt(step);
     } catch (NumberFormatException e) {
       throw new JsonPatchException(
-          Fault.NO_TARGET,
+          Reason.NO_TARGET,
           "value was not a proper array index: '"
               + step
               + "': strconv.Atoi: parsing \""
@@ -237,7 +237,7 @@ final class MutableDocument {
     }
     if (index >= size || index < -size) {
       throw new JsonPatchException(
-          Fault.NO_TARGET,
+          Reason.NO_TARGET,
           "Unable to access invalid index: " + index + ": invalid index referenced");
     }
     return index < 0 ? index + size : index;
@@ -245,6 +245,6 @@ final class MutableDocument {
 
   private static JsonPatchException missing(String pointer) {
     return new JsonPatchException(
-        Fault.NO_PARENT, "doc is missing path: \"" + pointer + "\": missing value");
+        Reason.NO_PARENT, "doc is missing path: \"" + pointer + "\": missing value");
   }
 }

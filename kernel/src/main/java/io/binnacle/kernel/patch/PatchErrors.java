@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The errors with which kube-apiserver rejects patches.
 final class PatchErrors {
-  /// The details of an error that concerns no certain object.
+  /// The details of an error that is not about a particular object.
   private static final Status.Details EMPTY_DETAILS = Status.Details.of("", "", "");
 
   private PatchErrors() {}

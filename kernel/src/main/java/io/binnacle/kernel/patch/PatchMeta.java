@@ -44,8 +44,8 @@ record PatchMeta(Schema schema, String strategy, String mergeKey) {
     throw PatchErrors.internalError("expected slice or array type, but got: struct");
   }
 
-  /// Returns the patch strategy of a field. Leaves out `retainKeys`, which only clients need when
-  /// they make a patch: the patch then has `$retainKeys`.
+  /// Returns the patch strategy of a field. Leaves out `retainKeys`, which only matters to clients
+  /// that create patches: they add `$retainKeys` to the patch.
   private static String strategy(Field field) {
     return field.patchStrategies().stream()
         .filter(strategy -> !strategy.equals("retainKeys"))

@@ -177,7 +177,9 @@ public final class StrategicMergePatch {
           List<Value> merged = original;
           if (inPatch) {
             merged =
-                inOriginal ? mergeList(original, patch, meta, false) : withoutDirectives(patch);
+                inOriginal
+                    ? mergeList(original, patch, meta, /* deleteFromPrimitiveList= */ false)
+                    : withoutDirectives(patch);
           }
           result.put(
               name,

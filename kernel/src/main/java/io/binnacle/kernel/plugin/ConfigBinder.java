@@ -125,14 +125,15 @@ public final class ConfigBinder {
   private static void refuseUnknownKeys(
       RecordComponent[] components, ObjectValue section, String path)
       throws ConfigurationException {
-    List<String> known = new ArrayList<>();
+    List<String> knownKeys = new ArrayList<>();
     for (RecordComponent component : components) {
-      known.add(keyOf(component));
+      knownKeys.add(keyOf(component));
     }
     for (String name : section.names()) {
-      if (!known.contains(name)) {
+      if (!knownKeys.contains(name)) {
         throw new ConfigurationException(
-            path.isEmpty() ? name : path + "." + name, "unknown key" + Suggestion.of(name, known));
+            path.isEmpty() ? name : path + "." + name,
+            "unknown key" + Suggestion.of(name, knownKeys));
       }
     }
   }

@@ -147,16 +147,16 @@ final class ConfigValues {
   private static Object enumConstant(Class<?> type, Value value, String path)
       throws ConfigurationException {
     String configured = text(value, path);
-    List<String> known = new ArrayList<>();
+    List<String> allowedNames = new ArrayList<>();
     for (Object constant : type.getEnumConstants()) {
       String name = ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-');
       if (name.equals(configured.toLowerCase(Locale.ROOT).replace('_', '-'))) {
         return constant;
       }
-      known.add(name);
+      allowedNames.add(name);
     }
     throw new ConfigurationException(
-        path, "\"" + configured + "\" is not one of " + String.join(", ", known));
+        path, "\"" + configured + "\" is not one of " + String.join(", ", allowedNames));
   }
 
   private static ConfigurationException wrongType(String path, String expected, Value value) {

@@ -57,20 +57,20 @@ final class PluginBoundary {
 
   private static Class<?>[] spiInterfaces(Class<?> type) {
     Set<Class<?>> found = new LinkedHashSet<>();
-    collect(type, found);
+    collectSpiInterfaces(type, found);
     return found.toArray(Class<?>[]::new);
   }
 
-  private static void collect(Class<?> type, Set<Class<?>> found) {
+  private static void collectSpiInterfaces(Class<?> type, Set<Class<?>> found) {
     for (Class<?> candidate : type.getInterfaces()) {
       if (candidate.getName().startsWith(SPI) && !candidate.isSealed()) {
         found.add(candidate);
       }
-      collect(candidate, found);
+      collectSpiInterfaces(candidate, found);
     }
     Class<?> parent = type.getSuperclass();
     if (parent != null) {
-      collect(parent, found);
+      collectSpiInterfaces(parent, found);
     }
   }
 

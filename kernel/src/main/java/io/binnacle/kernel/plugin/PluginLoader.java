@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 /// Loads the built-in plugins and those in the plugin folder into a new [PluginRegistry]. Confined
 /// to one thread.
 final class PluginLoader {
-  private final ClassLoader application;
+  private final ClassLoader serverLoader;
   private final List<LoadedPlugin> plugins = new ArrayList<>();
   private final List<Extension<?>> extensions = new ArrayList<>();
   private final List<PluginProblem> problems = new ArrayList<>();
   private final List<PluginClassLoader> loaders = new ArrayList<>();
   private final Map<String, Path> dropInNames = new LinkedHashMap<>();
 
-  PluginLoader(ClassLoader application) {
-    this.application = application;
+  PluginLoader(ClassLoader serverLoader) {
+    this.serverLoader = serverLoader;
   }
 
   PluginRegistry registry() {
@@ -38,7 +38,7 @@ final class PluginLoader {
   }
 
   void loadBuiltIn() {
-    Iterator<Plugin> providers = ServiceLoader.load(Plugin.class, application).iterator();
+    Iterator<Plugin> providers = ServiceLoader.load(Plugin.class, serverLoader).iterator();
     while (true) {
       String name = LoadedPlugin.BUILT_IN;
       try {
@@ -66,11 +66,12 @@ final class PluginLoader {
     PluginScanner.ScanResult found = PluginScanner.scan(folder);
     problems.addAll(found.problems());
     for (PluginDescriptor descriptor : found.plugins()) {
-      Path other = dropInNames.putIfAbsent(descriptor.name(), descriptor.source());
-      if (other != null) {
+      Path nameOwner = dropInNames.putIfAbsent(descriptor.name(), descriptor.source());
+      if (nameOwner != null) {
         problems.add(
             problem(
-                descriptor, "the plugin name \"" + descriptor.name() + "\" is taken by " + other));
+                descriptor,
+                "the plugin name \"" + descriptor.name() + "\" is taken by " + nameOwner));
       }
       load(descriptor);
     }
@@ -79,7 +80,7 @@ final class PluginLoader {
   private void load(PluginDescriptor descriptor) {
     PluginClassLoader loader = null;
     try {
-      loader = new PluginClassLoader(descriptor.name(), urls(descriptor.jars()), application);
+      loader = new PluginClassLoader(descriptor.name(), urls(descriptor.jars()), serverLoader);
       PluginBoundary boundary = new PluginBoundary(descriptor.name(), loader);
       Origin origin =
           new Origin(
@@ -145,8 +146,8 @@ final class PluginLoader {
   }
 
   private void reportDuplicate(Origin origin, Extension<?> extension) {
-    for (Extension<?> known : extensions) {
-      if (known.point().equals(extension.point()) && known.name().equals(extension.name())) {
+    for (Extension<?> existing : extensions) {
+      if (existing.point().equals(extension.point()) && existing.name().equals(extension.name())) {
         problems.add(
             new PluginProblem(
                 origin.plugin(),
@@ -155,7 +156,7 @@ final class PluginLoader {
                     + " \""
                     + extension.name()
                     + "\" is offered by "
-                    + known.source()
+                    + existing.source()
                     + " too"));
         return;
       }

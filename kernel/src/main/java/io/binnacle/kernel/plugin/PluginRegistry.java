@@ -4,6 +4,7 @@ import io.binnacle.kernel.plugin.LoadedPlugin.ProvidedExtension;
 import io.binnacle.spi.ExtensionFactory;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -48,13 +49,30 @@ public final class PluginRegistry implements AutoCloseable {
 
   /// Finds and loads all plugins.
   ///
-  /// @param application the class loader of the server, which has the built-in plugins
+  /// @param serverLoader the class loader of the server, which has the built-in plugins
   /// @param folder the plugin folder; empty for none
-  public static PluginRegistry load(ClassLoader application, Optional<Path> folder) {
-    PluginLoader loader = new PluginLoader(application);
+  public static PluginRegistry load(ClassLoader serverLoader, Optional<Path> folder) {
+    PluginLoader loader = new PluginLoader(serverLoader);
     loader.loadBuiltIn();
     folder.ifPresent(loader::loadFolder);
     return loader.registry();
+  }
+
+  /// Returns a registry that also has a storage backend. It replaces the one of the same name.
+  public PluginRegistry withStorage(StorageFactory<?> factory) {
+    List<Extension<?>> updated = new ArrayList<>(extensions);
+    updated.removeIf(
+        extension ->
+            extension.point().equals(ExtensionPoint.STORAGE)
+                && extension.name().equals(factory.name()));
+    updated.add(
+        new Extension<>(
+            ExtensionPoint.STORAGE,
+            factory,
+            factory.name(),
+            LoadedPlugin.BUILT_IN,
+            Optional.empty()));
+    return new PluginRegistry(plugins, updated, problems, loaders);
   }
 
   /// The loaded plugins: built-in ones first, then those of the folder by name.
@@ -203,9 +221,9 @@ public final class PluginRegistry implements AutoCloseable {
             .append(choice.name())
             .append("\"; known: ")
             .append(String.join(", ", names(point)));
-    List<PluginProblem> suspects =
+    List<PluginProblem> problemsOfPlugin =
         problems.stream().filter(problem -> problem.plugin().equals(choice.name())).toList();
-    for (PluginProblem problem : suspects.isEmpty() ? problems : suspects) {
+    for (PluginProblem problem : problemsOfPlugin.isEmpty() ? problems : problemsOfPlugin) {
       message.append("; not loaded: ").append(problem);
     }
     return message.toString();

@@ -21,7 +21,7 @@ public final class Suggestion {
   }
 
   /// Returns the known name that is spelled most like `mistyped`, or else the first that contains
-  /// all its words: `port` may be `secure-port`.
+  /// all its words and at most two more: `port` may be `secure-port`.
   public static Optional<String> nearest(String mistyped, Collection<String> known) {
     return known.stream()
         .filter(name -> distance(mistyped, name) <= Math.max(1, name.length() / 3))
@@ -30,6 +30,7 @@ public final class Suggestion {
             () ->
                 known.stream()
                     .filter(name -> words(name).containsAll(words(mistyped)))
+                    .filter(name -> words(name).size() <= words(mistyped).size() + 2)
                     .findFirst());
   }
 

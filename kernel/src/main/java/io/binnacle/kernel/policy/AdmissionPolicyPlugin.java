@@ -7,7 +7,7 @@ import io.binnacle.spi.admission.AdmissionPlugin;
 import java.util.List;
 import java.util.function.Function;
 
-/// Offers the admission plugins that evaluate MutatingAdmissionPolicies and
+/// Provides the admission plugins that evaluate MutatingAdmissionPolicies and
 /// ValidatingAdmissionPolicies.
 public final class AdmissionPolicyPlugin implements Plugin {
   private static final int MUTATING_ORDER = 6_100;

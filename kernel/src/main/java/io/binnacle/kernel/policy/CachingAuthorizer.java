@@ -7,8 +7,8 @@ import io.binnacle.spi.authorization.Decision;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Remembers the decisions of an authorizer while one request is admitted, since several policies
-/// often ask for the same. Confined to the thread of the request.
+/// Caches the decisions of an authorizer during the admission of one request, since several
+/// policies often check the same permission. Confined to the thread of the request.
 final class CachingAuthorizer implements Authorizer {
   private final Authorizer authorizer;
   private final Map<AccessRequest, Decision> decisions = new HashMap<>();
@@ -19,11 +19,11 @@ final class CachingAuthorizer implements Authorizer {
 
   @Override
   public Decision authorize(AccessRequest request) throws SpiException {
-    Decision known = decisions.get(request);
-    if (known == null) {
-      known = authorizer.authorize(request);
-      decisions.put(request, known);
+    Decision decision = decisions.get(request);
+    if (decision == null) {
+      decision = authorizer.authorize(request);
+      decisions.put(request, decision);
     }
-    return known;
+    return decision;
   }
 }

@@ -25,13 +25,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Converts what expressions of MutatingAdmissionPolicies create to JSON. Pure.
+/// Converts the results of the CEL expressions in MutatingAdmissionPolicies to JSON. Pure.
 enum CelJsonConversion {
+  /// For `applyConfiguration`: integers stay numbers.
   APPLY_CONFIGURATION,
-  /// Numbers that floats cannot represent become text, as in the JSON format of protobuf.
+  /// For `jsonPatch`: integers that a double cannot represent become strings, as in the JSON format
+  /// of protobuf.
   JSON_PATCH;
 
-  /// The first whole number that floats cannot tell from its neighbors.
+  /// The smallest positive integer that a double cannot distinguish from the next one.
   private static final long FIRST_INEXACT = 1L << 53;
 
   /// Returns a value as JSON.
@@ -41,8 +43,8 @@ enum CelJsonConversion {
     return switch (value) {
       case CelNull _ -> NullValue.NULL;
       case CelBool flag -> Value.of(flag == CelBool.TRUE);
-      case CelInt(long number) when isNumber(number) -> NumberValue.of(number);
-      case CelUint(long number) when number >= 0 && isNumber(number) -> NumberValue.of(number);
+      case CelInt(long number) when staysNumber(number) -> NumberValue.of(number);
+      case CelUint(long number) when number >= 0 && staysNumber(number) -> NumberValue.of(number);
       case CelDouble(double number)
           when number == Math.rint(number) && Math.abs(number) < FIRST_INEXACT ->
           NumberValue.of((long) number);
@@ -74,7 +76,7 @@ enum CelJsonConversion {
     };
   }
 
-  private boolean isNumber(long number) {
+  private boolean staysNumber(long number) {
     return this == APPLY_CONFIGURATION || (number > -FIRST_INEXACT && number < FIRST_INEXACT);
   }
 

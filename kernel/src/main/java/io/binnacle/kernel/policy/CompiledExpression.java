@@ -27,20 +27,20 @@ sealed interface CompiledExpression {
   /// server may have stored it.
   record Failed(String text, String error) implements CompiledExpression {}
 
-  /// Compiles an expression. Never throws, since the thread that compiles policies would end, and
-  /// no policy that is changed later would come into force.
+  /// Compiles an expression. Never throws: an exception would end the thread that compiles
+  /// policies, and later changes of policies would have no effect.
   ///
   /// @param results the types that the expression may have; empty if all
   static CompiledExpression of(String text, AdmissionVariables variables, List<String> results) {
     try {
       return compile(text, variables, results);
-    } catch (RuntimeException | StackOverflowError fault) {
+    } catch (RuntimeException | StackOverflowError e) {
       LoggerFactory.getLogger(CompiledExpression.class)
           .atError()
           .addKeyValue("expression", text)
-          .addKeyValue("cause", fault)
-          .log("cannot compile a CEL expression; it counts as one that fails");
-      return new Failed(text, "internal error: " + fault);
+          .addKeyValue("cause", e)
+          .log("cannot compile a CEL expression; its evaluation will fail");
+      return new Failed(text, "internal error: " + e);
     }
   }
 

@@ -21,7 +21,7 @@ public final class CompiledMatchConditions implements MatchConditions {
   private final Authorizer authorizer;
 
   /// @param webhook the webhook as it stands in its configuration
-  /// @param authorizer answers for the variable `authorizer`
+  /// @param authorizer checks permissions for the CEL variable `authorizer`
   public CompiledMatchConditions(ObjectValue webhook, Authorizer authorizer) {
     this.webhook = webhook.text("name").orElse("");
     this.conditions = MatchConditionList.of(webhook.items("matchConditions"), VARIABLES);
@@ -35,9 +35,9 @@ public final class CompiledMatchConditions implements MatchConditions {
     }
     AdmissionRequest original = request;
     MatchConditionMeter meter = MatchConditionMeter.NONE;
-    if (context instanceof KernelAdmissionContext known) {
-      original = known.original();
-      meter = known.webhookConditions(webhook);
+    if (context instanceof KernelAdmissionContext kernelContext) {
+      original = kernelContext.original();
+      meter = kernelContext.webhookConditions(webhook);
     }
     // Like upstream, `namespaceObject` is null, and `request.resource` is what the client
     // addressed.

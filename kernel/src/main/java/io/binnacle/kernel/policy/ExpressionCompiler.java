@@ -11,7 +11,7 @@ import java.util.Map;
 /// Compiles the expressions of one policy. Confined to one thread.
 final class ExpressionCompiler {
   private final Map<String, CompiledExpression> definitions = new HashMap<>();
-  private final PolicyVariableTypes defined = new PolicyVariableTypes();
+  private final PolicyVariableTypes variableTypes = new PolicyVariableTypes();
   private final MatchConditionList conditions;
   private final AdmissionVariables variables;
   private boolean readsNamespace;
@@ -25,7 +25,7 @@ final class ExpressionCompiler {
         String name = variable.text("name").orElse("");
         CompiledExpression definition = compile(variable, "expression", variables);
         definitions.put(name, definition);
-        defined.add(name, definition.declaredType());
+        variableTypes.add(name, definition.declaredType());
       }
     }
   }
@@ -34,7 +34,8 @@ final class ExpressionCompiler {
       ObjectValue owner, String member, AdmissionVariables declared, String... results) {
     String expression = owner.text(member).orElse("");
     CompiledExpression compiled =
-        CompiledExpression.of(expression, declared.with(defined.in(expression)), List.of(results));
+        CompiledExpression.of(
+            expression, declared.with(variableTypes.in(expression)), List.of(results));
     readsNamespace |= compiled instanceof CompiledExpression.Ready ready && ready.readsNamespace();
     return compiled;
   }
@@ -61,7 +62,8 @@ final class ExpressionCompiler {
     return compile(patch, "expression", variables.forPatches(), result);
   }
 
-  /// Returns what all expressions share, after the last of them was compiled.
+  /// Returns the parts that all expressions of the policy share. To be called after the last
+  /// expression was compiled.
   SharedExpressions shared() {
     return new SharedExpressions(definitions, conditions, readsNamespace);
   }

@@ -18,13 +18,13 @@ final class ExpressionEvaluator implements Variables {
   /// The highest cost of one expression (`PerCallLimit` upstream).
   private static final long EXPRESSION_LIMIT = 1_000_000;
 
-  /// How the message of failures starts that come from too high a cost of all expressions.
+  /// The beginning of the message when all expressions together cost too much.
   static final String OUT_OF_BUDGET = "validation failed due to running out of cost budget";
 
   private final Inputs inputs;
   private final LazyVariables variables;
   private final BooleanSupplier interrupted;
-  private long budget;
+  private long remainingBudget;
 
   /// The cost of the variables that the current expression was the first to read.
   private long variablesCost;
@@ -41,7 +41,7 @@ final class ExpressionEvaluator implements Variables {
       Optional<Authorizer> authorizer) {}
 
   /// @param definitions the variables of the policy by name
-  /// @param interrupted returns whether nobody waits for the result any more
+  /// @param interrupted returns whether to stop, since the time for the request has run out
   /// @param budget the highest cost of all expressions together
   ExpressionEvaluator(
       Inputs inputs,
@@ -51,12 +51,12 @@ final class ExpressionEvaluator implements Variables {
     this.inputs = inputs;
     this.variables = new LazyVariables(definitions, this::evaluateVariable);
     this.interrupted = interrupted;
-    this.budget = budget;
+    this.remainingBudget = budget;
   }
 
-  /// Returns the cost that further expressions may have.
-  long budget() {
-    return budget;
+  /// Returns the cost that is left for further expressions.
+  long remainingBudget() {
+    return remainingBudget;
   }
 
   /// Returns the results of expressions.
@@ -90,10 +90,10 @@ final class ExpressionEvaluator implements Variables {
   }
 
   private void spend(long cost) throws PolicyFailure {
-    if (cost > budget) {
+    if (cost > remainingBudget) {
       throw new PolicyFailure(OUT_OF_BUDGET + ", no further validation rules will be run");
     }
-    budget -= cost;
+    remainingBudget -= cost;
   }
 
   private CelValue evaluateVariable(String name, CompiledExpression definition) {

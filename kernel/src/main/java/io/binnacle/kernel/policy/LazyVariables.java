@@ -17,7 +17,7 @@ import java.util.function.BiFunction;
 final class LazyVariables extends CelMap {
   private final Map<String, CompiledExpression> definitions;
   private final BiFunction<String, CompiledExpression, CelValue> evaluation;
-  private final Map<String, CelValue> known = new HashMap<>();
+  private final Map<String, CelValue> values = new HashMap<>();
 
   /// @param definitions the expressions of the variables by name
   /// @param evaluation evaluates a variable, given its name and its expression
@@ -47,18 +47,19 @@ final class LazyVariables extends CelMap {
   }
 
   private CelValue value(String name, CompiledExpression definition) {
-    CelValue value = known.get(name);
+    CelValue value = values.get(name);
     if (value == null) {
-      // Nothing refuses two variables with one name, of which the second refers to the first. The
-      // second alone is known here, so it would be evaluated without end.
-      known.put(name, new CelError("variable refers to itself"));
+      // Validation allows two variables with the same name, where the second refers to the first.
+      // Only the second is in `definitions`, so it would refer to itself without end.
+      values.put(name, new CelError("variable refers to itself"));
       value = evaluation.apply(name, definition);
-      known.put(name, value);
+      values.put(name, value);
     }
     return value;
   }
 
-  /// Returns the values, not the names: upstream's loops over `variables` go through them.
+  /// Returns the values, not the names: as upstream, CEL macros such as `all` iterate over the
+  /// values of `variables`.
   @Override
   public List<CelValue> keys() {
     return definitions.entrySet().stream()

@@ -33,7 +33,8 @@ record MatchConditionList(List<CompiledExpression> conditions) {
     return conditions.isEmpty();
   }
 
-  /// Returns whether all conditions are true. One that is false decides, even if others fail.
+  /// Returns whether all conditions are true. If one is false, the result is false, even if others
+  /// fail.
   ///
   /// @throws PolicyFailure when conditions fail and none is false, or when they cost too much
   boolean match(ExpressionEvaluator evaluator, MatchConditionMeter meter) throws PolicyFailure {

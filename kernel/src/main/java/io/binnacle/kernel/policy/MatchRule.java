@@ -38,7 +38,8 @@ record MatchRule(
         .toList();
   }
 
-  /// Returns whether the rule is for such requests, whatever their object is.
+  /// Returns whether the rule matches the operation and the resource, regardless of its scope and
+  /// its resource names.
   ///
   /// @param resource the resource of the request, or an equivalent one
   boolean covers(Operation operation, GroupVersionResource resource, String subresource) {
@@ -48,8 +49,8 @@ record MatchRule(
         && coversResource(resource.resource(), subresource);
   }
 
-  private static boolean includes(List<String> items, String wanted) {
-    return items.contains(ANYTHING) || items.contains(wanted);
+  private static boolean includes(List<String> items, String value) {
+    return items.contains(ANYTHING) || items.contains(value);
   }
 
   private boolean coversResource(String resource, String subresource) {

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates MutatingAdmissionPolicies for a request, in upstream's order and words. Confined to
-/// the thread of the request.
+/// Evaluates MutatingAdmissionPolicies for a request, with upstream's order and messages. Confined
+/// to the thread of the request.
 final class MutatingEvaluation {
   private final PolicyRequest request;
   private final Authorizer authorizer;
@@ -32,9 +32,10 @@ final class MutatingEvaluation {
   private final ObjectPatcher patcher;
   private final List<Refusal> refusals = new ArrayList<>();
 
-  /// The request in each version for which a policy is written, with the changes so far. Like
-  /// upstream, policies do not see the changes that others made in another version.
-  private final Map<EquivalentResource, AdmissionRequest> versions = new HashMap<>();
+  /// The request as converted for each resource that policies match, with the changes so far. Like
+  /// upstream, a policy does not see the changes of policies that match another version of the
+  /// resource.
+  private final Map<EquivalentResource, AdmissionRequest> requestsByResource = new HashMap<>();
 
   /// The request with the last change; null if there is none.
   private @Nullable AdmissionRequest changed;
@@ -52,16 +53,18 @@ final class MutatingEvaluation {
   Mutation mutate(List<SelectedPolicy<MutatingExpressions>> selected) throws SpiException {
     Optional<ObjectValue> object = request.request().object();
     if (request.context().isReinvocation() && reinvocations.isChangedSince(object)) {
-      reinvocations.repeatEvaluated();
+      reinvocations.requireRepetition();
     }
-    // Like upstream, finds all wrong configurations first: the client is told the first refusal.
-    for (SelectedPolicy<MutatingExpressions> one : selected) {
-      if (one instanceof Misconfigured<MutatingExpressions> fault) {
-        refuse(fault.policy(), fault.binding(), fault.message(), "Forbidden");
+    // Like upstream, handles the misconfigured policies first: the response has the message of the
+    // first refusal.
+    for (SelectedPolicy<MutatingExpressions> candidate : selected) {
+      if (candidate instanceof Misconfigured<MutatingExpressions> misconfigured) {
+        refuse(
+            misconfigured.policy(), misconfigured.binding(), misconfigured.message(), "Forbidden");
       }
     }
-    for (SelectedPolicy<MutatingExpressions> one : selected) {
-      if (one instanceof Applicable<MutatingExpressions> applicable) {
+    for (SelectedPolicy<MutatingExpressions> candidate : selected) {
+      if (candidate instanceof Applicable<MutatingExpressions> applicable) {
         evaluate(applicable);
       }
     }
@@ -87,7 +90,7 @@ final class MutatingEvaluation {
   }
 
   private void requestReinvocation() {
-    reinvocations.repeatEvaluated();
+    reinvocations.requireRepetition();
     request.context().requestReinvocation();
   }
 
@@ -95,8 +98,8 @@ final class MutatingEvaluation {
     BoundPolicy<MutatingExpressions> policy = applicable.policy();
     PolicyBinding binding = applicable.binding();
     try {
-      if (!versions.containsKey(applicable.resource())) {
-        versions.put(applicable.resource(), request.as(applicable.resource()));
+      if (!requestsByResource.containsKey(applicable.resource())) {
+        requestsByResource.put(applicable.resource(), request.convertTo(applicable.resource()));
       }
     } catch (SpiException failure) {
       refuse(
@@ -141,7 +144,7 @@ final class MutatingEvaluation {
       throws PolicyFailure {
     BoundPolicy<MutatingExpressions> policy = applicable.policy();
     MutatingExpressions expressions = policy.expressions();
-    AdmissionRequest before = version(applicable);
+    AdmissionRequest before = currentRequest(applicable);
     if (!expressions.shared().match(policy.name(), request, before, parameter, authorizer)) {
       return;
     }
@@ -150,29 +153,29 @@ final class MutatingEvaluation {
       return;
     }
     for (PolicyMutation mutation : expressions.mutations()) {
-      if (version(applicable).object().isPresent()) {
+      if (currentRequest(applicable).object().isPresent()) {
         apply(mutation, applicable, parameter, namespace);
       }
     }
-    if (!before.object().equals(version(applicable).object())) {
+    if (!before.object().equals(currentRequest(applicable).object())) {
       requestReinvocation();
     }
     if (expressions.isReinvoked()) {
-      reinvocations.add(invocation);
+      reinvocations.addEvaluated(invocation);
     }
   }
 
-  private AdmissionRequest version(Applicable<MutatingExpressions> applicable) {
-    return versions.getOrDefault(applicable.resource(), request.request());
+  private AdmissionRequest currentRequest(Applicable<MutatingExpressions> applicable) {
+    return requestsByResource.getOrDefault(applicable.resource(), request.request());
   }
 
-  /// Applies one mutation. If it fails, those after it are applied nevertheless.
+  /// Applies one mutation. If it fails, later ones are still applied.
   private void apply(
       PolicyMutation mutation,
       Applicable<MutatingExpressions> applicable,
       Optional<ObjectValue> parameter,
       CelValue namespace) {
-    AdmissionRequest current = version(applicable);
+    AdmissionRequest current = currentRequest(applicable);
     ExpressionEvaluator.Inputs inputs =
         new ExpressionEvaluator.Inputs(
             new RequestValues(request.request(), current, applicable.resource().resource()),
@@ -189,7 +192,7 @@ final class MutatingEvaluation {
     long start = System.nanoTime();
     try {
       AdmissionRequest patched = current.withObject(patcher.patch(current, mutation, evaluator));
-      versions.put(applicable.resource(), patched);
+      requestsByResource.put(applicable.resource(), patched);
       changed = patched;
       meter.recordMutation(Duration.ofNanos(System.nanoTime() - start));
     } catch (PolicyFailure failure) {
@@ -204,14 +207,16 @@ final class MutatingEvaluation {
     if (!policy.ignoresFailures()) {
       String by =
           binding
-              .map(known -> "'" + policy.name() + "' with binding '" + known.name() + "'")
+              .map(
+                  policyBinding ->
+                      "'" + policy.name() + "' with binding '" + policyBinding.name() + "'")
               .orElse("\"" + policy.name() + "\"");
       refusals.add(new Refusal("policy " + by + " denied request: " + message, reason));
     }
   }
 
-  /// Returns the refusal as kube-apiserver's, which is that of a forbidden request with another
-  /// message and reason.
+  /// Returns the status for the refusals. As in kube-apiserver, it is that of a forbidden request,
+  /// with the message and the reason of the first refusal.
   private Status status() {
     Status forbidden = request.forbidden("");
     Status.Details details = forbidden.details().orElseThrow();

@@ -7,7 +7,8 @@ import java.util.List;
 
 /// The compiled expressions of a MutatingAdmissionPolicy. Immutable and thread-safe.
 ///
-/// @param isReinvoked whether the policy is evaluated again when others change the object after it
+/// @param isReinvoked whether the policy is evaluated again when the object is changed after it
+///   (`reinvocationPolicy: IfNeeded`)
 record MutatingExpressions(
     SharedExpressions shared, List<PolicyMutation> mutations, boolean isReinvoked) {
 

@@ -34,7 +34,7 @@ final class MutatingPolicies extends PolicyAdmission<MutatingExpressions>
   public Mutation mutate(AdmissionRequest admissionRequest, AdmissionContext context)
       throws SpiException {
     PolicyRequest request = request(admissionRequest, context);
-    Optional<Status> notReady = refusalUntilReady(request);
+    Optional<Status> notReady = refusalIfNotReady(request);
     if (notReady.isPresent()) {
       return new Mutation.Denied(notReady.get());
     }

@@ -29,8 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Changes the object of a request as a mutation of a policy says. Confined to the thread of the
-/// request.
+/// Applies the mutations of MutatingAdmissionPolicies to the object of a request. Confined to the
+/// thread of the request.
 ///
 /// @param original the kind that the client addressed
 /// @param context decodes changed objects

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the two plugins for admission policies have in common. Thread-safe.
+/// The common part of the two admission plugins that evaluate policies. Thread-safe.
 ///
 /// @param <E> the type of the policies' compiled expressions
 abstract sealed class PolicyAdmission<E> implements Lifecycle
@@ -68,16 +68,16 @@ abstract sealed class PolicyAdmission<E> implements Lifecycle
 
   static PolicyRequest request(AdmissionRequest request, AdmissionContext context)
       throws SpiException {
-    if (context instanceof KernelAdmissionContext known) {
-      return new PolicyRequest(request, known);
+    if (context instanceof KernelAdmissionContext kernelContext) {
+      return new PolicyRequest(request, kernelContext);
     }
     throw new SpiException(
         ErrorKind.INTERNAL, "FOREIGN_CONTEXT", "admission policies need the kernel's own context");
   }
 
-  /// Returns the refusal of a request while the policies are not known yet, after waiting for them;
-  /// empty when they are known.
-  Optional<Status> refusalUntilReady(PolicyRequest request) {
+  /// Waits until the policies are loaded. Returns the refusal of the request if that takes too
+  /// long; empty if they are loaded.
+  Optional<Status> refusalIfNotReady(PolicyRequest request) {
     try {
       return policies.awaitPolicies(START_TIMEOUT)
           ? Optional.empty()

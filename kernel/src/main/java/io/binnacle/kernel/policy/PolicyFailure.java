@@ -3,8 +3,8 @@ package io.binnacle.kernel.policy;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 
-/// Thrown when a policy or a webhook's conditions cannot decide about a request, so that the
-/// `failurePolicy` does. The message is kube-apiserver's.
+/// Thrown when a policy or the `matchConditions` of a webhook cannot be evaluated for a request, so
+/// that the `failurePolicy` applies. The message is kube-apiserver's.
 final class PolicyFailure extends SpiException {
   private static final long serialVersionUID = 1;
 

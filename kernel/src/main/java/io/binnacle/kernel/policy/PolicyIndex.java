@@ -12,13 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /// @param <E> the type of the policies' compiled expressions
 final class PolicyIndex<E> {
   private final List<BoundPolicy<E>> policies;
-  private volatile Table<E> table = new Table<>(-1, new ConcurrentHashMap<>());
+  private volatile SearchResults<E> results = new SearchResults<>(-1, new ConcurrentHashMap<>());
 
-  /// The policies for the requests so far.
+  /// The cached results of earlier searches.
   ///
   /// @param generation that of the catalog with the served resources: another catalog may have
   ///   other versions of a resource, which policies may name instead
-  private record Table<E>(long generation, Map<Key, List<BoundPolicy<E>>> policies) {}
+  private record SearchResults<E>(long generation, Map<Key, List<BoundPolicy<E>>> policies) {}
 
   private record Key(Operation operation, GroupVersionResource resource, String subresource) {}
 
@@ -32,20 +32,20 @@ final class PolicyIndex<E> {
     }
     AdmissionRequest request = policyRequest.request();
     Key key = new Key(request.operation(), request.resource(), request.subresource());
-    Table<E> current = tableOf(policyRequest.context().resources().generation());
-    List<BoundPolicy<E>> known = current.policies().get(key);
-    if (known == null) {
-      known = search(key, policyRequest);
-      current.policies().put(key, known);
+    SearchResults<E> current = resultsFor(policyRequest.context().resources().generation());
+    List<BoundPolicy<E>> found = current.policies().get(key);
+    if (found == null) {
+      found = search(key, policyRequest);
+      current.policies().put(key, found);
     }
-    return known;
+    return found;
   }
 
-  private Table<E> tableOf(long generation) {
-    Table<E> current = table;
+  private SearchResults<E> resultsFor(long generation) {
+    SearchResults<E> current = results;
     if (current.generation() != generation) {
-      current = new Table<>(generation, new ConcurrentHashMap<>());
-      table = current;
+      current = new SearchResults<>(generation, new ConcurrentHashMap<>());
+      results = current;
     }
     return current;
   }

@@ -3,7 +3,7 @@ package io.binnacle.kernel.policy;
 import io.binnacle.kernel.metrics.PolicyMetrics;
 import java.time.Duration;
 
-/// Records what a policy decides by one of its bindings. Thread-safe.
+/// Records the metrics of a policy with one of its bindings. Thread-safe.
 ///
 /// @param policy the policy's name
 /// @param binding the binding's name
@@ -28,7 +28,8 @@ record PolicyMeter(PolicyMetrics metrics, String policy, String binding) {
     metrics.observeMutation(policy, binding, errorType(error), duration);
   }
 
-  /// Like upstream, tells by the message. So validations that are just false count as invalid.
+  /// Returns the label `error_type`. Like upstream, derives it from the message, so that a
+  /// validation that is merely false counts as `invalid_error`.
   private static String errorType(String message) {
     if (message.startsWith("compilation")) {
       return "compile_error";

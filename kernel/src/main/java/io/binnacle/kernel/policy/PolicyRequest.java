@@ -16,13 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A request that policies are asked about. Confined to the thread of the request.
+/// A request for which policies are evaluated. Caches what several policies need. Confined to the
+/// thread of the request.
 final class PolicyRequest {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
 
   private final AdmissionRequest request;
   private final KernelAdmissionContext context;
-  private final Map<EquivalentResource, AdmissionRequest> converted = new HashMap<>();
+  private final Map<EquivalentResource, AdmissionRequest> conversions = new HashMap<>();
   private @Nullable List<EquivalentResource> equivalents;
 
   PolicyRequest(AdmissionRequest request, KernelAdmissionContext context) {
@@ -40,22 +41,22 @@ final class PolicyRequest {
 
   /// Returns the other versions and groups in which the resource is served.
   List<EquivalentResource> equivalents() {
-    List<EquivalentResource> known = equivalents;
-    if (known == null) {
-      known = context.equivalentResources();
-      equivalents = known;
+    List<EquivalentResource> cached = equivalents;
+    if (cached == null) {
+      cached = context.equivalentResources();
+      equivalents = cached;
     }
-    return known;
+    return cached;
   }
 
   /// Returns the request as if it had been made to an equivalent resource.
-  AdmissionRequest as(EquivalentResource resource) throws SpiException {
-    AdmissionRequest known = converted.get(resource);
-    if (known == null) {
-      known = context.convert(request, resource);
-      converted.put(resource, known);
+  AdmissionRequest convertTo(EquivalentResource resource) throws SpiException {
+    AdmissionRequest cached = conversions.get(resource);
+    if (cached == null) {
+      cached = context.convert(request, resource);
+      conversions.put(resource, cached);
     }
-    return known;
+    return cached;
   }
 
   /// Returns the Namespace of the object; empty for cluster-scoped objects and for Namespaces.
@@ -81,21 +82,20 @@ final class PolicyRequest {
     return request.resource().equals(NAMESPACES);
   }
 
-  /// Returns the Namespace that is created, changed or deleted: as it will be, except for requests
-  /// to subresources, which cannot change its labels.
+  /// Returns the Namespace that is created, changed or deleted: its new state if there is one. For
+  /// requests to subresources, which cannot change its labels, the old state.
   Optional<ObjectValue> requestedNamespace() {
     return request.subresource().isEmpty()
         ? request.object().or(request::oldObject)
         : request.oldObject();
   }
 
-  /// Returns a kind as Go prints a `schema.GroupVersionKind`, which differs from other texts for
-  /// the core group.
+  /// Formats a kind as Go prints a `schema.GroupVersionKind`: `/v1, Kind=Pod`.
   static String describe(GroupVersionKind kind) {
     return kind.group() + "/" + kind.version() + ", Kind=" + kind.kind();
   }
 
-  /// Returns a 403 in kube-apiserver's words.
+  /// Returns a 403 with kube-apiserver's message.
   Status forbidden(String why) {
     String name = request.key().name();
     if (name.isEmpty()) {

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Follows the policies of one sort and their bindings, and compiles each policy once after it was
-/// changed. Thread-safe.
+/// Watches the policies of one kind and their bindings, and compiles each policy when it is created
+/// or changed. Thread-safe.
 ///
 /// @param <E> the type of the compiled expressions
 final class PolicySource<E> implements AutoCloseable {
@@ -28,21 +28,21 @@ final class PolicySource<E> implements AutoCloseable {
   private final GroupVersionResource policyResource;
   private final GroupVersionResource bindingResource;
   private final Function<ObjectValue, E> compiler;
-  private final List<ObjectReader.Following> following = new ArrayList<>();
+  private final List<ObjectReader.Following> subscriptions = new ArrayList<>();
 
-  /// Opens when the policies are known.
-  private final CountDownLatch known = new CountDownLatch(1);
+  /// Opens when all policies and bindings are loaded.
+  private final CountDownLatch loaded = new CountDownLatch(1);
 
   private final Mirror<ObjectValue> policies = new Mirror<>(policy -> policy);
   private final Mirror<PolicyBinding> bindings = new Mirror<>(PolicyBinding::of);
 
   /// The policies that have bindings, by name.
-  private Map<String, InForce<E>> inForce = new HashMap<>();
+  private Map<String, ActivePolicy<E>> active = new HashMap<>();
 
   private volatile PolicyIndex<E> index = new PolicyIndex<>(List.of());
 
   /// @param policy the object that `bound` was made from
-  private record InForce<E>(ObjectValue policy, BoundPolicy<E> bound) {}
+  private record ActivePolicy<E>(ObjectValue policy, BoundPolicy<E> bound) {}
 
   /// @param policies the plural name of the policies
   /// @param bindings the plural name of the bindings
@@ -54,15 +54,15 @@ final class PolicySource<E> implements AutoCloseable {
   }
 
   void start(ObjectReader objects) throws SpiException {
-    following.add(objects.follow(policyResource, policies));
-    following.add(objects.follow(bindingResource, bindings));
+    subscriptions.add(objects.follow(policyResource, policies));
+    subscriptions.add(objects.follow(bindingResource, bindings));
   }
 
-  /// Waits until all policies are known.
+  /// Waits until all policies and bindings are loaded.
   ///
-  /// @return false if they are still unknown after this time
+  /// @return false if they are not loaded in time
   boolean awaitPolicies(Duration timeout) throws InterruptedException {
-    return known.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return loaded.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /// Returns the current policies.
@@ -70,12 +70,16 @@ final class PolicySource<E> implements AutoCloseable {
     return index;
   }
 
-  /// Keeps the objects of one resource by name. While the resource is read again, the policies that
-  /// were in force before stay so.
+  /// A local copy of the objects of one resource, by name. While all objects are being read again,
+  /// the policies stay as they were.
   private final class Mirror<T> implements ObjectReader.Observer {
     private final Function<ObjectValue, T> reader;
     private final Map<String, T> objects = new TreeMap<>();
+
+    /// The objects that have not been reported again since the last restart.
     private final Set<String> unreported = new HashSet<>();
+
+    /// Whether all objects have been reported.
     private boolean complete;
 
     Mirror(Function<ObjectValue, T> reader) {
@@ -118,44 +122,45 @@ final class PolicySource<E> implements AutoCloseable {
     }
   }
 
-  /// Puts the current policies into force.
+  /// Replaces the index by one of the current policies and bindings, once both are complete.
   private synchronized void refresh() {
     if (!policies.complete || !bindings.complete) {
       return;
     }
     Map<String, List<PolicyBinding>> byPolicy =
         bindings.objects.values().stream().collect(Collectors.groupingBy(PolicyBinding::policy));
-    Map<String, InForce<E>> nowInForce = new HashMap<>();
+    Map<String, ActivePolicy<E>> nowActive = new HashMap<>();
     List<BoundPolicy<E>> bound = new ArrayList<>();
     policies.objects.forEach(
         (name, policy) -> {
-          List<PolicyBinding> ofPolicy = byPolicy.get(name);
-          if (ofPolicy != null) {
-            InForce<E> current = bind(name, policy, ofPolicy);
-            nowInForce.put(name, current);
+          List<PolicyBinding> policyBindings = byPolicy.get(name);
+          if (policyBindings != null) {
+            ActivePolicy<E> current = bind(name, policy, policyBindings);
+            nowActive.put(name, current);
             bound.add(current.bound());
           }
         });
-    inForce = nowInForce;
+    active = nowActive;
     index = new PolicyIndex<>(List.copyOf(bound));
-    known.countDown();
+    loaded.countDown();
   }
 
-  /// Returns a policy with its bindings. What has not changed is taken from the policy in force.
-  private InForce<E> bind(String name, ObjectValue policy, List<PolicyBinding> ofPolicy) {
-    InForce<E> before = inForce.get(name);
+  /// Returns a policy with its bindings. Compiles it only if its `spec` has changed.
+  private ActivePolicy<E> bind(
+      String name, ObjectValue policy, List<PolicyBinding> policyBindings) {
+    ActivePolicy<E> before = active.get(name);
     if (before == null) {
       E expressions = compiler.apply(spec(policy));
-      return new InForce<>(policy, BoundPolicy.of(policy, expressions, ofPolicy));
+      return new ActivePolicy<>(policy, BoundPolicy.of(policy, expressions, policyBindings));
     }
-    if (before.policy().equals(policy) && before.bound().bindings().equals(ofPolicy)) {
+    if (before.policy().equals(policy) && before.bound().bindings().equals(policyBindings)) {
       return before;
     }
     E expressions =
         spec(before.policy()).equals(spec(policy))
             ? before.bound().expressions()
             : compiler.apply(spec(policy));
-    return new InForce<>(policy, BoundPolicy.of(policy, expressions, ofPolicy));
+    return new ActivePolicy<>(policy, BoundPolicy.of(policy, expressions, policyBindings));
   }
 
   private static ObjectValue spec(ObjectValue policy) {
@@ -164,6 +169,6 @@ final class PolicySource<E> implements AutoCloseable {
 
   @Override
   public void close() {
-    following.forEach(ObjectReader.Following::close);
+    subscriptions.forEach(ObjectReader.Following::close);
   }
 }

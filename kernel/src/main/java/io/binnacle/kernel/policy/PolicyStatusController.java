@@ -37,10 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Writes type errors in the expressions of ValidatingAdmissionPolicies into their status, as
-/// kube-controller-manager's validatingadmissionpolicy-status-controller does. Unlike that one,
-/// does not write the status of a policy without errors: a client that creates a policy and updates
-/// it at once would meet a conflict, which kube-apiserver alone never makes. Both can run at the
-/// same time, as the same field manager. Confined to the thread that runs it.
+/// kube-controller-manager's validatingadmissionpolicy-status-controller does. Unlike that
+/// controller, does not write the status of a policy without errors, so that a client that updates
+/// a policy right after creating it gets no conflict. Both controllers can run at the same time,
+/// since they use the same field manager. Confined to the thread that runs it.
 public final class PolicyStatusController {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyStatusController.class);
 
@@ -66,8 +66,8 @@ public final class PolicyStatusController {
   private final OperationDispatcher operations;
   private final BooleanSupplier isLeader;
 
-  /// The generations that were found to have no errors, by the uid of the policy.
-  private Map<String, Long> faultless = new HashMap<>();
+  /// The generation of each policy that was found to have no errors, by the uid of the policy.
+  private Map<String, Long> errorFreeGenerations = new HashMap<>();
 
   /// Why the status of a policy could not be written, by its name. Each reason is logged once.
   private final Map<String, String> failures = new HashMap<>();
@@ -110,18 +110,18 @@ public final class PolicyStatusController {
     }
   }
 
-  /// Checks the policies whose specification changed since the last check. One that fails is tried
-  /// again at the next check, and holds up no other.
+  /// Checks the policies whose specification changed since the last check. If the check of a policy
+  /// fails, it is repeated the next time; the other policies are checked nevertheless.
   private void checkChanged() {
     ResourceSnapshot snapshot = store.snapshot(policies, new ListVersion.Any(), Deadline.usual());
     Set<String> failed = new HashSet<>();
-    Map<String, Long> stillFaultless = new HashMap<>();
+    Map<String, Long> stillErrorFree = new HashMap<>();
     for (ObjectVersion version : snapshot.in("")) {
       ObjectValue policy = version.value();
       long generation = policy.integer("metadata", "generation").orElse(0L);
       String uid = policy.text("metadata", "uid").orElse("");
-      if (faultless.getOrDefault(uid, 0L) == generation) {
-        stillFaultless.put(uid, generation);
+      if (errorFreeGenerations.getOrDefault(uid, 0L) == generation) {
+        stillErrorFree.put(uid, generation);
       } else if (generation > policy.integer("status", "observedGeneration").orElse(0L)) {
         String name = version.key().name();
         try {
@@ -129,7 +129,7 @@ public final class PolicyStatusController {
               new PolicyTypeChecker(resources.get())
                   .warnings(policy.object("spec").orElse(ObjectValue.empty()));
           if (warnings.isEmpty() && policy.at("status", "observedGeneration").isEmpty()) {
-            stillFaultless.put(uid, generation);
+            stillErrorFree.put(uid, generation);
           } else {
             writeStatus(name, generation, warnings);
           }
@@ -140,7 +140,7 @@ public final class PolicyStatusController {
       }
     }
     failures.keySet().retainAll(failed);
-    faultless = stillFaultless;
+    errorFreeGenerations = stillErrorFree;
   }
 
   private void logOnce(String policy, String reason) {
@@ -185,7 +185,8 @@ public final class PolicyStatusController {
               Deadline.usual(),
               new Warnings()));
     } catch (ApiException refused) {
-      // A deleted policy needs no status. To apply one would create it, which is forbidden.
+      // If the policy was deleted meanwhile, the apply would create it, which is forbidden. It then
+      // needs no status.
       if (exists(name)) {
         throw refused;
       }

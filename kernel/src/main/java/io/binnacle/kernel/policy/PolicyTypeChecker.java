@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// Checks the expressions of a ValidatingAdmissionPolicy against the schemas of the kinds that it
-/// matches, as upstream's `TypeChecker`. Policies are in force whatever it finds.
+/// matches, as upstream's `TypeChecker`. Errors are only reported: the policy stays active.
 ///
 /// @param resources the served resources
 record PolicyTypeChecker(ResourceCatalog resources) {
@@ -133,7 +133,7 @@ record PolicyTypeChecker(ResourceCatalog resources) {
 
   /// Adds the kinds that a rule names.
   ///
-  /// @return whether it has the most kinds, so that no more are added
+  /// @return whether the rule has reached the maximum number of kinds, so that no more are added
   private boolean addKinds(ObjectValue rule, TreeSet<GroupVersionKind> kinds) {
     List<String> groups = texts(rule, "apiGroups");
     List<String> versions = texts(rule, "apiVersions");
@@ -181,8 +181,9 @@ record PolicyTypeChecker(ResourceCatalog resources) {
         ? resource.goType().map(GoStructTypes::of)
         : resource
             .customResourceDefinition()
-            .flatMap(definition -> schema(definition, resource.definition().kind().version()))
-            .flatMap(schema -> SchemaTypes.of(schema, true))
+            .flatMap(
+                definition -> schema(definition.read(), resource.definition().kind().version()))
+            .flatMap(schema -> SchemaTypes.of(schema, /* isResource= */ true))
             .map(this::withMetadata);
   }
 

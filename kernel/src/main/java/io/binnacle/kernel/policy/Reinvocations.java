@@ -6,9 +6,9 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Remembers between the two rounds of mutating admission which policies were evaluated, and which
-/// must be evaluated again since the object was changed after them. Confined to the thread of the
-/// request.
+/// Records which policies the first round of mutating admission has evaluated, and which of them
+/// the second round must evaluate again because the object was changed after them. Confined to the
+/// thread of the request.
 final class Reinvocations {
   private final Set<Invocation> evaluated = new HashSet<>();
   private final Set<Invocation> pending = new HashSet<>();
@@ -30,23 +30,23 @@ final class Reinvocations {
     }
   }
 
-  /// Notes the object as the policies leave it.
+  /// Records the object after the evaluation of all policies.
   void setOutput(Optional<ObjectValue> object) {
     output = object;
   }
 
-  /// Returns whether others have changed the object since then.
+  /// Returns whether other plugins have changed the object since [#setOutput].
   boolean isChangedSince(Optional<ObjectValue> object) {
     return !output.equals(object);
   }
 
-  /// Notes that a policy was evaluated that wants to see later changes.
-  void add(Invocation invocation) {
+  /// Records the evaluation of a policy that must be repeated if the object is changed later.
+  void addEvaluated(Invocation invocation) {
     evaluated.add(invocation);
   }
 
-  /// Notes that all policies evaluated so far must be evaluated again.
-  void repeatEvaluated() {
+  /// Records that all evaluations so far must be repeated.
+  void requireRepetition() {
     pending.addAll(evaluated);
     evaluated.clear();
   }

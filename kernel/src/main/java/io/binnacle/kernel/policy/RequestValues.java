@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A request as expressions see it: the values of `request`, `object`, `oldObject` and
-/// `authorizer`. Confined to the thread of the request.
+/// The values of the CEL variables `request`, `object`, `oldObject` and `authorizer` for a request.
+/// Confined to the thread of the request.
 final class RequestValues {
   private final AdmissionRequest original;
   private final AdmissionRequest matched;
@@ -78,12 +78,12 @@ final class RequestValues {
   }
 
   CelValue request() {
-    CelValue known = request;
-    if (known == null) {
-      known = JsonValues.of(toAdmissionRequest());
-      request = known;
+    CelValue cached = request;
+    if (cached == null) {
+      cached = JsonValues.of(toAdmissionRequest());
+      request = cached;
     }
-    return known;
+    return cached;
   }
 
   /// Returns the request as an `admission.k8s.io/v1 AdmissionRequest`.

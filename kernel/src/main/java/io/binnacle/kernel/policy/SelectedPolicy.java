@@ -11,18 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A policy that applies to a request by one of its bindings, or that cannot decide about it.
+/// A policy that matches a request, with one of its bindings: it can be evaluated, or it is
+/// misconfigured.
 ///
 /// @param <E> the type of the policy's compiled expressions
 sealed interface SelectedPolicy<E> {
 
   BoundPolicy<E> policy();
 
-  /// The policy applies.
+  /// The policy can be evaluated.
   ///
   /// @param resource the resource for which the expressions are written
-  /// @param parameters the values of `params`, each of which is evaluated for itself; one that is
-  ///   empty stands for null
+  /// @param parameters the values of `params`: the policy is evaluated once for each. An empty one
+  ///   stands for null
   record Applicable<E>(
       BoundPolicy<E> policy,
       PolicyBinding binding,
@@ -30,14 +31,14 @@ sealed interface SelectedPolicy<E> {
       List<Optional<ObjectValue>> parameters)
       implements SelectedPolicy<E> {}
 
-  /// The policy or the binding has a fault that shows only now.
+  /// The policy or the binding cannot be applied to the request because of its configuration.
   ///
   /// @param binding the binding at fault; empty for the policy
   /// @param reason what is wrong
   record Misconfigured<E>(BoundPolicy<E> policy, Optional<PolicyBinding> binding, String reason)
       implements SelectedPolicy<E> {
 
-    /// Returns what a denied client is told.
+    /// Returns the message for the client if the request is denied.
     String message() {
       return "failed to configure " + (binding.isEmpty() ? "policy: " : "binding: ") + reason;
     }
@@ -60,8 +61,8 @@ sealed interface SelectedPolicy<E> {
                 .ifPresent(selected::add);
           }
         }
-      } catch (SpiException fault) {
-        selected.add(new Misconfigured<>(policy, Optional.empty(), reason(fault)));
+      } catch (SpiException e) {
+        selected.add(new Misconfigured<>(policy, Optional.empty(), reason(e)));
       }
     }
     return selected;
@@ -108,12 +109,12 @@ sealed interface SelectedPolicy<E> {
           : Optional.of(
               new Applicable<>(
                   policy, binding, resource, parameters.stream().map(Optional::of).toList()));
-    } catch (SpiException fault) {
-      return Optional.of(new Misconfigured<>(policy, Optional.of(binding), reason(fault)));
+    } catch (SpiException e) {
+      return Optional.of(new Misconfigured<>(policy, Optional.of(binding), reason(e)));
     }
   }
 
-  /// Returns the message of a fault in a policy or a binding.
+  /// Returns the message of an error in a policy or a binding.
   ///
   /// @throws SpiException the failure itself if neither is at fault, so that the client tries again
   private static String reason(SpiException failure) throws SpiException {

@@ -43,7 +43,7 @@ record SharedExpressions(
   /// @param policy the name of the policy
   /// @param matched the request in the version for which the policy is written
   /// @param parameter the value of `params`
-  /// @throws PolicyFailure when the conditions cannot decide
+  /// @throws PolicyFailure when the conditions cannot be evaluated
   boolean match(
       String policy,
       PolicyRequest request,

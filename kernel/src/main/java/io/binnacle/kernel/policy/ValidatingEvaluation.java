@@ -20,12 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Evaluates a ValidatingAdmissionPolicy for a request, in upstream's order and words. Confined to
-/// the thread of the request.
+/// Evaluates a ValidatingAdmissionPolicy for a request, with upstream's order and messages.
+/// Confined to the thread of the request.
 ///
 /// @param matched the request in the version for which the policy is written
 /// @param namespace the value of `namespaceObject`
-/// @param authorizer answers for the variable `authorizer`
+/// @param authorizer checks permissions for the CEL variable `authorizer`
 /// @param meter records failures that the policy ignores
 record ValidatingEvaluation(
     SelectedPolicy.Applicable<ValidatingExpressions> selected,
@@ -40,16 +40,16 @@ record ValidatingEvaluation(
   /// The value of an expression.
   ///
   /// @param duration how long its evaluation took
-  private record Timed(CelValue value, Duration duration) {
-    static Timed evaluate(ExpressionEvaluator evaluator, CompiledExpression expression)
+  private record TimedResult(CelValue value, Duration duration) {
+    static TimedResult evaluate(ExpressionEvaluator evaluator, CompiledExpression expression)
         throws PolicyFailure {
       long start = System.nanoTime();
       CelValue value = evaluator.evaluate(expression);
-      return new Timed(value, Duration.ofNanos(System.nanoTime() - start));
+      return new TimedResult(value, Duration.ofNanos(System.nanoTime() - start));
     }
   }
 
-  /// Returns what the policy says.
+  /// Evaluates the policy for one parameter.
   ///
   /// @param parameter the value of `params`
   ValidatingResult evaluate(Optional<ObjectValue> parameter) {
@@ -81,7 +81,8 @@ record ValidatingEvaluation(
     }
   }
 
-  /// @param permissions answers for the variable `authorizer`; empty if it has no value
+  /// @param permissions the authorizer behind the variable `authorizer`; empty if the variable has
+  ///   no value
   private ExpressionEvaluator evaluator(
       SharedExpressions shared,
       Optional<ObjectValue> parameter,
@@ -102,13 +103,13 @@ record ValidatingEvaluation(
     ExpressionEvaluator conditions =
         evaluator(
             expressions.shared(), parameter, Optional.of(authorizer), SharedExpressions.BUDGET);
-    List<Timed> results = new ArrayList<>(validations.size());
+    List<TimedResult> results = new ArrayList<>(validations.size());
     for (Validation validation : validations) {
-      results.add(Timed.evaluate(conditions, validation.condition()));
+      results.add(TimedResult.evaluate(conditions, validation.condition()));
     }
     // Like upstream, evaluates the messages of all validations, since their cost counts.
     ExpressionEvaluator messages =
-        evaluator(expressions.shared(), parameter, Optional.empty(), conditions.budget());
+        evaluator(expressions.shared(), parameter, Optional.empty(), conditions.remainingBudget());
     List<Optional<CelValue>> texts = new ArrayList<>(validations.size());
     String outOfBudget = "";
     try {
@@ -122,7 +123,7 @@ record ValidatingEvaluation(
     }
     List<Denial> denials = new ArrayList<>();
     for (int i = 0; i < validations.size(); i++) {
-      Timed result = results.get(i);
+      TimedResult result = results.get(i);
       String error = result.value() instanceof CelError(String text) ? text : outOfBudget;
       if (!error.isEmpty()) {
         addFailure(denials, i, error, result.duration());
@@ -135,10 +136,13 @@ record ValidatingEvaluation(
     return denials;
   }
 
-  /// Returns what to tell the client: what the expression made if that is usable, else the fixed
-  /// message, else the condition itself.
-  private static String message(Validation validation, Optional<CelValue> made) {
-    return made.filter(CelString.class::isInstance)
+  /// Returns the message for the client: the result of `messageExpression` if it is usable, else
+  /// the fixed message, else the condition itself.
+  ///
+  /// @param evaluated the result of `messageExpression`
+  private static String message(Validation validation, Optional<CelValue> evaluated) {
+    return evaluated
+        .filter(CelString.class::isInstance)
         .map(text -> GoStrings.trimSpace(text.toString()))
         .filter(text -> !text.isEmpty() && text.indexOf('\n') < 0)
         .filter(text -> NameRules.bytes(text) <= LONGEST_MESSAGE)
@@ -159,7 +163,7 @@ record ValidatingEvaluation(
     List<AuditAnnotation> annotations = new ArrayList<>();
     List<Denial> failures = new ArrayList<>();
     for (Annotation annotation : expressions.annotations()) {
-      Timed result = Timed.evaluate(evaluator, annotation.value());
+      TimedResult result = TimedResult.evaluate(evaluator, annotation.value());
       switch (result.value()) {
         case CelError(String error) -> {
           if (!selected.policy().ignoresFailures()) {

@@ -12,7 +12,7 @@ record ValidatingExpressions(
 
   /// A condition that requests must meet.
   ///
-  /// @param message what to tell clients otherwise; may be empty
+  /// @param message the message for clients whose request does not meet the condition; may be empty
   /// @param messageExpression makes the message for a request
   /// @param reason the reason in the response, such as `Invalid`
   record Validation(

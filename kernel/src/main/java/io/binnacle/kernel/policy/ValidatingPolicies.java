@@ -54,16 +54,17 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
   public Verdict validate(AdmissionRequest admissionRequest, AdmissionContext context)
       throws SpiException {
     PolicyRequest request = request(admissionRequest, context);
-    Optional<Status> notReady = refusalUntilReady(request);
+    Optional<Status> notReady = refusalIfNotReady(request);
     if (notReady.isPresent()) {
       return new Verdict.Denied(notReady.get());
     }
     List<SelectedPolicy<ValidatingExpressions>> selected = select(request);
-    return selected.isEmpty() ? Verdict.allowed() : new Judge(request).judge(selected);
+    return selected.isEmpty() ? Verdict.allowed() : new RequestValidation(request).run(selected);
   }
 
-  /// Judges one request. Confined to the thread of the request.
-  private final class Judge {
+  /// The validation of one request by all policies that match it. Confined to the thread of the
+  /// request.
+  private final class RequestValidation {
     private final PolicyRequest request;
     private final Authorizer authorizer = cachingAuthorizer();
 
@@ -72,22 +73,26 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
 
     private final List<Refusal> refusals = new ArrayList<>();
 
-    Judge(PolicyRequest request) {
+    RequestValidation(PolicyRequest request) {
       this.request = request;
     }
 
-    /// @param message what the client is told
+    /// @param message the message for the client
     private record Refusal(String message, String reason) {}
 
-    Verdict judge(List<SelectedPolicy<ValidatingExpressions>> selected) throws SpiException {
-      for (SelectedPolicy<ValidatingExpressions> one : selected) {
-        switch (one) {
-          case Misconfigured<ValidatingExpressions> fault -> {
-            if (!fault.policy().ignoresFailures()) {
-              refuse(fault.policy(), fault.binding(), fault.message(), "Invalid");
+    Verdict run(List<SelectedPolicy<ValidatingExpressions>> selected) throws SpiException {
+      for (SelectedPolicy<ValidatingExpressions> candidate : selected) {
+        switch (candidate) {
+          case Misconfigured<ValidatingExpressions> misconfigured -> {
+            if (!misconfigured.policy().ignoresFailures()) {
+              refuse(
+                  misconfigured.policy(),
+                  misconfigured.binding(),
+                  misconfigured.message(),
+                  "Invalid");
             }
           }
-          case Applicable<ValidatingExpressions> applicable -> judge(applicable);
+          case Applicable<ValidatingExpressions> applicable -> evaluate(applicable);
         }
       }
       annotations.forEach(
@@ -99,7 +104,8 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
 
     private void refuse(
         BoundPolicy<?> policy, Optional<PolicyBinding> binding, String message, String reason) {
-      String by = binding.map(known -> " with binding '" + known.name() + "'").orElse("");
+      String by =
+          binding.map(policyBinding -> " with binding '" + policyBinding.name() + "'").orElse("");
       refusals.add(
           new Refusal(
               "ValidatingAdmissionPolicy '"
@@ -111,12 +117,12 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
               reason));
     }
 
-    private void judge(Applicable<ValidatingExpressions> applicable) throws SpiException {
+    private void evaluate(Applicable<ValidatingExpressions> applicable) throws SpiException {
       BoundPolicy<ValidatingExpressions> policy = applicable.policy();
       PolicyBinding binding = applicable.binding();
       AdmissionRequest matched;
       try {
-        matched = request.as(applicable.resource());
+        matched = request.convertTo(applicable.resource());
       } catch (SpiException failure) {
         if (!policy.ignoresFailures()) {
           refuse(
@@ -134,7 +140,7 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
           new ValidatingEvaluation(applicable, request, matched, namespace, authorizer, meter);
       for (Optional<ObjectValue> parameter : applicable.parameters()) {
         ValidatingResult result = evaluation.evaluate(parameter);
-        result.denials().forEach(denial -> act(policy, binding, denial, meter));
+        result.denials().forEach(denial -> applyActions(policy, binding, denial, meter));
         for (AuditAnnotation annotation : result.annotations()) {
           annotations
               .computeIfAbsent(policy.name() + "/" + annotation.key(), _ -> new LinkedHashSet<>())
@@ -147,8 +153,9 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
       }
     }
 
-    /// Does what the binding says about requests that do not meet a validation.
-    private void act(
+    /// Carries out the `validationActions` of the binding for a validation that the request does
+    /// not meet.
+    private void applyActions(
         BoundPolicy<?> policy, PolicyBinding binding, Denial denial, PolicyMeter meter) {
       for (String action : binding.actions()) {
         meter.recordValidation(
@@ -172,8 +179,8 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
       }
     }
 
-    /// Returns the refusal as kube-apiserver's, which is that of a forbidden request with another
-    /// code and reason.
+    /// Returns the status for a refusal. As in kube-apiserver, it is that of a forbidden request,
+    /// with the code for the reason of the refusal.
     private Status status(Refusal refusal) {
       Status forbidden = request.forbidden(refusal.message());
       int code =

@@ -3,7 +3,7 @@ package io.binnacle.kernel.policy;
 import java.time.Duration;
 import java.util.List;
 
-/// What a ValidatingAdmissionPolicy says about a request.
+/// The result of evaluating a ValidatingAdmissionPolicy for a request.
 ///
 /// @param denials the validations that the request does not meet
 /// @param annotations the annotations for the audit event

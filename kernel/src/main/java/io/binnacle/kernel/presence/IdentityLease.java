@@ -18,7 +18,8 @@ import java.util.Optional;
 /// @param node the server's name, unique in its cluster
 /// @param holder identifies the process that holds it
 /// @param renewTime when the server last renewed the Lease
-record IdentityLease(String node, String holder, Instant renewTime) implements BootstrapObjects {
+public record IdentityLease(String node, String holder, Instant renewTime)
+    implements BootstrapObjects {
   static final String NAMESPACE = "kube-system";
   private static final String LABEL = "apiserver.kubernetes.io/identity";
   private static final String COMPONENT = "kube-apiserver";
@@ -30,7 +31,7 @@ record IdentityLease(String node, String holder, Instant renewTime) implements B
 
   /// Returns the name of a server's Lease: `apiserver-` and the first half of the SHA-256 of the
   /// server's name, in base 32.
-  static String nameOf(String node) {
+  public static String nameOf(String node) {
     byte[] hash;
     try {
       hash = MessageDigest.getInstance("SHA-256").digest(node.getBytes(StandardCharsets.UTF_8));

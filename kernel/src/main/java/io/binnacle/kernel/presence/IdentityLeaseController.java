@@ -2,13 +2,13 @@ package io.binnacle.kernel.presence;
 
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -33,8 +33,11 @@ public final class IdentityLeaseController {
   private final ObjectReconciler reconciler;
   private final ObjectReader objects;
   private final BooleanSupplier isLeader;
-  private final Clock clock;
-  private long nextDeletion = System.nanoTime();
+  private final ServerTime time;
+  private long nextDeletion;
+
+  /// Why the last renewal was refused. The same reason is not logged again.
+  private Optional<String> lastRefusal = Optional.empty();
 
   /// @param node the server's name, unique in its cluster
   /// @param isLeader whether this server is the leader, which deletes expired Leases
@@ -43,37 +46,46 @@ public final class IdentityLeaseController {
       ObjectReconciler reconciler,
       ObjectReader objects,
       BooleanSupplier isLeader,
-      Clock clock,
+      ServerTime time,
       RandomGenerator random) {
     this.node = node;
     this.holder = IdentityLease.nameOf(node) + "_" + new UUID(random.nextLong(), random.nextLong());
     this.reconciler = reconciler;
     this.objects = objects;
     this.isLeader = isLeader;
-    this.clock = clock;
+    this.time = time;
+    this.nextDeletion = time.nanoTime();
   }
 
   /// Runs until interrupted, and then deletes this server's Lease.
   public void run() throws InterruptedException {
-    RenewalLoop.run(INTERVAL, "cannot maintain identity Leases", this::renew, this::release);
+    RenewalLoop.run(time, INTERVAL, "cannot maintain identity Leases", this::renew, this::release);
   }
 
   private void renew() throws SpiException {
     Optional<String> refusal =
-        reconciler.tryReconcile(new IdentityLease(node, holder, clock.instant()));
+        reconciler.tryReconcile(new IdentityLease(node, holder, time.clock().instant()));
+    boolean isNew = !refusal.equals(lastRefusal);
+    lastRefusal = refusal;
     if (refusal.isPresent()) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("cause", refusal.get())
-          .log("cannot renew the identity Lease");
-    } else if (isLeader.getAsBoolean() && System.nanoTime() - nextDeletion >= 0) {
+      if (isNew) {
+        LOG.atLevel(ShutdownLogging.failureLevel())
+            .addKeyValue("cause", refusal.get())
+            .log("cannot renew the identity Lease");
+      }
+    } else if (isLeader.getAsBoolean() && time.nanoTime() - nextDeletion >= 0) {
       deleteExpired();
-      nextDeletion = System.nanoTime() + DELETION_INTERVAL.toNanos();
+      nextDeletion = time.nanoTime() + DELETION_INTERVAL.toNanos();
     }
   }
 
   private void deleteExpired() throws SpiException {
+    Optional<String> own = Optional.of(IdentityLease.nameOf(node));
     for (ObjectValue lease : objects.list(LEASES, IdentityLease.NAMESPACE)) {
-      if (IdentityLease.isIdentity(lease) && IdentityLease.hasExpired(lease, clock.instant())) {
+      // Keeps this server's own Lease: the cache may not have its last renewal yet.
+      if (IdentityLease.isIdentity(lease)
+          && !lease.text("metadata", "name").equals(own)
+          && IdentityLease.hasExpired(lease, time.clock().instant())) {
         reconciler.deleteIfUnchanged(LEASE, lease);
       }
     }

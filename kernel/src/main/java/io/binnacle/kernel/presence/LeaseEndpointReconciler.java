@@ -4,6 +4,7 @@ import io.binnacle.kernel.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.error.ShutdownLogging;
 import io.binnacle.kernel.registry.MasterLeases;
 import io.binnacle.kernel.registry.MasterLeases.Server;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -29,17 +30,20 @@ public final class LeaseEndpointReconciler {
   private final MasterLeases leases;
   private final ObjectReconciler reconciler;
   private final ObjectReader objects;
+  private final ServerTime time;
 
   public LeaseEndpointReconciler(
-      MasterLeases leases, ObjectReconciler reconciler, ObjectReader objects) {
+      MasterLeases leases, ObjectReconciler reconciler, ObjectReader objects, ServerTime time) {
     this.leases = leases;
     this.reconciler = reconciler;
     this.objects = objects;
+    this.time = time;
   }
 
   /// Runs until interrupted, and then removes this server from the endpoints.
   public void run() throws InterruptedException {
     RenewalLoop.run(
+        time,
         INTERVAL,
         "cannot reconcile the endpoints of the Service kubernetes",
         this::reconcile,

@@ -27,7 +27,7 @@ public final class GoPattern {
   private sealed interface Compiled {
     record Valid(GoPattern pattern) implements Compiled {}
 
-    record Faulty(String fault) implements Compiled {}
+    record Invalid(String error) implements Compiled {}
   }
 
   /// Thrown when a text is not a regular expression.
@@ -50,14 +50,14 @@ public final class GoPattern {
   public static GoPattern compile(String pattern) throws Malformed {
     return switch (compileCached(pattern)) {
       case Compiled.Valid(GoPattern valid) -> valid;
-      case Compiled.Faulty(String fault) -> throw new Malformed(fault);
+      case Compiled.Invalid(String error) -> throw new Malformed(error);
     };
   }
 
   /// Returns the error of `regexp.Compile`; empty for a valid pattern.
-  public static Optional<String> fault(String pattern) {
-    return compileCached(pattern) instanceof Compiled.Faulty(String fault)
-        ? Optional.of(fault)
+  public static Optional<String> error(String pattern) {
+    return compileCached(pattern) instanceof Compiled.Invalid(String error)
+        ? Optional.of(error)
         : Optional.empty();
   }
 
@@ -77,7 +77,7 @@ public final class GoPattern {
     try {
       compiled = new Compiled.Valid(new GoPattern(Pattern.compile(pattern)));
     } catch (PatternSyntaxException malformed) {
-      compiled = new Compiled.Faulty(String.valueOf(malformed.getMessage()));
+      compiled = new Compiled.Invalid(String.valueOf(malformed.getMessage()));
     }
     if (pattern.length() <= MAX_CACHED_LENGTH) {
       if (CACHE.size() >= MAX_CACHED_PATTERNS) {

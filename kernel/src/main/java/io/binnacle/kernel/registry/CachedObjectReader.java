@@ -3,6 +3,7 @@ package io.binnacle.kernel.registry;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
@@ -13,6 +14,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,22 +31,37 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private static final long POLL_SECONDS = 60;
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 10_000;
+  private static final long MAX_DELIVERY_SECONDS = 5;
 
   private final Supplier<ResourceCatalog> catalog;
+  private final ServerTime time;
   private final ReentrantLock lock = new ReentrantLock();
 
   /// Signalled when the store or the served resources change, and when a watch is closed.
-  private final Condition changed = lock.newCondition();
+  private final Condition changed;
+
+  /// Signalled when an observer of `awaited` has received changes, and when any observer has
+  /// received all existing objects.
+  private final Condition delivered = lock.newCondition();
+
+  /// The watches whose observers receive a write before its response is sent.
+  private final List<RestartingWatch> awaited = new CopyOnWriteArrayList<>();
+
+  /// The watches whose observers have not received all existing objects yet.
+  private final List<RestartingWatch> starting = new CopyOnWriteArrayList<>();
 
   private volatile @Nullable ObjectStore store;
   private volatile boolean closed;
 
-  public CachedObjectReader(Supplier<ResourceCatalog> catalog) {
+  public CachedObjectReader(Supplier<ResourceCatalog> catalog, ServerTime time) {
     this.catalog = catalog;
+    this.time = time;
+    this.changed = time.idleCondition(lock);
   }
 
   /// Sets the store to read from, once its watch cache is loaded.
   public void readFrom(ObjectStore loaded) {
+    loaded.onWritten(this::awaitObservers);
     store = loaded;
     wakeWatches();
   }
@@ -55,6 +72,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     lock.lock();
     try {
       changed.signalAll();
+      delivered.signalAll();
     } finally {
       lock.unlock();
     }
@@ -63,9 +81,22 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   @Override
   public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key)
       throws SpiException {
+    return get(resource, key, ResourceVersions.NEWEST);
+  }
+
+  /// Returns an object as it is in the cache, without asking the store whether there is a newer
+  /// one. Asks the store only if the object is not in the cache.
+  public Optional<ObjectValue> getCached(GroupVersionResource resource, ObjectKey key)
+      throws SpiException {
+    Optional<ObjectValue> cached = get(resource, key, ResourceVersions.CACHED);
+    return cached.isPresent() ? cached : get(resource, key);
+  }
+
+  private Optional<ObjectValue> get(
+      GroupVersionResource resource, ObjectKey key, String resourceVersion) throws SpiException {
     try {
       return readyStore()
-          .get(definition(resource), key, ResourceVersions.NEWEST, Deadline.usual())
+          .get(definition(resource), key, resourceVersion, Deadline.usual())
           .map(ObjectVersion::value);
     } catch (ApiException e) {
       throw unavailable(e);
@@ -76,25 +107,23 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   public List<ObjectValue> list(GroupVersionResource resource, String namespace)
       throws SpiException {
     try {
-      List<ObjectValue> objects = new ArrayList<>();
-      for (ObjectVersion object :
-          readyStore()
-              .snapshot(definition(resource), new ListVersion.Any(), Deadline.usual())
-              .in(namespace)) {
-        objects.add(object.value());
-      }
-      return objects;
+      List<ObjectVersion> objects = new ArrayList<>();
+      readyStore()
+          .snapshot(definition(resource), new ListVersion.Any(), Deadline.usual())
+          .in(namespace)
+          .forEach(objects::add);
+      return ObjectHandle.valuesOf(objects);
     } catch (ApiException e) {
       throw unavailable(e);
     }
   }
 
   private ObjectStore readyStore() throws SpiException {
-    ObjectStore known = store;
-    if (known == null || !known.isReady()) {
+    ObjectStore loaded = store;
+    if (loaded == null || !loaded.isReady()) {
       throw unavailable(StorageErrors.notLoaded());
     }
-    return known;
+    return loaded;
   }
 
   private Optional<ResourceDefinition> findDefinition(GroupVersionResource resource) {
@@ -123,9 +152,39 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
 
   /// As [#follow], for a resource that may be served only later; until then it has no objects.
   public Following followWhenServed(GroupVersionResource resource, Observer observer) {
-    RestartingWatch watch = new RestartingWatch(resource, observer);
-    Thread.ofVirtual().name("follow-" + resource.resource()).start(watch::run);
+    return start(new RestartingWatch(resource, observer));
+  }
+
+  @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+      throws SpiException {
+    RestartingWatch watch = new RestartingWatch(definition(resource).address(), observer);
+    awaited.add(watch);
+    return start(watch);
+  }
+
+  /// Waits a few seconds until all present observers have received the objects that exist, so that
+  /// requests find authorizers and the like complete.
+  public void awaitSynced() throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_DELIVERY_SECONDS);
+    for (RestartingWatch watch : starting) {
+      watch.await(delivered, watch::synced, end - System.nanoTime());
+    }
+  }
+
+  private RestartingWatch start(RestartingWatch watch) {
+    starting.add(watch);
+    Thread.ofVirtual().name("follow-" + watch.resource.resource()).start(time.asWork(watch::run));
     return watch;
+  }
+
+  /// Waits until the observers of [#followBeforeResponse] have received a write.
+  private void awaitObservers(GroupVersionResource resource, long revision) {
+    for (RestartingWatch watch : awaited) {
+      if (watch.resource.equals(resource)) {
+        watch.awaitDelivery(revision);
+      }
+    }
   }
 
   @Override
@@ -141,6 +200,10 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     private final Observer observer;
     private volatile boolean synced;
     private volatile boolean ended;
+
+    /// The observer has received all changes up to this revision.
+    private volatile long deliveredRevision;
+
     private volatile @Nullable Watcher current;
 
     RestartingWatch(GroupVersionResource resource, Observer observer) {
@@ -171,11 +234,11 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
             failures++;
             pause(failures);
           } catch (RuntimeException defect) {
-            // The observer must not stay without changes from now on.
+            // Starts again: otherwise the observer would get no further changes.
             LOG.atError()
                 .setCause(defect)
                 .addKeyValue("resource", resource.qualifiedResource())
-                .log("an observer of objects failed; reading all of them again");
+                .log("an observer of objects failed; reporting all objects to it again");
             failures++;
             pause(failures);
           }
@@ -203,6 +266,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     /// @return false when this watch has ended
     private boolean awaitStore() throws InterruptedException {
       await(
+          changed,
           () -> {
             ObjectStore loaded = store;
             return loaded != null && loaded.isReady();
@@ -212,22 +276,23 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     }
 
     private void awaitResource() throws InterruptedException {
-      await(() -> findDefinition(resource).isPresent(), Long.MAX_VALUE);
+      await(changed, () -> findDefinition(resource).isPresent(), Long.MAX_VALUE);
     }
 
     private void pause(int failures) throws InterruptedException {
       long millis =
           Math.min(FIRST_PAUSE_MILLIS << Math.min(failures - 1, 10), LONGEST_PAUSE_MILLIS);
-      await(() -> false, TimeUnit.MILLISECONDS.toNanos(millis));
+      await(changed, () -> false, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     /// Waits until the condition holds, the time has passed or this watch has ended.
-    private void await(BooleanSupplier condition, long nanos) throws InterruptedException {
+    private void await(Condition signal, BooleanSupplier condition, long nanos)
+        throws InterruptedException {
       lock.lockInterruptibly();
       try {
         long remaining = nanos;
         while (!isEnded() && remaining > 0 && !condition.getAsBoolean()) {
-          remaining = changed.awaitNanos(remaining);
+          remaining = signal.awaitNanos(remaining);
         }
       } finally {
         lock.unlock();
@@ -240,28 +305,82 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
 
     private void follow(Watcher watcher) throws InterruptedException {
       boolean first = true;
-      while (!isEnded()) {
-        Watcher.Batch batch = watcher.poll(first ? 0 : POLL_SECONDS, TimeUnit.SECONDS);
-        batch.events().forEach(this::notifyObserver);
-        if (first) {
-          reportSynced();
-          first = false;
+      while (!isEnded()
+          && deliver(watcher.poll(first ? 0 : POLL_SECONDS, TimeUnit.SECONDS), first)) {
+        first = false;
+      }
+    }
+
+    /// Passes events on to the observer. This is a separate method so that the thread does not keep
+    /// the events in memory while it waits for the next ones: the first batch has all objects.
+    ///
+    /// @return false when the watch has ended
+    private boolean deliver(Watcher.Batch batch, boolean first) {
+      batch.events().forEach(this::notifyObserver);
+      if (first) {
+        reportSynced();
+      }
+      if (batch.revision() > deliveredRevision) {
+        deliveredRevision = batch.revision();
+        signalDelivery();
+      }
+      return !batch.ended();
+    }
+
+    private void signalDelivery() {
+      if (awaited.contains(this)) {
+        lock.lock();
+        try {
+          delivered.signalAll();
+        } finally {
+          lock.unlock();
         }
-        if (batch.ended()) {
-          return;
-        }
+      }
+    }
+
+    /// Waits until the observer has received the changes up to a revision. Gives up after a while:
+    /// the write is stored, and its response must not fail because of an observer.
+    void awaitDelivery(long revision) {
+      if (deliveredRevision >= revision) {
+        return;
+      }
+      try {
+        await(
+            delivered,
+            () -> deliveredRevision >= revision,
+            TimeUnit.SECONDS.toNanos(MAX_DELIVERY_SECONDS));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      if (deliveredRevision < revision && !isEnded()) {
+        LOG.atWarn()
+            .addKeyValue("resource", resource.qualifiedResource())
+            .addKeyValue("revision", revision)
+            .log(
+                "an observer of objects is slow; acknowledging a write before the observer has"
+                    + " received it");
       }
     }
 
     private void reportSynced() {
       observer.synced();
       synced = true;
+      if (starting.remove(this)) {
+        lock.lock();
+        try {
+          delivered.signalAll();
+        } finally {
+          lock.unlock();
+        }
+      }
     }
 
     private void notifyObserver(WatchEvent event) {
       ObjectVersion object = event.object();
       if (event.type() == WatchEvent.Type.DELETED) {
         observer.removed(object.key());
+      } else if (observer instanceof ObjectHandleObserver informer) {
+        informer.changed(object);
       } else {
         observer.changed(object.key(), object.value());
       }
@@ -275,6 +394,8 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     @Override
     public void close() {
       ended = true;
+      awaited.remove(this);
+      starting.remove(this);
       Watcher watcher = current;
       if (watcher != null) {
         watcher.close();

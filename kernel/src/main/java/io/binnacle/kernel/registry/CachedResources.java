@@ -1,11 +1,13 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +18,8 @@ import java.util.function.Function;
 /// The caches of all resources. Finds the cache of a resource, and the caches that hold the object
 /// of a storage key. Immutable.
 final class CachedResources {
-  /// The resources that are cached as long as the store is open. The others come and go with the
-  /// definitions of custom resources.
+  /// The resources that are cached as long as the store is open. Others are added and removed
+  /// together with their CustomResourceDefinitions.
   private final Collection<StoredResource> fixed;
 
   private final Map<GroupVersionResource, ResourceCache> byResource = new HashMap<>();
@@ -60,9 +62,9 @@ final class CachedResources {
     result.byPrefix.putAll(byPrefix);
     additional.forEach(
         (prefix, caches) -> {
-          List<ResourceCache> all = new ArrayList<>(byPrefix.getOrDefault(prefix, List.of()));
-          all.addAll(caches);
-          result.byPrefix.put(prefix, all);
+          List<ResourceCache> combined = new ArrayList<>(byPrefix.getOrDefault(prefix, List.of()));
+          combined.addAll(caches);
+          result.byPrefix.put(prefix, combined);
         });
     return result;
   }
@@ -88,13 +90,27 @@ final class CachedResources {
 
   private static Optional<ResourceCache> withConversion(
       List<ResourceCache> caches, StoredResource resource) {
-    return caches.stream()
-        .filter(cache -> cache.conversion().equals(resource.conversion()))
-        .findFirst();
+    for (ResourceCache cache : caches) {
+      if (cache.conversion().equals(resource.conversion())) {
+        return Optional.of(cache);
+      }
+    }
+    return Optional.empty();
   }
 
   Optional<ResourceCache> cacheOf(GroupVersionResource address) {
     return Optional.ofNullable(byResource.get(address));
+  }
+
+  /// The state of each resource, whatever the number of its versions.
+  Collection<CacheState> states() {
+    Map<String, CacheState> states = new LinkedHashMap<>();
+    byResource.forEach(
+        (address, cache) ->
+            states.computeIfAbsent(
+                address.qualifiedResource(),
+                _ -> new CacheState(address, cache.size(), cache.appliedRevision())));
+    return states.values();
   }
 
   Collection<ResourceCache> caches() {
@@ -106,10 +122,14 @@ final class CachedResources {
     Map<String, List<ResourceCache>> missingCaches = new HashMap<>();
     byPrefix.forEach(
         (prefix, caches) -> {
-          Set<ResourceCache> missing = new LinkedHashSet<>(caches);
-          others.byPrefix.getOrDefault(prefix, List.of()).forEach(missing::remove);
-          if (!missing.isEmpty()) {
-            missingCaches.put(prefix, List.copyOf(missing));
+          List<ResourceCache> existing = others.byPrefix.getOrDefault(prefix, List.of());
+          // Nearly all lists are equal.
+          if (!caches.equals(existing)) {
+            Set<ResourceCache> missing = new LinkedHashSet<>(caches);
+            existing.forEach(missing::remove);
+            if (!missing.isEmpty()) {
+              missingCaches.put(prefix, List.copyOf(missing));
+            }
           }
         });
     return missingCaches;

@@ -10,9 +10,9 @@ import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import java.util.List;
 
-/// Remembers in the store whether controllers run by default on it: on every store that was begun
-/// by a release that has controllers. The key is part of backups, so that a restored store behaves
-/// as the original.
+/// Decides whether controllers run by default, and records that in the store: they do if the store
+/// was created by a release that has controllers. The key is part of backups, so that a restored
+/// store behaves as the original.
 public final class ControllerDefaults {
   private static final Bytes KEY = Bytes.utf8("/binnacle/controllers-by-default");
 
@@ -23,7 +23,7 @@ public final class ControllerDefaults {
     if (store.read(KEY, ReadOptions.latest()).entry().isPresent()) {
       return true;
     }
-    ListOptions first = new ListOptions(ReadOptions.latest(), 1, true);
+    ListOptions first = new ListOptions(ReadOptions.latest(), 1, /* keysOnly= */ true);
     if (!store.list(KeyRange.prefix(Bytes.utf8(StorageKeys.ROOT)), first).entries().isEmpty()) {
       return false;
     }

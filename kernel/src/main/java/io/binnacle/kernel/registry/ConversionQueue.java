@@ -312,8 +312,8 @@ final class ConversionQueue {
             .log("cannot convert stored objects; trying again");
       }
       failure =
-          cause instanceof ApiException known
-              ? known
+          cause instanceof ApiException apiException
+              ? apiException
               : ApiErrors.internal("cannot convert the objects of " + resource, cause);
       failures++;
       current.forEach(this::put);

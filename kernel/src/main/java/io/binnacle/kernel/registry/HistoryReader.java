@@ -29,16 +29,22 @@ final class HistoryReader implements ChangeListener {
   private final String prefix;
   private final StorageConversion conversion;
   private final Predicate<ObjectVersion> filter;
+  private final RepresentationCache representationCache;
   private final List<WatchEvent> events = new ArrayList<>();
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile long lastRevision;
   private volatile @Nullable StorageException failure;
   private volatile @Nullable RuntimeException conversionFailure;
 
-  HistoryReader(String prefix, StorageConversion conversion, Predicate<ObjectVersion> filter) {
+  HistoryReader(
+      String prefix,
+      StorageConversion conversion,
+      Predicate<ObjectVersion> filter,
+      RepresentationCache representationCache) {
     this.prefix = prefix;
     this.conversion = conversion;
     this.filter = filter;
+    this.representationCache = representationCache;
   }
 
   /// Reads the changes after the revision `after`, up to and including `last`.
@@ -92,7 +98,10 @@ final class HistoryReader implements ChangeListener {
     for (Event event : batch.events()) {
       ObjectKey key = StorageKeys.parse(event.key().utf8().substring(prefix.length()));
       entries(event)
-          .forEach(e -> stored.add(ObjectVersion.decode(key, e.modRevision(), e.value())));
+          .forEach(
+              e ->
+                  stored.add(
+                      ObjectVersion.decode(key, e.modRevision(), e.value(), representationCache)));
     }
     Iterator<ObjectVersion> served = ObjectVersion.toServed(stored, conversion).iterator();
     for (Event event : batch.events()) {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -7,8 +8,9 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An immutable sorted map with text keys, an AVL tree. A change returns a new map, which shares
-/// the unchanged nodes with the old one, so that a snapshot needs no copy. Thread-safe.
+/// An immutable map of a resource's objects in the order of the store, an AVL tree. A change
+/// returns a new map, which shares the unchanged nodes with the old one, so that a snapshot needs
+/// no copy. Thread-safe.
 final class ImmutableSortedMap<V> {
   private final @Nullable Node<V> root;
 
@@ -17,7 +19,12 @@ final class ImmutableSortedMap<V> {
   }
 
   private record Node<V>(
-      String key, V value, @Nullable Node<V> left, @Nullable Node<V> right, int height, int size) {}
+      ObjectKey key,
+      V value,
+      @Nullable Node<V> left,
+      @Nullable Node<V> right,
+      int height,
+      int size) {}
 
   static <V> ImmutableSortedMap<V> empty() {
     return new ImmutableSortedMap<>(null);
@@ -27,10 +34,10 @@ final class ImmutableSortedMap<V> {
     return size(root);
   }
 
-  Optional<V> get(String key) {
+  Optional<V> get(ObjectKey key) {
     Node<V> node = root;
     while (node != null) {
-      int order = key.compareTo(node.key);
+      int order = StorageKeys.compare(key, node.key);
       if (order == 0) {
         return Optional.of(node.value);
       }
@@ -39,20 +46,20 @@ final class ImmutableSortedMap<V> {
     return Optional.empty();
   }
 
-  ImmutableSortedMap<V> with(String key, V value) {
+  ImmutableSortedMap<V> with(ObjectKey key, V value) {
     return new ImmutableSortedMap<>(insert(root, key, value));
   }
 
-  ImmutableSortedMap<V> without(String key) {
+  ImmutableSortedMap<V> without(ObjectKey key) {
     return get(key).isEmpty() ? this : new ImmutableSortedMap<>(remove(root, key));
   }
 
   /// How many keys lie before `key`.
-  int rank(String key) {
+  int rank(ObjectKey key) {
     int before = 0;
     Node<V> node = root;
     while (node != null) {
-      if (key.compareTo(node.key) <= 0) {
+      if (StorageKeys.compare(key, node.key) <= 0) {
         node = node.left;
       } else {
         before += size(node.left) + 1;
@@ -62,10 +69,12 @@ final class ImmutableSortedMap<V> {
     return before;
   }
 
-  /// Returns the values whose keys begin with `prefix` and are not before `from`, in order of keys.
-  Iterable<V> range(String prefix, String from) {
-    String start = from.compareTo(prefix) > 0 ? from : prefix;
-    return () -> new RangeIterator<>(root, start, prefix);
+  /// Returns the values of a namespace, or of all when it is empty, whose keys are not before
+  /// `from`, in order of keys.
+  Iterable<V> range(String namespace, ObjectKey from) {
+    ObjectKey first = new ObjectKey(namespace, "");
+    ObjectKey start = StorageKeys.compare(from, first) > 0 ? from : first;
+    return () -> new RangeIterator<>(root, start, namespace);
   }
 
   private static int height(@Nullable Node<?> node) {
@@ -77,7 +86,7 @@ final class ImmutableSortedMap<V> {
   }
 
   private static <V> Node<V> node(
-      String key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
+      ObjectKey key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
     return new Node<>(
         key,
         value,
@@ -87,11 +96,11 @@ final class ImmutableSortedMap<V> {
         size(left) + size(right) + 1);
   }
 
-  private static <V> Node<V> insert(@Nullable Node<V> node, String key, V value) {
+  private static <V> Node<V> insert(@Nullable Node<V> node, ObjectKey key, V value) {
     if (node == null) {
       return node(key, value, null, null);
     }
-    int order = key.compareTo(node.key);
+    int order = StorageKeys.compare(key, node.key);
     if (order == 0) {
       return new Node<>(key, value, node.left, node.right, node.height, node.size);
     }
@@ -100,11 +109,11 @@ final class ImmutableSortedMap<V> {
         : balanced(node.key, node.value, node.left, insert(node.right, key, value));
   }
 
-  private static <V> @Nullable Node<V> remove(@Nullable Node<V> node, String key) {
+  private static <V> @Nullable Node<V> remove(@Nullable Node<V> node, ObjectKey key) {
     if (node == null) {
       return null;
     }
-    int order = key.compareTo(node.key);
+    int order = StorageKeys.compare(key, node.key);
     if (order < 0) {
       return balanced(node.key, node.value, remove(node.left, key), node.right);
     }
@@ -125,7 +134,7 @@ final class ImmutableSortedMap<V> {
   }
 
   private static <V> Node<V> balanced(
-      String key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
+      ObjectKey key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
     int balance = height(left) - height(right);
     if (balance > 1 && left != null) {
       Node<V> inner = left.right;
@@ -154,13 +163,13 @@ final class ImmutableSortedMap<V> {
 
   private static final class RangeIterator<V> implements Iterator<V> {
     private final Deque<Node<V>> ahead = new ArrayDeque<>();
-    private final String prefix;
+    private final String namespace;
 
-    RangeIterator(@Nullable Node<V> root, String start, String prefix) {
-      this.prefix = prefix;
+    RangeIterator(@Nullable Node<V> root, ObjectKey start, String namespace) {
+      this.namespace = namespace;
       Node<V> node = root;
       while (node != null) {
-        if (node.key.compareTo(start) >= 0) {
+        if (StorageKeys.compare(node.key, start) >= 0) {
           ahead.push(node);
           node = node.left;
         } else {
@@ -172,7 +181,7 @@ final class ImmutableSortedMap<V> {
     @Override
     public boolean hasNext() {
       Node<V> next = ahead.peek();
-      return next != null && next.key.startsWith(prefix);
+      return next != null && (namespace.isEmpty() || next.key.namespace().equals(namespace));
     }
 
     @Override

@@ -20,6 +20,7 @@ record ObjectChange(
     Optional<WatchEvent> added,
     Optional<WatchEvent> modified,
     Optional<WatchEvent> deleted) {
+  private static final long OVERHEAD = 1_000;
 
   static ObjectChange of(
       long revision,
@@ -31,9 +32,17 @@ record ObjectChange(
         after,
         before,
         state,
-        after.map(object -> new WatchEvent(WatchEvent.Type.ADDED, object)),
-        after.map(object -> new WatchEvent(WatchEvent.Type.MODIFIED, object)),
-        before.map(object -> new WatchEvent(WatchEvent.Type.DELETED, object.atRevision(revision))));
+        after.map(
+            object -> new WatchEvent(WatchEvent.Type.ADDED, object, /* hasManyWatchers= */ true)),
+        after.map(
+            object ->
+                new WatchEvent(WatchEvent.Type.MODIFIED, object, /* hasManyWatchers= */ true)),
+        before.map(
+            object ->
+                new WatchEvent(
+                    WatchEvent.Type.DELETED,
+                    object.atRevision(revision),
+                    /* hasManyWatchers= */ true)));
   }
 
   /// Returns the event for a watcher with this filter; empty when the filter selects neither
@@ -45,6 +54,12 @@ record ObjectChange(
       return selectedBefore ? modified : added;
     }
     return selectedBefore ? deleted : Optional.empty();
+  }
+
+  /// The estimated memory that this change keeps from being freed: the former version, and the
+  /// nodes of the map with the state.
+  long size() {
+    return OVERHEAD + before.map(object -> object.stored().lengthInMemory()).orElse(0);
   }
 
   ObjectVersion newestVersion() {

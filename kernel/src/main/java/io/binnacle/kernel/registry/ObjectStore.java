@@ -4,7 +4,12 @@ import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.metrics.StorageMetrics;
+import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -28,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -50,14 +56,50 @@ public final class ObjectStore implements AutoCloseable {
   private final Maintenance maintenance;
   private final SharedStoreLeases leases;
   private final PendingWrites pending = new PendingWrites();
+  private final RepresentationCache representationCache;
   private final WatchCache cache;
+  private final StorageMetrics metrics;
+  private volatile WriteListener listener = (resource, revision) -> {};
+
+  /// Is called after each write, before the response to it is sent.
+  @FunctionalInterface
+  public interface WriteListener {
+    /// @param revision the revision of the write
+    void written(GroupVersionResource resource, long revision);
+  }
 
   /// @param resources the resources whose objects are cached as long as the store is open
-  public ObjectStore(StorageBackend backend, Collection<StoredResource> resources) {
+  public ObjectStore(
+      StorageBackend backend,
+      Collection<StoredResource> resources,
+      StorageMetrics metrics,
+      ServerTime time) {
+    this(backend, resources, new RecentChanges(), metrics, time);
+  }
+
+  ObjectStore(
+      StorageBackend backend,
+      Collection<StoredResource> resources,
+      RecentChanges recentChanges,
+      StorageMetrics metrics,
+      ServerTime time) {
     this.store = backend.store();
     this.maintenance = backend.maintenance();
-    this.leases = new SharedStoreLeases(backend.leases());
-    this.cache = new WatchCache(store, pending, storedOnly(resources));
+    this.leases = new SharedStoreLeases(backend.leases(), time);
+    WatchTimer timer = new WatchTimer(time);
+    this.representationCache = new RepresentationCache(timer);
+    this.metrics = metrics;
+    this.cache =
+        new WatchCache(
+            store,
+            pending,
+            storedOnly(resources),
+            timer,
+            representationCache,
+            recentChanges,
+            metrics);
+    metrics.showCaches(cache::states);
+    time.follow(cache);
   }
 
   /// Leaves out resources whose objects are never stored, such as access reviews.
@@ -77,6 +119,11 @@ public final class ObjectStore implements AutoCloseable {
     return StorageKeys.prefix(resource) + StorageKeys.relative(key);
   }
 
+  /// Sets the listener for the writes of this server.
+  public void onWritten(WriteListener writeListener) {
+    listener = writeListener;
+  }
+
   /// Loads the watch cache and starts to follow the store. After a failure it may be called again.
   public void start() throws StorageException {
     cache.start();
@@ -87,13 +134,21 @@ public final class ObjectStore implements AutoCloseable {
     return cache.isReady();
   }
 
+  /// Returns how many objects a resource has; empty when it is not served any more.
+  public OptionalInt count(ResourceDefinition resource) {
+    return cache
+        .findCache(resource)
+        .map(objects -> OptionalInt.of(objects.size()))
+        .orElse(OptionalInt.empty());
+  }
+
   /// Whether the watch on the store is running, so that the cache is as new as this member's copy
   /// of the store.
   public boolean isFollowing() {
     return cache.isFollowing();
   }
 
-  /// Ends all watches; reads and writes go on.
+  /// Ends all watches; reads and writes continue.
   public void endWatches() {
     cache.endWatches();
   }
@@ -159,19 +214,20 @@ public final class ObjectStore implements AutoCloseable {
       ObjectValue object,
       List<RelatedWrite> related,
       Deadline deadline) {
-    EncodedWrite encoded = new EncodedWrite(resource, conversion(resource), key, object, related);
+    EncodedWrite encoded = encode(resource, key, object, related);
     return switch (commit(encoded, ABSENT, deadline)) {
-      case CommitResult.Committed done -> {
+      case CommitResult.Committed committed -> {
+        listener.written(resource.address(), committed.revision());
         StorageConversion current;
         try {
           current = conversion(resource);
         } catch (ApiException gone) {
           // The CustomResourceDefinition has been deleted meanwhile, together with the objects that
           // existed then. Nothing else would ever delete this one.
-          var _ = commitDeletion(resource, key, done.revision(), List.of(), deadline);
+          var _ = commitDeletion(resource, key, committed.revision(), List.of(), deadline);
           throw gone;
         }
-        yield Optional.of(encoded.write().version(done.revision()).toServed(current));
+        yield Optional.of(encoded.write().version(committed.revision()).toServed(current));
       }
       case CommitResult.Conflict conflict -> {
         if (conflict.current().getFirst().isPresent()) {
@@ -196,9 +252,13 @@ public final class ObjectStore implements AutoCloseable {
       ResourceDefinition resource, ListVersion version, Deadline deadline) throws StorageException {
     while (true) {
       ResourceCache objects = cache.cacheOf(resource);
+      cache.retryUnreadable(resource, objects);
       switch (version) {
-        case ListVersion.Latest _ ->
-            objects.await(cache.catchUp(deadline), StoreTimeouts.forRead(deadline));
+        case ListVersion.Latest _ -> {
+          long began = System.nanoTime();
+          objects.await(cache.catchUp(deadline), StoreTimeouts.forRead(deadline));
+          metrics.of(resource.address()).recordConsistentRead(System.nanoTime() - began);
+        }
         case ListVersion.Any _ -> objects.awaitLoaded(StoreTimeouts.forRead(deadline));
         case ListVersion.NotOlderThan(long revision) -> awaitRevision(objects, revision, deadline);
         case ListVersion.Exact(long revision) -> awaitRevision(objects, revision, deadline);
@@ -206,6 +266,7 @@ public final class ObjectStore implements AutoCloseable {
       // If the definition was changed meanwhile, another cache has replaced this one, which gets no
       // further changes.
       if (isCurrent(resource, objects)) {
+        RequestTrace.completed("wait for the watch cache");
         return objects;
       }
     }
@@ -225,6 +286,15 @@ public final class ObjectStore implements AutoCloseable {
       throw new StorageException(StorageException.Code.CLOSED, "the server is stopping");
     }
     return true;
+  }
+
+  /// Returns the objects of a resource that are in memory, without waiting; empty if it is not
+  /// served any more, or if some of them cannot be decrypted.
+  public Optional<ResourceSnapshot> cached(ResourceDefinition resource) {
+    return cache
+        .findCache(resource)
+        .filter(objects -> objects.unreadable().isEmpty())
+        .map(objects -> objects.snapshot(0));
   }
 
   /// Reads an object.
@@ -329,28 +399,27 @@ public final class ObjectStore implements AutoCloseable {
     return switch (action) {
       case UpdateAction.None _ -> new UpdateOutcome.Done(current);
       case UpdateAction.Put(ObjectValue object, List<RelatedWrite> related) -> {
-        EncodedWrite encoded =
-            new EncodedWrite(resource, conversion(resource), key, object, related);
+        EncodedWrite encoded = encode(resource, key, object, related);
         yield switch (commit(encoded, expected, deadline)) {
-          case CommitResult.Committed done ->
-              new UpdateOutcome.Done(
-                  Optional.of(
-                      encoded.write().version(done.revision()).toServed(conversion(resource))));
+          case CommitResult.Committed committed -> {
+            listener.written(resource.address(), committed.revision());
+            yield new UpdateOutcome.Done(
+                Optional.of(
+                    encoded.write().version(committed.revision()).toServed(conversion(resource))));
+          }
           case CommitResult.Conflict conflict ->
               handleConflict(resource, key, expected, conflict, deadline);
         };
       }
       case UpdateAction.Delete(ObjectValue last, List<RelatedWrite> related) ->
           switch (commitDeletion(resource, key, expected, related, deadline)) {
-            case CommitResult.Committed done ->
-                new UpdateOutcome.Done(
-                    Optional.of(
-                        ObjectVersion.of(
-                            key,
-                            done.revision(),
-                            ObjectVersion.withoutResourceVersion(last),
-                            Bytes.wrap(
-                                JsonWriter.write(ObjectVersion.withoutResourceVersion(last))))));
+            case CommitResult.Committed committed -> {
+              listener.written(resource.address(), committed.revision());
+              yield new UpdateOutcome.Done(
+                  Optional.of(
+                      newWrite(key, ObjectVersion.withoutResourceVersion(last))
+                          .version(committed.revision())));
+            }
             case CommitResult.Conflict conflict ->
                 handleConflict(resource, key, expected, conflict, deadline);
           };
@@ -377,18 +446,21 @@ public final class ObjectStore implements AutoCloseable {
   }
 
   private ObjectVersion decode(ResourceDefinition resource, ObjectKey key, Entry entry) {
-    return ObjectVersion.decode(key, entry.modRevision(), entry.value())
+    return ObjectVersion.decode(key, entry.modRevision(), entry.value(), representationCache)
         .toServed(conversion(resource));
   }
 
   private Optional<ObjectVersion> readNewest(
       ResourceDefinition resource, ObjectKey key, Deadline deadline) {
+    long began = System.nanoTime();
     try {
       ReadResult result =
           store.read(
               StorageKeys.key(resource, key),
               new ReadOptions(
                   Consistency.LINEARIZABLE, OptionalLong.empty(), StoreTimeouts.forRead(deadline)));
+      metrics.of(resource.address()).recordRequest("get", System.nanoTime() - began);
+      RequestTrace.completed("read from the store");
       return result.entry().map(entry -> decode(resource, key, entry));
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
@@ -400,23 +472,19 @@ public final class ObjectStore implements AutoCloseable {
       ResourceDefinition resource,
       Bytes storageKey,
       PendingWrites.Write write,
-      List<RelatedWrite> related) {
-    EncodedWrite(
-        ResourceDefinition resource,
-        StorageConversion conversion,
-        ObjectKey key,
-        ObjectValue object,
-        List<RelatedWrite> related) {
-      this(
-          resource,
-          StorageKeys.key(resource, key),
-          encode(key, conversion.toStorage(ObjectVersion.withoutResourceVersion(object))),
-          related);
-    }
+      List<RelatedWrite> related) {}
 
-    private static PendingWrites.Write encode(ObjectKey key, ObjectValue stored) {
-      return new PendingWrites.Write(key, stored, Bytes.wrap(JsonWriter.write(stored)));
-    }
+  private EncodedWrite encode(
+      ResourceDefinition resource, ObjectKey key, ObjectValue object, List<RelatedWrite> related) {
+    ObjectValue stored =
+        conversion(resource).toStorage(ObjectVersion.withoutResourceVersion(object));
+    return new EncodedWrite(
+        resource, StorageKeys.key(resource, key), newWrite(key, stored), related);
+  }
+
+  private PendingWrites.Write newWrite(ObjectKey key, ObjectValue stored) {
+    return new PendingWrites.Write(
+        key, stored, Bytes.wrap(JsonWriter.write(stored)), representationCache);
   }
 
   private CommitResult commit(EncodedWrite encoded, long expected, Deadline requestDeadline) {
@@ -448,12 +516,30 @@ public final class ObjectStore implements AutoCloseable {
   private CommitResult put(EncodedWrite encoded, long expected, long lease, Deadline deadline)
       throws StorageException {
     Bytes key = encoded.storageKey();
-    return store.commit(
+    return commit(
+        encoded.resource(),
+        expected == ABSENT ? "create" : "update",
         newCommit(
             new Condition(key, expected),
             new Change.Put(key, encoded.write().stored(), lease),
             encoded.related(),
             deadline));
+  }
+
+  /// Commits a change, measured as the given operation.
+  private CommitResult commit(ResourceDefinition resource, String operation, Commit commit)
+      throws StorageException {
+    ResourceMeter meter = metrics.of(resource.address());
+    long began = System.nanoTime();
+    try {
+      return store.commit(commit);
+    } catch (StorageException e) {
+      meter.countRequestError(operation);
+      throw e;
+    } finally {
+      meter.recordRequest(operation, System.nanoTime() - began);
+      RequestTrace.completed("commit to the store");
+    }
   }
 
   /// Returns the commit of a change together with its related writes. The condition on the object
@@ -492,7 +578,9 @@ public final class ObjectStore implements AutoCloseable {
       Deadline deadline) {
     Bytes storageKey = StorageKeys.key(resource, key);
     try {
-      return store.commit(
+      return commit(
+          resource,
+          "delete",
           newCommit(
               new Condition(storageKey, expected),
               new Change.Delete(storageKey),
@@ -552,13 +640,20 @@ public final class ObjectStore implements AutoCloseable {
     List<ObjectVersion> stored = new ArrayList<>(page.entries().size());
     for (Entry entry : page.entries()) {
       ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));
-      stored.add(ObjectVersion.decode(key, entry.modRevision(), entry.value()));
+      stored.add(ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
     }
     ImmutableSortedMap<ObjectVersion> state = ImmutableSortedMap.empty();
     for (ObjectVersion object : ObjectVersion.toServed(stored, objects.conversion())) {
-      state = state.with(StorageKeys.relative(object.key()), object);
+      state = state.with(object.key(), object);
     }
     return new ResourceSnapshot(revision, state);
+  }
+
+  /// Records a list that was answered from the cache.
+  ///
+  /// @param examined the number of objects that its selectors were applied to
+  public void recordList(ResourceDefinition resource, int examined, int returned) {
+    metrics.of(resource.address()).recordList(examined, returned);
   }
 
   /// Where a watch starts.
@@ -589,8 +684,8 @@ public final class ObjectStore implements AutoCloseable {
       Deadline deadline) {
     ListVersion version =
         switch (start) {
-          case WatchStart.Everything(ListVersion wanted) -> wanted;
-          case WatchStart.Now(ListVersion wanted) -> wanted;
+          case WatchStart.Everything(ListVersion required) -> required;
+          case WatchStart.Now(ListVersion required) -> required;
           case WatchStart.After _ -> new ListVersion.Any();
         };
     try {
@@ -622,24 +717,28 @@ public final class ObjectStore implements AutoCloseable {
       long revision,
       Deadline deadline)
       throws StorageException {
-    Optional<Watcher> recent = objects.watchAfter(namespace, filter, revision, List.of());
-    if (recent.isPresent()) {
-      return recent.get();
-    }
     String prefix = StorageKeys.prefix(resource) + (namespace.isEmpty() ? "" : namespace + "/");
-    HistoryReader history =
-        new HistoryReader(StorageKeys.prefix(resource), objects.conversion(), filter);
-    long upTo = objects.appliedRevision();
-    try {
-      history.read(store, KeyRange.prefix(Bytes.utf8(prefix)), revision, upTo, deadline);
-    } catch (StorageException e) {
-      if (e.reason() == StorageException.Code.COMPACTED) {
-        throw StorageErrors.tooOldVersion(revision, e.revision());
+    List<WatchEvent> missed = new ArrayList<>();
+    long after = revision;
+    Optional<Watcher> watcher = objects.watchAfter(namespace, filter, after, missed);
+    // The cache may forget further changes while older ones are read from the store.
+    while (watcher.isEmpty()) {
+      HistoryReader history =
+          new HistoryReader(
+              StorageKeys.prefix(resource), objects.conversion(), filter, representationCache);
+      long upTo = objects.appliedRevision();
+      try {
+        history.read(store, KeyRange.prefix(Bytes.utf8(prefix)), after, upTo, deadline);
+      } catch (StorageException e) {
+        if (e.reason() == StorageException.Code.COMPACTED) {
+          throw StorageErrors.tooOldVersion(revision, e.revision());
+        }
+        throw e;
       }
-      throw e;
+      missed.addAll(history.events());
+      after = upTo;
+      watcher = objects.watchAfter(namespace, filter, after, missed);
     }
-    return objects
-        .watchAfter(namespace, filter, upTo, history.events())
-        .orElseThrow(() -> StorageErrors.tooOldVersion(revision, upTo));
+    return watcher.get();
   }
 }

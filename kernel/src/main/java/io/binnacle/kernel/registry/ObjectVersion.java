@@ -1,74 +1,145 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.codec.JsonNameCache;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.codec.PartialJsonReader;
+import io.binnacle.kernel.encryption.UnreadableValue;
+import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.registry.RepresentationCache.Representations;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
-import java.nio.charset.StandardCharsets;
+import io.binnacle.spi.value.Value;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One version of a stored object. Each encoding of it is made once, on first use, and shared by
-/// all responses.
+/// One version of a stored object. Keeps its JSON, whose bytes it shares with the store, and the
+/// fields that selectors read of every object of a collection. The parsed value and the encodings
+/// are created from the JSON when needed, and cached for a short time ([RepresentationCache]).
 ///
 /// Immutable and thread-safe.
-public final class ObjectVersion {
-  private static final byte[] METADATA = "\"metadata\":{".getBytes(StandardCharsets.US_ASCII);
+public final class ObjectVersion implements ObjectHandle {
+  private static final int LARGE_BYTES = 64 << 10;
+  private static final String LIST_ITEM = "list item";
+
+  /// The fields that the constructor reads.
+  private static final PartialJsonReader SELECTOR_FIELDS =
+      PartialJsonReader.only("metadata.labels", "spec.nodeName", "status.phase");
 
   private final ObjectKey key;
   private final long revision;
-  private final ObjectValue value;
+
+  /// The object as JSON, without a resourceVersion. The array behind it is never kept, since the
+  /// store may free its memory.
+  private final Bytes stored;
+
+  /// See [StoredJson#metadataStart].
+  private final int metadataStart;
+
   private final ObjectValue labels;
-  private final int storedSize;
+
+  /// `spec.nodeName`, by which each kubelet selects its pods; null when it is not a text.
+  private final @Nullable String nodeName;
+
+  /// `status.phase`; null when it is not a text.
+  private final @Nullable String phase;
+
   private final boolean outdated;
+  private final RepresentationCache representationCache;
+  private volatile @Nullable Representations representations;
 
-  /// The JSON in the store, which has no resourceVersion. [#json] is made from it on first use, and
-  /// this field is cleared then.
-  private volatile byte @Nullable [] stored;
-
-  private volatile byte @Nullable [] json;
-  private volatile @Nullable ConcurrentMap<Object, byte[]> encodings;
-
+  /// @param value the object that `stored` encodes
   private ObjectVersion(
       ObjectKey key,
       long revision,
       ObjectValue value,
-      int storedSize,
+      Bytes stored,
       boolean outdated,
-      byte @Nullable [] stored) {
+      RepresentationCache representationCache) {
     this.key = key;
     this.revision = revision;
-    this.value = value;
-    this.labels = value.object("metadata", "labels").orElse(ObjectValue.empty());
-    this.storedSize = storedSize;
-    this.outdated = outdated;
     this.stored = stored;
+    this.metadataStart = StoredJson.metadataStart(stored.unsafeArray());
+    this.labels =
+        representationCache.share(value.object("metadata", "labels").orElse(ObjectValue.empty()));
+    this.nodeName = text(value, "spec", "nodeName");
+    this.phase = text(value, "status", "phase");
+    this.outdated = outdated;
+    this.representationCache = representationCache;
+  }
+
+  private ObjectVersion(ObjectVersion other, long revision) {
+    this.key = other.key;
+    this.revision = revision;
+    this.stored = other.stored;
+    this.metadataStart = other.metadataStart;
+    this.labels = other.labels;
+    this.nodeName = other.nodeName;
+    this.phase = other.phase;
+    this.outdated = other.outdated;
+    this.representationCache = other.representationCache;
+  }
+
+  private static @Nullable String text(ObjectValue object, String parent, String name) {
+    Optional<Value> value = object.at(parent, name);
+    if (value.isEmpty()) {
+      return "";
+    }
+    return value.get() instanceof TextValue(String text) ? JsonNameCache.intern(text) : null;
   }
 
   /// @param value the object without a resourceVersion
   /// @param stored the JSON of `value`
-  static ObjectVersion of(ObjectKey key, long revision, ObjectValue value, Bytes stored) {
-    byte[] json = stored.unsafeArray();
+  static ObjectVersion of(
+      ObjectKey key,
+      long revision,
+      ObjectValue value,
+      Bytes stored,
+      RepresentationCache representationCache) {
+    ObjectVersion version =
+        new ObjectVersion(key, revision, value, stored, /* outdated= */ false, representationCache);
+    representationCache.keepValue(version, withResourceVersion(value, revision));
+    return version;
+  }
+
+  /// @throws ApiException if the object is encrypted with a key that this server does not have
+  static ObjectVersion decode(
+      ObjectKey key, long revision, Bytes stored, RepresentationCache representationCache) {
+    requireReadable(stored);
+    return of(
+        key, revision, JsonReader.readStored(stored.unsafeArray()), stored, representationCache);
+  }
+
+  /// As [#decode], but parses only the fields that the constructor needs: for loading very many
+  /// objects.
+  static ObjectVersion load(
+      ObjectKey key, long revision, Bytes stored, RepresentationCache representationCache) {
+    requireReadable(stored);
+    ObjectValue fields = SELECTOR_FIELDS.read(stored.unsafeArray());
     return new ObjectVersion(
-        key, revision, withResourceVersion(value, revision), json.length, false, json);
+        key, revision, fields, stored, /* outdated= */ false, representationCache);
   }
 
-  static ObjectVersion decode(ObjectKey key, long revision, Bytes stored) {
-    return of(key, revision, JsonReader.readStored(stored.unsafeArray()), stored);
+  private static void requireReadable(Bytes stored) {
+    Optional<String> reason = UnreadableValue.reasonOf(stored);
+    if (reason.isPresent()) {
+      throw ApiErrors.internal(reason.get());
+    }
   }
 
-  /// The same content under a later revision, as the watch event of a deletion has it.
+  /// Returns the same content with a later revision, for the watch event of a deletion.
   ObjectVersion atRevision(long later) {
-    return new ObjectVersion(
-        key, later, withResourceVersion(value, later), storedSize, outdated, null);
+    return new ObjectVersion(this, later);
   }
 
   /// Converts the object from the storage version to the served version.
@@ -92,31 +163,37 @@ public final class ObjectVersion {
       return stored;
     }
     List<ObjectValue> before =
-        stored.stream().map(object -> withoutResourceVersion(object.value)).toList();
+        stored.stream().map(object -> withoutResourceVersion(object.value())).toList();
     List<ObjectValue> after = conversion.toServed(before);
     List<ObjectVersion> served = new ArrayList<>(stored.size());
     for (int i = 0; i < stored.size(); i++) {
       ObjectVersion object = stored.get(i);
       boolean outdated = conversion.isOutdated(before.get(i));
+      boolean same = after.get(i).equals(before.get(i));
       // An object that is stored as it is served stays the same instance, with its encodings.
-      served.add(
-          !outdated && after.get(i).equals(before.get(i))
-              ? object
-              : new ObjectVersion(
-                  object.key,
-                  object.revision,
-                  withResourceVersion(after.get(i), object.revision),
-                  object.storedSize,
-                  outdated,
-                  null));
+      if (!outdated && same) {
+        served.add(object);
+      } else {
+        Bytes json = same ? object.stored : Bytes.wrap(JsonWriter.write(after.get(i)));
+        served.add(
+            new ObjectVersion(
+                object.key,
+                object.revision,
+                after.get(i),
+                json,
+                outdated,
+                object.representationCache));
+      }
     }
     return served;
   }
 
+  @Override
   public ObjectKey key() {
     return key;
   }
 
+  @Override
   public long revision() {
     return revision;
   }
@@ -127,14 +204,38 @@ public final class ObjectVersion {
     return outdated;
   }
 
-  /// The size of the object in the store, in bytes.
-  int storedSize() {
-    return storedSize;
+  /// The object as JSON, without a resourceVersion.
+  public Bytes stored() {
+    return stored;
   }
 
-  /// The object, with its resourceVersion.
+  @Nullable Representations representations() {
+    return representations;
+  }
+
+  /// Called by [RepresentationCache] alone.
+  void setRepresentations(@Nullable Representations changed) {
+    representations = changed;
+  }
+
+  @Override
   public ObjectValue value() {
-    return value;
+    ObjectValue cached = cachedValue();
+    if (cached != null) {
+      return cached;
+    }
+    ObjectValue parsed = parse();
+    representationCache.keepValue(this, parsed);
+    return parsed;
+  }
+
+  private @Nullable ObjectValue cachedValue() {
+    Representations cached = representations;
+    return cached == null ? null : cached.value();
+  }
+
+  private ObjectValue parse() {
+    return withResourceVersion(JsonReader.readStored(stored.unsafeArray()), revision);
   }
 
   /// The labels of the object, in a field of their own because selectors read the labels of every
@@ -143,116 +244,87 @@ public final class ObjectVersion {
     return labels;
   }
 
-  /// The object as JSON. The array is shared and must not be modified.
-  public byte[] json() {
-    byte[] cached = json;
-    if (cached == null) {
-      byte[] withoutVersion = stored;
-      cached =
-          withoutVersion == null
-              ? JsonWriter.write(value)
-              : insertResourceVersion(withoutVersion, revision, value);
-      json = cached;
-      // No longer needed: frees the memory.
-      stored = null;
-    }
-    return cached;
+  /// Returns a field that can be read without parsing the JSON, as text, `""` when it is missing;
+  /// empty for any other field.
+  public Optional<String> selectorField(String path) {
+    return switch (path) {
+      case "metadata.name" -> Optional.of(key.name());
+      case "metadata.namespace" -> Optional.of(key.namespace());
+      case "spec.nodeName" -> Optional.ofNullable(nodeName);
+      case "status.phase" -> Optional.ofNullable(phase);
+      default -> Optional.empty();
+    };
   }
 
-  /// Inserts the resourceVersion into the stored JSON, so that the object need not be encoded
-  /// again.
-  private static byte[] insertResourceVersion(
-      byte[] withoutVersion, long revision, ObjectValue value) {
-    int position = endOfTypeMeta(withoutVersion) + METADATA.length;
-    if (position > withoutVersion.length
-        || !Arrays.equals(
-            withoutVersion, position - METADATA.length, position, METADATA, 0, METADATA.length)
-        || withoutVersion[position] == '}') {
-      return JsonWriter.write(value);
-    }
-    byte[] version =
-        ("\"resourceVersion\":\"" + revision + "\",").getBytes(StandardCharsets.US_ASCII);
-    byte[] whole = new byte[withoutVersion.length + version.length];
-    System.arraycopy(withoutVersion, 0, whole, 0, position);
-    System.arraycopy(version, 0, whole, position, version.length);
-    System.arraycopy(
-        withoutVersion,
-        position,
-        whole,
-        position + version.length,
-        withoutVersion.length - position);
-    return whole;
+  /// Returns the object as JSON, between two other texts.
+  public byte[] json(byte[] before, byte[] after) {
+    return metadataStart == StoredJson.OTHER_LAYOUT
+        ? StoredJson.join(before, JsonWriter.write(value()), after)
+        : StoredJson.withVersion(before, stored.unsafeArray(), metadataStart, revision, after);
   }
 
-  /// The object as an item of a list: without `kind` and `apiVersion`, which the list has.
-  public byte[] listItem() {
-    return encoded(
-        "list item",
-        version -> {
-          byte[] whole = version.json();
-          int start = endOfTypeMeta(whole);
-          if (start <= 1) {
-            return whole;
-          }
-          byte[] item = new byte[whole.length - start + 1];
-          item[0] = '{';
-          System.arraycopy(whole, start, item, 1, whole.length - start);
-          return item;
+  /// The number of bytes that [#writeListItems] writes for the object.
+  public long listItemLength() {
+    return metadataStart == StoredJson.OTHER_LAYOUT
+        ? otherListItem().length
+        : StoredJson.itemStartLength(revision) + stored.length() - metadataStart;
+  }
+
+  /// Writes objects as the items of a list: without `kind` and `apiVersion`, which the list has.
+  public static void writeListItems(List<ObjectVersion> objects, OutputStream out)
+      throws IOException {
+    byte[] start = new byte[StoredJson.MAX_ITEM_START];
+    boolean first = true;
+    for (ObjectVersion object : objects) {
+      if (!first) {
+        out.write(',');
+      }
+      first = false;
+      if (object.metadataStart == StoredJson.OTHER_LAYOUT) {
+        out.write(object.otherListItem());
+      } else {
+        out.write(start, 0, StoredJson.putItemStart(object.revision, start));
+        byte[] json = object.stored.unsafeArray();
+        out.write(json, object.metadataStart, json.length - object.metadataStart);
+      }
+    }
+  }
+
+  private byte[] otherListItem() {
+    return encoded(LIST_ITEM, object -> StoredJson.withoutTypeMeta(JsonWriter.write(object)));
+  }
+
+  /// An encoding of the object's value, which responses at about the same time share.
+  ///
+  /// @param name identifies the encoding; equal names mean equal bytes
+  public byte[] encoded(Object name, Function<ObjectValue, byte[]> encoder) {
+    return shared(
+        name,
+        () -> {
+          // A value that was parsed only for this encoding is not cached: the next request needs
+          // the encoding, not the value.
+          ObjectValue cached = cachedValue();
+          return encoder.apply(cached == null ? parse() : cached);
         });
   }
 
-  /// Where the members after `kind` and `apiVersion` begin; 1 when the object does not begin with
-  /// those two.
-  private static int endOfTypeMeta(byte[] json) {
-    int position = 1;
-    for (String name : new String[] {"\"kind\":\"", "\"apiVersion\":\""}) {
-      if (!matches(json, position, name)) {
-        return 1;
-      }
-      position += name.length();
-      while (position < json.length && json[position] != '"') {
-        position++;
-      }
-      if (position + 1 >= json.length || json[position + 1] != ',') {
-        return 1;
-      }
-      position += 2;
+  /// As [#encoded], for an encoding that is not created from the object's value.
+  byte[] shared(Object name, Supplier<byte[]> encoder) {
+    Representations cached = representations;
+    byte[] encoding = cached == null ? null : cached.encoding(name);
+    if (encoding == null) {
+      encoding = encoder.get();
+      representationCache.keepEncoding(this, name, encoding);
     }
-    return position;
+    return encoding;
   }
 
-  private static boolean matches(byte[] json, int position, String text) {
-    if (position + text.length() > json.length) {
-      return false;
+  /// Called when a newer version has replaced this one. Watchers and controllers may need this one
+  /// for a moment, so only what is cached of large objects is dropped at once.
+  void replaced() {
+    if (stored.length() > LARGE_BYTES) {
+      representationCache.drop(this);
     }
-    for (int i = 0; i < text.length(); i++) {
-      if (json[position + i] != text.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /// An encoding of the object, made on first use.
-  ///
-  /// @param name identifies the encoding; equal names mean equal bytes
-  public byte[] encoded(Object name, Function<ObjectVersion, byte[]> maker) {
-    ConcurrentMap<Object, byte[]> cached = encodings;
-    if (cached == null) {
-      synchronized (this) {
-        cached = encodings;
-        if (cached == null) {
-          cached = new ConcurrentHashMap<>(4);
-          encodings = cached;
-        }
-      }
-    }
-    byte[] encoded = cached.get(name);
-    if (encoded == null) {
-      encoded = maker.apply(this);
-      cached.put(name, encoded);
-    }
-    return encoded;
   }
 
   @Override

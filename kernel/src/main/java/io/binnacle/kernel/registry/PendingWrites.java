@@ -19,12 +19,14 @@ final class PendingWrites {
     private final ObjectKey key;
     private final ObjectValue value;
     private final Bytes stored;
+    private final RepresentationCache representationCache;
     private @Nullable ObjectVersion version;
 
-    Write(ObjectKey key, ObjectValue value, Bytes stored) {
-      this.key = key;
+    Write(ObjectKey key, ObjectValue value, Bytes stored, RepresentationCache representationCache) {
+      this.key = StorageKeys.sharingNamespace(key);
       this.value = value;
       this.stored = stored;
+      this.representationCache = representationCache;
     }
 
     Bytes stored() {
@@ -32,10 +34,15 @@ final class PendingWrites {
     }
 
     /// Returns the object as this write stored it at a revision: the same instance at each call.
-    synchronized ObjectVersion version(long revision) {
+    ObjectVersion version(long revision) {
+      return version(revision, stored);
+    }
+
+    /// @param bytes the store's own copy of the JSON, so that there is no other in memory
+    private synchronized ObjectVersion version(long revision, Bytes bytes) {
       ObjectVersion cached = version;
       if (cached == null || cached.revision() != revision) {
-        cached = ObjectVersion.of(key, revision, value, stored);
+        cached = ObjectVersion.of(key, revision, value, bytes, representationCache);
         version = cached;
       }
       return cached;
@@ -54,7 +61,7 @@ final class PendingWrites {
   Optional<ObjectVersion> find(Bytes storageKey, long revision, Bytes stored) {
     Write write = writes.get(storageKey);
     return write != null && write.stored.equals(stored)
-        ? Optional.of(write.version(revision))
+        ? Optional.of(write.version(revision, stored))
         : Optional.empty();
   }
 }

@@ -1,6 +1,8 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -28,13 +30,6 @@ import org.slf4j.LoggerFactory;
 final class ResourceCache {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceCache.class);
 
-  /// The number of changes in memory: enough for every watch to resume after a short interruption;
-  /// watches from older revisions read the store's history.
-  private static final int MAX_CHANGES = 2048;
-
-  /// The stored size of the changed objects in memory: large objects have fewer recent changes.
-  private static final long MAX_CHANGED_BYTES = 16L << 20;
-
   private final ReentrantLock lock = new ReentrantLock();
   private final StorageConversion conversion;
   private final LongSupplier reportedRevision;
@@ -43,9 +38,13 @@ final class ResourceCache {
   private final LongSupplier completeRevision;
 
   private final Optional<ConversionQueue> conversions;
+  private final UnreadableObjects unreadable;
   private final WatchTimer timer;
+  private final RecentChanges recentChanges;
+  private final ResourceMeter meter;
+
+  /// The changes in memory, the oldest first, for watches that resume after a short interruption.
   private final Deque<ObjectChange> recent = new ArrayDeque<>();
-  private long changedBytes;
 
   /// The watches by namespace. Those of all namespaces or of a cluster-scoped resource are under
   /// `""`.
@@ -78,15 +77,21 @@ final class ResourceCache {
 
   /// @param reportedRevision the revision up to which the store has reported all changes
   /// @param timer runs the delayed actions of the watches
+  /// @param recentChanges limits the recent changes of this cache together with those of the others
   /// @param reload reads the objects from the store again and passes them to [#load]
   ResourceCache(
       StoredResource resource,
       LongSupplier reportedRevision,
       WatchTimer timer,
+      RecentChanges recentChanges,
+      ResourceMeter meter,
       Consumer<ResourceCache> reload) {
     this.conversion = resource.conversion();
+    this.unreadable = new UnreadableObjects(StorageKeys.prefix(resource.definition()));
     this.reportedRevision = reportedRevision;
     this.timer = timer;
+    this.recentChanges = recentChanges;
+    this.meter = meter;
     this.conversions =
         conversion.mayFail()
             ? Optional.of(
@@ -137,8 +142,19 @@ final class ResourceCache {
     return conversion;
   }
 
+  UnreadableObjects unreadable() {
+    return unreadable;
+  }
+
+  /// @throws ApiException if the object cannot be decrypted
   Optional<ObjectVersion> get(ObjectKey key) {
-    return state.objects().get(StorageKeys.relative(key));
+    unreadable.requireReadable(key);
+    return state.objects().get(key);
+  }
+
+  /// Returns the number of objects.
+  int size() {
+    return state.objects().size();
   }
 
   /// Returns the revision up to which the cache is complete.
@@ -149,13 +165,16 @@ final class ResourceCache {
   /// Returns all current objects.
   ///
   /// @param applied a revision up to which the changes of all resources have been applied
+  /// @throws ApiException if an object cannot be decrypted
   ResourceSnapshot snapshot(long applied) {
+    unreadable.requireAllReadable();
     State current = state;
     return new ResourceSnapshot(Math.max(applied, current.revision()), current.objects());
   }
 
   /// Returns the objects at a revision, if the recent changes reach back so far.
   Optional<ImmutableSortedMap<ObjectVersion>> stateAt(long revision) {
+    unreadable.requireAllReadable();
     lock.lock();
     try {
       if (revision < forgottenRevision) {
@@ -176,7 +195,7 @@ final class ResourceCache {
   }
 
   private static ImmutableSortedMap<ObjectVersion> stateBefore(ObjectChange change) {
-    String key = StorageKeys.relative(change.newestVersion().key());
+    ObjectKey key = change.newestVersion().key();
     return change.before().isPresent()
         ? change.state().with(key, change.before().get())
         : change.state().without(key);
@@ -208,17 +227,16 @@ final class ResourceCache {
   }
 
   private void replace(long revision, List<ObjectVersion> objects) {
-    ImmutableSortedMap<ObjectVersion> all = ImmutableSortedMap.empty();
+    ImmutableSortedMap<ObjectVersion> byKey = ImmutableSortedMap.empty();
     for (ObjectVersion object : objects) {
-      all = all.with(StorageKeys.relative(object.key()), object);
+      byKey = byKey.with(object.key(), object);
     }
     List<Watcher> ended;
     List<EarlyCommit> missed;
     lock.lock();
     try {
-      state = new State(revision, all);
+      state = new State(revision, byKey);
       recent.clear();
-      changedBytes = 0;
       forgottenRevision = revision;
       ended = watchers.values().stream().flatMap(Set::stream).toList();
       watchers.clear();
@@ -229,6 +247,7 @@ final class ResourceCache {
     } finally {
       lock.unlock();
     }
+    meter.countInitialization();
     ended.forEach(watcher -> watcher.fail(StorageErrors.tooOldVersion(revision, revision)));
   }
 
@@ -237,6 +256,7 @@ final class ResourceCache {
   ///
   /// @param updates the changes, with objects in the storage version
   void apply(long revision, List<Update> updates) {
+    updates.forEach(update -> unreadable.remove(update.key()));
     if (conversions.isPresent()) {
       conversions.get().commit(revision, updates);
     } else {
@@ -277,11 +297,13 @@ final class ResourceCache {
       ImmutableSortedMap<ObjectVersion> objects = state.objects();
       List<ObjectChange> changes = new ArrayList<>(updates.size());
       for (Update update : updates) {
-        String name = StorageKeys.relative(update.key());
-        Optional<ObjectVersion> before = objects.get(name);
+        Optional<ObjectVersion> before = objects.get(update.key());
         Optional<ObjectVersion> after = update.after();
         if (after.isPresent() || before.isPresent()) {
-          objects = after.isPresent() ? objects.with(name, after.get()) : objects.without(name);
+          objects =
+              after.isPresent()
+                  ? objects.with(after.get().key(), after.get())
+                  : objects.without(update.key());
           changes.add(ObjectChange.of(revision, after, before, objects));
         }
       }
@@ -291,15 +313,30 @@ final class ResourceCache {
       state = new State(revision, objects);
       for (ObjectChange change : changes) {
         recent.addLast(change);
-        changedBytes += change.newestVersion().storedSize();
-        while (recent.size() > MAX_CHANGES
-            || (changedBytes > MAX_CHANGED_BYTES && recent.size() > 1)) {
-          ObjectChange oldest = recent.removeFirst();
-          changedBytes -= oldest.newestVersion().storedSize();
-          forgottenRevision = oldest.revision();
-        }
+        recentChanges.add(this, change);
       }
       notifyWatchers(changes);
+      meter.countEvents(changes.size());
+      changes.forEach(change -> change.before().ifPresent(ObjectVersion::replaced));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Forgets a change if it is the oldest one here.
+  ///
+  /// @return false if another thread uses the cache, so that nothing was done
+  @SuppressWarnings("ReferenceEquality") // The objects may have been loaded again meanwhile.
+  boolean tryForget(ObjectChange change) {
+    if (!lock.tryLock()) {
+      return false;
+    }
+    try {
+      if (recent.peekFirst() == change) {
+        recent.removeFirst();
+        forgottenRevision = change.revision();
+      }
+      return true;
     } finally {
       lock.unlock();
     }
@@ -336,12 +373,12 @@ final class ResourceCache {
 
   /// Begins a watch whose first events are the current objects, as ADDED.
   Watcher watchEverything(String namespace, Predicate<ObjectVersion> filter) {
-    return beginWatch(namespace, filter, true);
+    return beginWatch(namespace, filter, /* reportsCurrentObjects= */ true);
   }
 
   /// Begins a watch whose first event is the next change.
   Watcher watchFromNow(String namespace, Predicate<ObjectVersion> filter) {
-    return beginWatch(namespace, filter, false);
+    return beginWatch(namespace, filter, /* reportsCurrentObjects= */ false);
   }
 
   private Watcher beginWatch(
@@ -354,7 +391,7 @@ final class ResourceCache {
       if (reportsCurrentObjects) {
         for (ObjectVersion object : current.in(namespace)) {
           if (filter.test(object)) {
-            events.add(new WatchEvent(WatchEvent.Type.ADDED, object));
+            events.add(new WatchEvent(WatchEvent.Type.ADDED, object, /* hasManyWatchers= */ false));
           }
         }
       }
@@ -391,6 +428,7 @@ final class ResourceCache {
   }
 
   private Watcher addWatcher(String namespace, Predicate<ObjectVersion> filter) {
+    unreadable.requireAllReadable();
     Watcher[] self = new Watcher[1];
     Watcher watcher =
         new Watcher(namespace, filter, completeRevision, timer, () -> removeWatcher(self[0]));
@@ -433,8 +471,8 @@ final class ResourceCache {
   void endWatches() {
     lock.lock();
     try {
-      List<Watcher> all = watchers.values().stream().flatMap(Set::stream).toList();
-      all.forEach(Watcher::close);
+      List<Watcher> active = watchers.values().stream().flatMap(Set::stream).toList();
+      active.forEach(Watcher::close);
     } finally {
       lock.unlock();
     }

@@ -17,6 +17,11 @@ public final class ResourceSnapshot {
     return revision;
   }
 
+  /// The number of objects.
+  public int size() {
+    return objects.size();
+  }
+
   /// The objects of a namespace, or of all namespaces when `namespace` is empty, in order of their
   /// keys.
   public Iterable<ObjectVersion> in(String namespace) {
@@ -25,24 +30,24 @@ public final class ResourceSnapshot {
 
   /// The objects of a namespace whose keys come after `key` (in the form of [ObjectKey#toString]).
   public Iterable<ObjectVersion> after(String namespace, String key) {
-    // No key contains a zero byte, so this is the smallest key after `key`.
-    return objects.range(prefix(namespace), key.isEmpty() ? "" : key + "\u0000");
+    return objects.range(namespace, firstAfter(key));
   }
 
   public Optional<ObjectVersion> get(ObjectKey key) {
-    return objects.get(StorageKeys.relative(key));
+    return objects.get(key);
   }
 
   /// Returns how many objects of the namespace come after `key`. The keys of a namespace end before
   /// `namespace + "0"`, since '0' follows '/' in order.
   public long countAfter(String namespace, String key) {
-    String prefix = prefix(namespace);
-    int end = prefix.isEmpty() ? objects.size() : objects.rank(namespace + "0");
-    return (long) end - objects.rank(key.isEmpty() ? prefix : key + "\u0000");
+    int end =
+        namespace.isEmpty() ? objects.size() : objects.rank(new ObjectKey("", namespace + "0"));
+    ObjectKey start = key.isEmpty() ? new ObjectKey(namespace, "") : firstAfter(key);
+    return (long) end - objects.rank(start);
   }
 
-  private static String prefix(String namespace) {
-    // Without the slash, the prefix would also match longer names of namespaces.
-    return namespace.isEmpty() ? "" : namespace + "/";
+  /// No key contains a zero byte, so this is the smallest key after `key`.
+  private static ObjectKey firstAfter(String key) {
+    return StorageKeys.parse(key.isEmpty() ? "" : key + "\u0000");
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageException;
@@ -17,16 +18,18 @@ final class SharedStoreLeases {
   private static final int MAX_OBJECTS = 1000;
 
   private final Leases leases;
+  private final Ticker ticker;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<Duration, SharedLease> current = new HashMap<>();
 
-  SharedStoreLeases(Leases leases) {
+  SharedStoreLeases(Leases leases, Ticker ticker) {
     this.leases = leases;
+    this.ticker = ticker;
   }
 
   private record SharedLease(long id, long grantedAt, int objects) {
-    boolean hasRoom() {
-      return objects < MAX_OBJECTS && System.nanoTime() - grantedAt < SHARING_TIME.toNanos();
+    boolean hasRoom(long now) {
+      return objects < MAX_OBJECTS && now - grantedAt < SHARING_TIME.toNanos();
     }
   }
 
@@ -38,9 +41,9 @@ final class SharedStoreLeases {
     lockWithin(deadline);
     try {
       SharedLease shared = current.get(ttl);
-      if (shared == null || !shared.hasRoom()) {
+      if (shared == null || !shared.hasRoom(ticker.nanoTime())) {
         // Read before the grant, so that the lease never seems to last longer than it does.
-        long beforeGrant = System.nanoTime();
+        long beforeGrant = ticker.nanoTime();
         shared = new SharedLease(leases.grant(ttl.plus(SHARING_TIME)).id(), beforeGrant, 0);
       }
       current.put(ttl, new SharedLease(shared.id(), shared.grantedAt(), shared.objects() + 1));

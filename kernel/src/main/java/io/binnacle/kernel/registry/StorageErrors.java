@@ -21,7 +21,7 @@ public final class StorageErrors {
       case COMPACTED -> ApiErrors.expired("The resourceVersion for the provided list is too old.");
       // The requested revision is not known here: the message says 0.
       case FUTURE_REVISION -> tooLargeVersion(0, failure.revision());
-      case NO_LEADER, CLOSED -> unavailable(message);
+      case NO_LEADER, CLOSED -> unavailable(failure);
       case TIMEOUT ->
           ApiErrors.timeout("the store did not answer in time: " + message, RETRY_SECONDS);
       case INDETERMINATE ->
@@ -45,12 +45,16 @@ public final class StorageErrors {
   /// Translates the failure of a commit, for which `TIMEOUT` means that nothing was applied.
   static ApiException translateCommit(StorageException failure) {
     return failure.reason() == StorageException.Code.TIMEOUT
-        ? unavailable(String.valueOf(failure.getMessage()))
+        ? unavailable(failure)
         : translate(failure);
   }
 
-  private static ApiException unavailable(String message) {
-    return ApiErrors.unavailable("the store is unavailable: " + message, RETRY_SECONDS);
+  /// Nothing was applied. A failure that will last has no `Retry-After` header: client-go would
+  /// repeat the request ten times, and kubectl would seem to hang.
+  private static ApiException unavailable(StorageException failure) {
+    return ApiErrors.unavailable(
+        "the store is unavailable: " + failure.getMessage(),
+        failure.isLasting() ? ApiErrors.NO_RETRY_AFTER : RETRY_SECONDS);
   }
 
   /// Returns the error for requests while the watch cache is loading, when an empty response would

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.kernel.codec.JsonNameCache;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
@@ -28,7 +29,31 @@ final class StorageKeys {
     int slash = relative.indexOf('/');
     return slash < 0
         ? new ObjectKey("", relative)
-        : new ObjectKey(relative.substring(0, slash), relative.substring(slash + 1));
+        : new ObjectKey(
+            JsonNameCache.intern(relative.substring(0, slash)), relative.substring(slash + 1));
+  }
+
+  /// Returns an equal key that shares the text of its namespace with other keys. For keys that stay
+  /// in memory.
+  static ObjectKey sharingNamespace(ObjectKey key) {
+    return new ObjectKey(JsonNameCache.intern(key.namespace()), key.name());
+  }
+
+  /// Compares two keys of a resource as the store orders them: by the whole text, so that the
+  /// namespace `a-b` comes before `a`.
+  static int compare(ObjectKey one, ObjectKey other) {
+    String namespace = one.namespace();
+    String otherNamespace = other.namespace();
+    if (namespace.equals(otherNamespace)) {
+      return one.name().compareTo(other.name());
+    }
+    boolean sameScope = !namespace.isEmpty() && !otherNamespace.isEmpty();
+    if (sameScope
+        && !namespace.startsWith(otherNamespace)
+        && !otherNamespace.startsWith(namespace)) {
+      return namespace.compareTo(otherNamespace);
+    }
+    return relative(one).compareTo(relative(other));
   }
 
   static Bytes key(ResourceDefinition resource, ObjectKey key) {

@@ -9,6 +9,6 @@ final class StoreListOptions {
 
   /// Returns the options for all entries of a range, with their values, in one page.
   static ListOptions wholeRange(ReadOptions read) {
-    return new ListOptions(read, 0, false);
+    return new ListOptions(read, 0, /* keysOnly= */ false);
   }
 }

@@ -1,11 +1,16 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.metrics.StorageMetrics;
+import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
 import io.binnacle.kernel.registry.ResourceCache.Update;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime.StoreProgress;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
@@ -25,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,11 +43,17 @@ import org.slf4j.LoggerFactory;
 /// A consistent read asks the store for its revision and waits until the cache has reached it. When
 /// the watch on the store ends (the cache was too slow, the store restarted), it resumes from the
 /// last revision; when changes since then are compacted, all objects are read again. Thread-safe.
-final class WatchCache implements AutoCloseable {
+final class WatchCache implements AutoCloseable, StoreProgress {
   private static final Logger LOG = LoggerFactory.getLogger(WatchCache.class);
   private static final Bytes ROOT = Bytes.utf8(StorageKeys.ROOT);
+
+  /// The cache has the previous objects itself.
+  private static final WatchOptions WITHOUT_PREVIOUS =
+      new WatchOptions(
+          false, WatchOptions.usual().progressInterval(), WatchOptions.usual().buffer());
+
   private static final long RETRY_MILLIS = 100;
-  private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long PROGRESS_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long LOG_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long SHORT_BREAK_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long NOT_INTERRUPTED = Long.MIN_VALUE;
@@ -52,10 +64,16 @@ final class WatchCache implements AutoCloseable {
   /// Held while all objects, or those of new resources, are loaded.
   private final ReentrantLock loading = new ReentrantLock();
 
+  /// Held while a change is applied, and while objects are loaded again that changes may replace.
+  private final ReentrantLock applying = new ReentrantLock();
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition advanced = lock.newCondition();
   private final LatestRevisionReader latestRevision;
-  private final WatchTimer timer = new WatchTimer();
+  private final WatchTimer timer;
+  private final RepresentationCache representationCache;
+  private final RecentChanges recentChanges;
+  private final StorageMetrics metrics;
   private volatile CachedResources resources;
   private volatile long appliedRevision;
   private volatile boolean loaded;
@@ -67,9 +85,21 @@ final class WatchCache implements AutoCloseable {
   private volatile long interruptedAt = NOT_INTERRUPTED;
 
   /// @param fixed the resources that are cached as long as the store is open
-  WatchCache(Store store, PendingWrites pending, Collection<StoredResource> fixed) {
+  /// @param timer closed together with this cache
+  WatchCache(
+      Store store,
+      PendingWrites pending,
+      Collection<StoredResource> fixed,
+      WatchTimer timer,
+      RepresentationCache representationCache,
+      RecentChanges recentChanges,
+      StorageMetrics metrics) {
     this.store = store;
+    this.metrics = metrics;
     this.pending = pending;
+    this.timer = timer;
+    this.representationCache = representationCache;
+    this.recentChanges = recentChanges;
     this.latestRevision = new LatestRevisionReader(store);
     this.resources = CachedResources.of(fixed, this::newCache);
   }
@@ -77,7 +107,12 @@ final class WatchCache implements AutoCloseable {
   private ResourceCache newCache(StoredResource resource) {
     String prefix = StorageKeys.prefix(resource.definition());
     return new ResourceCache(
-        resource, () -> appliedRevision, timer, cache -> reloadResource(prefix, List.of(cache)));
+        resource,
+        () -> appliedRevision,
+        timer,
+        recentChanges,
+        metrics.of(resource.definition().address()),
+        cache -> reloadResource(prefix, List.of(cache)));
   }
 
   /// Caches exactly these resources besides the fixed ones. Resources that were cached before with
@@ -123,14 +158,19 @@ final class WatchCache implements AutoCloseable {
   /// the changes that it has reported.
   private void loadResource(String prefix, Collection<ResourceCache> caches)
       throws StorageException {
-    Page page =
-        store.list(
-            KeyRange.prefix(Bytes.utf8(prefix)), StoreListOptions.wholeRange(ReadOptions.local()));
+    Page page = listAll(prefix);
     List<ObjectVersion> objects = new ArrayList<>(page.entries().size());
+    Map<ObjectKey, String> unreadableObjects = new HashMap<>();
     for (Entry entry : page.entries()) {
       ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));
+      Optional<String> undecryptable = UnreadableValue.reasonOf(entry.value());
+      if (undecryptable.isPresent()) {
+        unreadableObjects.put(key, undecryptable.get());
+        continue;
+      }
       try {
-        objects.add(ObjectVersion.decode(key, entry.modRevision(), entry.value()));
+        objects.add(
+            ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
       } catch (RuntimeException unreadable) {
         // The other objects, and all other resources, remain available.
         LOG.atError()
@@ -139,7 +179,41 @@ final class WatchCache implements AutoCloseable {
             .log("cannot decode a stored object; leaving it out");
       }
     }
-    caches.forEach(cache -> cache.load(objects, page.revision()));
+    for (ResourceCache cache : caches) {
+      cache.load(objects, page.revision());
+      cache.unreadable().replace(unreadableObjects);
+    }
+  }
+
+  /// Loads the objects of a resource again if one that could not be decrypted can be decrypted now,
+  /// since its key was added or a key provider is back.
+  void retryUnreadable(ResourceDefinition resource, ResourceCache cache) throws StorageException {
+    if (cache.unreadable().isEmpty()) {
+      return;
+    }
+    Optional<ObjectKey> key = cache.unreadable().next(System.nanoTime());
+    if (key.isEmpty()
+        || store
+            .read(StorageKeys.key(resource, key.get()), ReadOptions.local())
+            .entry()
+            .flatMap(entry -> UnreadableValue.reasonOf(entry.value()))
+            .isPresent()) {
+      return;
+    }
+    String prefix = StorageKeys.prefix(resource);
+    // Asks the key services for all keys, so that no change waits for them below.
+    var _ = listAll(prefix);
+    applying.lock();
+    try {
+      reloadResource(prefix, List.of(cache));
+    } finally {
+      applying.unlock();
+    }
+  }
+
+  private Page listAll(String prefix) throws StorageException {
+    return store.list(
+        KeyRange.prefix(Bytes.utf8(prefix)), StoreListOptions.wholeRange(ReadOptions.local()));
   }
 
   /// Loads the objects of one resource again; does nothing when the store is unavailable.
@@ -181,9 +255,46 @@ final class WatchCache implements AutoCloseable {
     return cache;
   }
 
+  /// The state of each resource, for metrics.
+  Collection<CacheState> states() {
+    return loaded ? resources.states() : List.of();
+  }
+
+  /// Returns the objects of a resource; empty until they are loaded, and if it is not served.
+  Optional<ResourceCache> findCache(ResourceDefinition resource) {
+    return loaded ? resources.cacheOf(resource.address()) : Optional.empty();
+  }
+
   /// The revision up to which the cache is complete.
   long appliedRevision() {
     return appliedRevision;
+  }
+
+  @Override
+  public long revision() {
+    return newestRevision().orElse(appliedRevision);
+  }
+
+  private OptionalLong newestRevision() {
+    try {
+      return OptionalLong.of(store.revision(Consistency.LOCAL));
+    } catch (StorageException unavailable) {
+      return OptionalLong.empty();
+    }
+  }
+
+  @Override
+  public boolean isCaughtUp() {
+    OptionalLong newest = newestRevision();
+    if (closed || !loaded || newest.isEmpty()) {
+      return true;
+    }
+    if (appliedRevision < newest.getAsLong()) {
+      requestProgress();
+      return false;
+    }
+    long received = appliedRevision;
+    return resources.caches().stream().allMatch(cache -> cache.appliedRevision() >= received);
   }
 
   /// Waits until the cache has every write that was acknowledged before the call.
@@ -216,7 +327,7 @@ final class WatchCache implements AutoCloseable {
               StorageException.Code.TIMEOUT,
               "the cache is at revision " + appliedRevision + " and waits for " + revision);
         }
-        if (advanced.awaitNanos(Math.min(remaining, ASK_AGAIN_NANOS)) <= 0) {
+        if (advanced.awaitNanos(Math.min(remaining, PROGRESS_REQUEST_NANOS)) <= 0) {
           // The revision may have reached this member of the store only now.
           requestProgress();
         }
@@ -259,10 +370,24 @@ final class WatchCache implements AutoCloseable {
 
   private void replaceAll(Page page) {
     Map<ResourceCache, List<ObjectVersion>> byCache = new HashMap<>();
-    resources.caches().forEach(cache -> byCache.put(cache, new ArrayList<>()));
+    Map<ResourceCache, Map<ObjectKey, String>> unreadableObjects = new HashMap<>();
+    for (ResourceCache cache : resources.caches()) {
+      byCache.put(cache, new ArrayList<>());
+      unreadableObjects.put(cache, new HashMap<>());
+    }
     for (Entry entry : page.entries()) {
       Optional<CachedResources.CachedKey> key = resources.find(entry.key());
       if (key.isPresent()) {
+        Optional<String> undecryptable = UnreadableValue.reasonOf(entry.value());
+        if (undecryptable.isPresent()) {
+          logUndecryptable(entry, undecryptable.get());
+          for (ResourceCache cache : key.get().caches()) {
+            unreadableObjects
+                .computeIfAbsent(cache, _ -> new HashMap<>())
+                .put(key.get().objectKey(), undecryptable.get());
+          }
+          continue;
+        }
         Optional<ObjectVersion> stored = tryDecode(entry, key.get());
         for (ResourceCache cache : key.get().caches()) {
           stored.ifPresent(byCache.computeIfAbsent(cache, _ -> new ArrayList<>())::add);
@@ -270,13 +395,23 @@ final class WatchCache implements AutoCloseable {
       }
     }
     byCache.forEach((cache, objects) -> cache.load(objects, page.revision()));
+    unreadableObjects.forEach((cache, reasons) -> cache.unreadable().replace(reasons));
+  }
+
+  private static void logUndecryptable(Entry entry, String reason) {
+    LOG.atError()
+        .addKeyValue("key", entry.key().utf8())
+        .addKeyValue("reason", reason)
+        .log("cannot decrypt a stored object; add its key to the encryption configuration");
   }
 
   /// Decodes an object. A custom object that cannot be decoded is left out, so that all others
   /// remain available.
-  private static Optional<ObjectVersion> tryDecode(Entry entry, CachedResources.CachedKey key) {
+  private Optional<ObjectVersion> tryDecode(Entry entry, CachedResources.CachedKey key) {
     try {
-      return Optional.of(ObjectVersion.decode(key.objectKey(), entry.modRevision(), entry.value()));
+      return Optional.of(
+          ObjectVersion.load(
+              key.objectKey(), entry.modRevision(), entry.value(), representationCache));
     } catch (RuntimeException unreadable) {
       if (key.caches().stream().anyMatch(cache -> !cache.conversion().mayFail())) {
         throw unreadable;
@@ -292,8 +427,7 @@ final class WatchCache implements AutoCloseable {
   private void follow(long after) throws StorageException {
     StoreListener listener = new StoreListener();
     newestListener = listener;
-    Subscription started =
-        store.watch(KeyRange.prefix(ROOT), after, WatchOptions.usual(), listener);
+    Subscription started = store.watch(KeyRange.prefix(ROOT), after, WITHOUT_PREVIOUS, listener);
     lock.lock();
     try {
       // The watch may end, and the next one begin, before `watch` has returned.
@@ -326,6 +460,16 @@ final class WatchCache implements AutoCloseable {
   private final class StoreListener implements ChangeListener {
     @Override
     public void changed(ChangeBatch batch) {
+      applying.lock();
+      try {
+        apply(batch);
+      } finally {
+        applying.unlock();
+      }
+      advance(batch.revision());
+    }
+
+    private void apply(ChangeBatch batch) {
       // Read once: all changes of a commit go to the same caches.
       CachedResources current = resources;
       if (batch.events().size() == 1) {
@@ -343,7 +487,6 @@ final class WatchCache implements AutoCloseable {
         }
         byCache.forEach((cache, updates) -> cache.apply(batch.revision(), updates));
       }
-      advance(batch.revision());
     }
 
     /// Returns the change for each cache of the event's resource. A value that cannot be decoded,
@@ -352,6 +495,18 @@ final class WatchCache implements AutoCloseable {
     private List<CacheUpdate> cacheUpdates(Event event, CachedResources current) {
       Optional<CachedResources.CachedKey> key = current.find(event.key());
       if (key.isEmpty()) {
+        return List.of();
+      }
+      Optional<String> undecryptable =
+          event instanceof Event.Put put
+              ? UnreadableValue.reasonOf(put.entry().value())
+              : Optional.empty();
+      if (undecryptable.isPresent() && event instanceof Event.Put put) {
+        logUndecryptable(put.entry(), undecryptable.get());
+        for (ResourceCache cache : key.get().caches()) {
+          cache.unreadable().add(key.get().objectKey(), undecryptable.get());
+          cache.endWatches();
+        }
         return List.of();
       }
       try {
@@ -379,7 +534,9 @@ final class WatchCache implements AutoCloseable {
                 .find(entry.key(), entry.modRevision(), entry.value())
                 .or(
                     () ->
-                        Optional.of(ObjectVersion.decode(key, entry.modRevision(), entry.value())));
+                        Optional.of(
+                            ObjectVersion.decode(
+                                key, entry.modRevision(), entry.value(), representationCache)));
       };
     }
 

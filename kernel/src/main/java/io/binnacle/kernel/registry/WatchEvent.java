@@ -1,20 +1,13 @@
 package io.binnacle.kernel.registry;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/// A watch event about one object. Shared by all watchers that get the same event, so that it is
-/// encoded once. Thread-safe.
-public final class WatchEvent {
-  private final Type type;
-  private final ObjectVersion object;
-  private final Map<Object, byte[]> frames = new ConcurrentHashMap<>(4);
-
-  WatchEvent(Type type, ObjectVersion object) {
-    this.type = type;
-    this.object = object;
-  }
+/// A watch event about one object. Immutable and thread-safe.
+///
+/// @param object the object after the change; for a deletion its last state, with the revision of
+///   the deletion
+/// @param hasManyWatchers whether other watchers may get the same event at about the same time
+public record WatchEvent(Type type, ObjectVersion object, boolean hasManyWatchers) {
 
   /// The types of events about objects.
   public enum Type {
@@ -23,28 +16,18 @@ public final class WatchEvent {
     DELETED
   }
 
-  public Type type() {
-    return type;
-  }
-
-  /// The object after the change; for a deletion its last state, with the revision of the deletion.
-  public ObjectVersion object() {
-    return object;
-  }
+  private record FrameName(Type type, Object format) {}
 
   public long revision() {
     return object.revision();
   }
 
-  /// The event encoded in a format, made on first use.
+  /// The event encoded in a format; once for all watchers that get it at about the same time.
   ///
   /// @param format identifies the encoding; equal formats mean equal bytes
-  public byte[] frame(Object format, Function<WatchEvent, byte[]> maker) {
-    byte[] frame = frames.get(format);
-    if (frame == null) {
-      frame = maker.apply(this);
-      frames.put(format, frame);
-    }
-    return frame;
+  public byte[] frame(Object format, Function<WatchEvent, byte[]> encoder) {
+    return hasManyWatchers
+        ? object.shared(new FrameName(type, format), () -> encoder.apply(this))
+        : encoder.apply(this);
   }
 }

@@ -24,7 +24,7 @@ public final class Watcher implements AutoCloseable {
   private static final int MAX_NEW_EVENTS = 10_000;
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition more = lock.newCondition();
+  private final Condition changed;
   private final Deque<WatchEvent> queue = new ArrayDeque<>();
   private final String namespace;
   private final Predicate<ObjectVersion> filter;
@@ -60,6 +60,7 @@ public final class Watcher implements AutoCloseable {
     this.filter = filter;
     this.deliveredRevision = deliveredRevision;
     this.timer = timer;
+    this.changed = timer.readerCondition(lock);
     this.deregister = deregister;
   }
 
@@ -100,7 +101,7 @@ public final class Watcher implements AutoCloseable {
         newEvents += events.size();
         queuedRevision = revision;
       }
-      more.signal();
+      changed.signal();
     } finally {
       lock.unlock();
     }
@@ -119,12 +120,12 @@ public final class Watcher implements AutoCloseable {
   }
 
   /// Ends the watch with a failure, which the reader gets after the events.
-  void fail(ApiException why) {
+  public void fail(ApiException why) {
     lock.lock();
     try {
       failure = why;
       ended = true;
-      more.signalAll();
+      changed.signalAll();
     } finally {
       lock.unlock();
     }
@@ -136,13 +137,13 @@ public final class Watcher implements AutoCloseable {
   /// @param events the next events
   /// @param revision all events up to this revision have been taken; 0 while initial events are
   ///   left
-  /// @param more whether the queue has further events
+  /// @param hasMore whether the queue has further events
   /// @param ended whether the watch has ended and all its events have been taken
   /// @param failure why the watch ended; empty when it was closed or its reader was too slow
   public record Batch(
       List<WatchEvent> events,
       long revision,
-      boolean more,
+      boolean hasMore,
       boolean ended,
       Optional<ApiException> failure) {}
 
@@ -152,7 +153,7 @@ public final class Watcher implements AutoCloseable {
     lock.lockInterruptibly();
     try {
       while (queue.isEmpty() && !ended && remaining > 0) {
-        remaining = more.awaitNanos(remaining);
+        remaining = changed.awaitNanos(remaining);
       }
       return takeUpTo(Integer.MAX_VALUE);
     } finally {
@@ -234,7 +235,7 @@ public final class Watcher implements AutoCloseable {
     try {
       ended = true;
       cancelTimer();
-      more.signalAll();
+      changed.signalAll();
     } finally {
       lock.unlock();
     }

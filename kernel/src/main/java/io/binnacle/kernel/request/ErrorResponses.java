@@ -1,7 +1,9 @@
 package io.binnacle.kernel.request;
 
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -23,13 +25,15 @@ final class ErrorResponses {
     this.rendering = rendering;
   }
 
-  Response of(Throwable failure, RawRequest request, String auditId) {
+  /// @param audit is told of unexpected errors
+  Response of(Throwable failure, RawRequest request, String auditId, AuditTrail audit) {
     if (failure instanceof ApiException apiException) {
       if (apiException.status().code() >= 500 && apiException.getCause() != null) {
         LOG.atError().setCause(apiException).addKeyValue("auditId", auditId).log("request failed");
       }
       return of(apiException, request);
     }
+    audit.panicked();
     if (failure instanceof OutOfMemoryError) {
       LOG.atError()
           .setCause(failure)
@@ -58,12 +62,25 @@ final class ErrorResponses {
   }
 
   /// The response of upstream's limit on requests in flight, which is not a Status.
-  static Response tooManyRequests() {
+  static Response tooManyRequests(int retrySeconds) {
     return new Response.Content(
         429,
         "text/plain; charset=utf-8",
-        List.of(new Header("Retry-After", "1"), NO_SNIFFING.getFirst()),
+        List.of(new Header("Retry-After", Integer.toString(retrySeconds)), NO_SNIFFING.getFirst()),
         List.of("Too many requests, please try again later.\n".getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /// The response of upstream's filter when an authorizer could not evaluate the request, which is
+  /// not a Status.
+  static Response notEvaluated(String why, RawRequest request) {
+    String query = request.query().text();
+    String target = request.path() + (query.isEmpty() ? "" : "?" + query);
+    String text = "Internal Server Error: " + FieldError.quote(target) + ": " + why + "\n";
+    return new Response.Content(
+        500,
+        "text/plain; charset=utf-8",
+        NO_SNIFFING,
+        List.of(ApiErrors.escapeHtml(text).getBytes(StandardCharsets.UTF_8)));
   }
 
   /// The response of Go's HTTP router to an unknown path.

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.request;
 
 import io.binnacle.kernel.operation.Verb;
+import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.model.GroupVersionResource;
 
 /// The verb of a request and the resource or path that it addresses, as apiserver's `RequestInfo`.
@@ -20,6 +21,7 @@ public sealed interface RequestInfo {
   /// @param name the name in the path; empty for collections
   /// @param selectedName the name to which a field selector on `metadata.name` limits a collection;
   ///   empty otherwise
+  /// @param selectors the selectors that limit a request for a collection
   record ResourceInfo(
       Verb verb,
       GroupVersionResource resource,
@@ -28,7 +30,8 @@ public sealed interface RequestInfo {
       boolean inNamespace,
       String namespace,
       String name,
-      String selectedName)
+      String selectedName,
+      SelectorRequirements selectors)
       implements RequestInfo {
     @Override
     public String verbWord() {

@@ -6,6 +6,8 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.operation.CollectionOptions;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.selector.FieldSelector;
+import io.binnacle.kernel.selector.SelectorReader;
+import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +94,16 @@ final class RequestInfoFactory {
         inNamespace,
         namespace,
         name,
-        mayHaveSelector ? selectedName(request.query()) : "");
+        mayHaveSelector ? selectedName(request.query()) : "",
+        isWatchPath ? SelectorRequirements.none() : selectors(verb, request.query()));
+  }
+
+  private static SelectorRequirements selectors(Verb verb, Query query) {
+    return switch (verb) {
+      case LIST, WATCH, DELETE_COLLECTION ->
+          SelectorReader.read(query.first("fieldSelector"), query.first("labelSelector"));
+      case GET, CREATE, UPDATE, PATCH, DELETE, NONE -> SelectorRequirements.none();
+    };
   }
 
   private static String part(List<String> parts, int index) {

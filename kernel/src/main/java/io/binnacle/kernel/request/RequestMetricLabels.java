@@ -1,14 +1,16 @@
 package io.binnacle.kernel.request;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.metrics.Metrics.RequestLabels;
+import io.binnacle.kernel.metrics.RequestLabels;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.request.RequestInfo.PathInfo;
 import io.binnacle.kernel.request.RequestInfo.ResourceInfo;
 import io.binnacle.kernel.request.RequestStage.ResolvedRequest;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import java.util.Locale;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -16,46 +18,90 @@ import java.util.function.Supplier;
 /// Chooses the metric labels of a request: upstream's labels, with a limited number of values
 /// whatever clients request.
 ///
-/// @param catalog the served resources: clients can invent any number of others
+/// @param catalog the served resources. Others get no labels, since clients can request any number
+///   of them
 record RequestMetricLabels(Supplier<ResourceCatalog> catalog) {
-  private static final Set<String> METHODS =
-      Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "CONNECT", "TRACE");
   private static final String OTHER = "other";
+  private static final String SERVER = "apiserver";
+
+  /// The methods that upstream's metrics name.
+  private static final Set<String> METHODS =
+      Set.of("GET", "POST", "PUT", "PATCH", "DELETE", "CONNECT");
+
+  /// Their requests are `CONNECT` whatever their method is.
+  private static final Set<String> CONNECTING =
+      Set.of("log", "exec", "portforward", "attach", "proxy");
+
+  /// The paths that are shown as subresources, with the name that upstream shows.
+  private static final Map<String, String> SHOWN_PATHS =
+      Map.ofEntries(
+          Map.entry("/api", "api"),
+          Map.entry("/apis", "apis"),
+          Map.entry("/healthz", "/healthz"),
+          Map.entry("/livez", "/livez"),
+          Map.entry("/readyz", "/readyz"),
+          Map.entry("/metrics", "/metrics"),
+          Map.entry("/metrics/slis", "/metrics/slis"),
+          Map.entry("/openapi/v2", "openapi/v2"),
+          Map.entry("/openapi/v3", "openapi/v3"),
+          Map.entry("/version", "/version"));
 
   RequestLabels of(ResolvedRequest request, int status) {
-    String dryRun = request.raw().query().first("dryRun").isPresent() ? "All" : "";
+    String dryRun = dryRun(request.raw().query());
     return switch (request.info()) {
-      case PathInfo path ->
-          new RequestLabels(method(request.raw()), "", "", "", "", "", status, dryRun);
+      case PathInfo path -> {
+        String shown = SHOWN_PATHS.getOrDefault(path.path(), "");
+        String component = shown.startsWith("api") ? SERVER : "";
+        yield new RequestLabels(
+            method(request.raw().method()), "", "", "", shown, "", component, status, dryRun);
+      }
       case ResourceInfo info -> {
         Optional<ResourceDefinition> resource = catalog.get().find(info.resource());
-        boolean known = resource.isPresent();
+        boolean isServed = resource.isPresent();
+        boolean isServedSubresource =
+            resource.flatMap(r -> r.subresource(info.subresource())).isPresent();
         yield new RequestLabels(
-            verb(info),
-            known ? info.resource().group() : "",
-            known ? info.resource().version() : "",
-            known ? info.resource().resource() : "",
-            resource.flatMap(r -> r.subresource(info.subresource())).isPresent()
-                ? info.subresource()
-                : "",
+            isServedSubresource && CONNECTING.contains(info.subresource())
+                ? "CONNECT"
+                : verb(info, request.raw()),
+            isServed ? info.resource().group() : "",
+            isServed ? info.resource().version() : "",
+            isServed ? info.resource().resource() : "",
+            isServedSubresource ? info.subresource() : "",
             scope(info),
+            SERVER,
             status,
             dryRun);
       }
     };
   }
 
-  private static String method(RawRequest request) {
-    return METHODS.contains(request.method()) ? request.method() : OTHER;
+  private static String dryRun(Query query) {
+    List<String> values = query.all("dryRun");
+    if (values.isEmpty()) {
+      return "";
+    }
+    return values.stream().allMatch(value -> value.equals("All")) ? "All" : "invalid";
   }
 
-  private static String verb(ResourceInfo info) {
+  private static String method(String method) {
+    return method.equals("HEAD") ? "GET" : METHODS.contains(method) ? method : OTHER;
+  }
+
+  private static String verb(ResourceInfo info, RawRequest request) {
     return switch (info.verb()) {
-      case CREATE -> "POST";
-      case UPDATE -> "PUT";
-      case DELETE_COLLECTION -> "DELETECOLLECTION";
-      case NONE -> OTHER;
-      case GET, LIST, WATCH, PATCH, DELETE -> info.verb().word().toUpperCase(Locale.ROOT);
+      case GET -> "GET";
+      case LIST -> "LIST";
+      case WATCH -> "WATCH";
+      case PATCH ->
+          request
+                  .headers()
+                  .first("content-type")
+                  .filter(type -> type.equals("application/apply-patch+yaml"))
+                  .isPresent()
+              ? "APPLY"
+              : "PATCH";
+      case CREATE, UPDATE, DELETE, DELETE_COLLECTION, NONE -> method(request.method());
     };
   }
 

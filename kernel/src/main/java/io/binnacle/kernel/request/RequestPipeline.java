@@ -3,34 +3,43 @@ package io.binnacle.kernel.request;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
+import io.binnacle.kernel.audit.AuditLog;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.flowcontrol.RequestLimiter;
+import io.binnacle.kernel.flowcontrol.RequestLimiter.Arrival;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.kernel.operation.AuditAnnotations;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.StatusRendering;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
-import io.binnacle.kernel.request.MaxInFlightLimit.Seat;
 import io.binnacle.kernel.request.RequestInfo.PathInfo;
 import io.binnacle.kernel.request.RequestInfo.ResourceInfo;
 import io.binnacle.kernel.request.RequestStage.AuthenticatedRequest;
 import io.binnacle.kernel.request.RequestStage.AuthorizedRequest;
 import io.binnacle.kernel.request.RequestStage.ResolvedRequest;
 import io.binnacle.kernel.schema.GoDuration;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.ServerTime.Work;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Processes every request, including the server's own, in the same steps: see [#process] for their
@@ -38,7 +47,14 @@ import java.util.function.Supplier;
 public final class RequestPipeline {
   private static final String CACHE_CONTROL = "Cache-Control";
 
+  private static final String AUTHORIZATION_REASON = "authorization.k8s.io/reason";
+  private static final UserInfo NOT_AUTHENTICATED = UserInfo.of("");
+
+  /// The group of those who watch over the cluster.
+  private static final String MONITORING = "system:monitoring";
+
   private static final int FORBIDDEN = 403;
+  private static final int INTERNAL_ERROR = 500;
   private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(60);
 
   private final AuthenticationChain authentication;
@@ -47,24 +63,34 @@ public final class RequestPipeline {
   private final OperationDispatcher operations;
   private final NetworkHandlers network;
   private final List<PathHandler> paths;
-  private final RequestMetricLabels metricLabels;
+  private final RequestMeter meter;
   private final Metrics metrics;
   private final AuditIds auditIds;
+  private final Optional<AuditLog> auditLog;
   private final ErrorResponses errorResponses;
-  private final MaxInFlightLimit inFlight;
+  private final LimitedRequests limited;
+  private final RequestInterceptor interceptor;
+  private final RequestTracer tracer;
+  private final ServerTime time;
 
-  /// The handlers that only requests from the network reach. The server's own requests are for what
-  /// it serves itself: it must be able to start whatever other servers do.
+  /// The handlers for requests from the network. The server's own requests do not reach them, so
+  /// that it can start even if the servers of aggregated APIs fail.
   ///
   /// @param unauthenticated the handlers of paths that need no authentication
+  /// @param forServer whether the request is the server's own or that of one of its controllers
   private record NetworkHandlers(
-      List<PathHandler> unauthenticated, AggregatedApiFinder aggregated) {
-    static final NetworkHandlers NONE = new NetworkHandlers(List.of(), _ -> Optional.empty());
+      List<PathHandler> unauthenticated, AggregatedApiFinder aggregated, boolean forServer) {
+    static final NetworkHandlers NONE =
+        new NetworkHandlers(List.of(), _ -> Optional.empty(), /* forServer= */ true);
   }
 
   /// @param unauthenticatedPaths the handlers of paths that need no authentication
   /// @param aggregated finds the servers to which requests from the network are passed on
   /// @param paths the handlers of the other paths that are not resources, such as `/metrics`
+  /// @param limiter decides when a request is handled
+  /// @param interceptor called around each request
+  /// @param tracer is told of each request that has ended
+  /// @param time counts each request as work until it has been handled
   public RequestPipeline(
       AuthenticationChain authentication,
       AuthorizationChain authorization,
@@ -75,57 +101,131 @@ public final class RequestPipeline {
       Supplier<ResourceCatalog> catalog,
       Metrics metrics,
       AuditIds auditIds,
-      StatusRendering statuses) {
+      Optional<AuditLog> auditLog,
+      StatusRendering statuses,
+      RequestLimiter limiter,
+      RequestInterceptor interceptor,
+      RequestTracer tracer,
+      ServerTime time) {
     this.authentication = authentication;
-    this.impersonation = new Impersonation(authorization);
+    this.impersonation = new Impersonation(authorization, metrics.access());
     this.authorization = authorization;
     this.operations = operations;
-    this.network = new NetworkHandlers(List.copyOf(unauthenticatedPaths), aggregated);
+    this.network =
+        new NetworkHandlers(List.copyOf(unauthenticatedPaths), aggregated, /* forServer= */ false);
     this.paths = List.copyOf(paths);
-    this.metricLabels = new RequestMetricLabels(catalog);
+    this.meter = new RequestMeter(catalog, metrics.requests());
     this.metrics = metrics;
-    this.inFlight = new MaxInFlightLimit(metrics);
+    this.limited = new LimitedRequests(limiter, metrics);
     this.auditIds = auditIds;
+    this.auditLog = auditLog;
     this.errorResponses = new ErrorResponses(statuses);
+    this.interceptor = interceptor;
+    this.tracer = tracer;
+    this.time = time;
   }
 
-  /// Handles a request from the network.
+  /// Handles a request from the network. As in kube-apiserver, clients that are not authenticated
+  /// cannot keep HTTP/2 connections, which cost a server more than they cost a client.
   public Response handle(RawRequest raw) {
-    return handle(raw, network, () -> authentication.authenticate(raw));
+    AtomicBoolean authenticated = new AtomicBoolean();
+    Response response =
+        handle(
+            raw,
+            network,
+            notes -> {
+              UserInfo user = authenticate(raw, notes);
+              authenticated.set(!user.inGroup(UserInfo.ALL_UNAUTHENTICATED));
+              return user;
+            });
+    return authenticated.get()
+        ? response
+        : response.withHeaders(List.of(Response.END_HTTP2_CONNECTION));
+  }
+
+  /// Handles a request from the program that runs the server, like one from the network, but as the
+  /// given user.
+  public Response handleFromProgram(UserInfo user, RawRequest raw) {
+    return handle(raw, network, _ -> user);
+  }
+
+  private UserInfo authenticate(RawRequest raw, RequestNotes notes) {
+    long started = System.nanoTime();
+    try {
+      UserInfo user = authentication.authenticate(raw, notes);
+      metrics.access().recordAuthenticated(user.name(), since(started));
+      RequestTrace.completed("authentication");
+      return user;
+    } catch (ApiException refusal) {
+      boolean hasCredentials =
+          !raw.clientCertificates().isEmpty() || raw.headers().first("authorization").isPresent();
+      metrics.access().recordNotAuthenticated(hasCredentials, since(started));
+      throw refusal;
+    }
+  }
+
+  private static Duration since(long started) {
+    return Duration.ofNanos(System.nanoTime() - started);
   }
 
   /// Handles a request that the server makes to itself as the given user.
   public Response handleAs(UserInfo user, RawRequest raw) {
-    return handle(raw, NetworkHandlers.NONE, () -> user);
+    return handle(raw, NetworkHandlers.NONE, _ -> user);
   }
 
   /// Handles a request that a controller in the server makes as the given user. Unlike the server
   /// itself, controllers reach aggregated APIs too.
   public Response handleForController(UserInfo user, RawRequest raw) {
-    return handle(raw, new NetworkHandlers(List.of(), network.aggregated()), () -> user);
+    return handle(
+        raw,
+        new NetworkHandlers(List.of(), network.aggregated(), /* forServer= */ true),
+        _ -> user);
   }
 
   /// Processes a request, converts a failure to its error response, and adds metrics and common
   /// headers.
   private Response handle(
-      RawRequest raw, NetworkHandlers handlers, Supplier<UserInfo> authenticator) {
-    long started = System.nanoTime();
+      RawRequest raw, NetworkHandlers handlers, Function<RequestNotes, UserInfo> authenticator) {
+    RequestTrace trace = new RequestTrace();
     String auditId = auditIds.of(raw);
-    Warnings warnings = new Warnings();
     ResolvedRequest request = new ResolvedRequest(raw, RequestInfoFactory.resolve(raw));
+    AuditTrail audit = beginAudit(request, auditId, trace);
+    RequestNotes notes = new RequestNotes(new Warnings(), audit);
     Response response;
-    try {
-      response = process(request, auditId, handlers, authenticator, warnings);
+    try (Work _ = time.beginWork()) {
+      response = trace.during(() -> process(request, auditId, handlers, authenticator, notes));
     } catch (RuntimeException | Error failure) {
-      response = errorResponses.of(failure, raw, auditId);
+      response = errorResponses.of(failure, raw, auditId, audit);
     }
-    metrics.recordRequest(
-        metricLabels.of(request, response.status()), Duration.ofNanos(System.nanoTime() - started));
-    // Responses of other servers must not be cached either, whatever these say.
+    response = audit.responded(response, raw.client());
+    int status = response.status();
+    response =
+        meter.measure(
+            request,
+            response,
+            trace,
+            () -> tracer.report(() -> TracedRequest.of(request, status, auditId), trace));
+    if (!handlers.equals(NetworkHandlers.NONE) && response instanceof Response.Content) {
+      SlowRequestLog.logIfSlow(raw, response.status(), auditId, trace);
+    }
+    // Responses of other servers must not be cached either, even if their headers allow it.
     boolean hasCacheControl =
         !(response instanceof Response.Proxied)
             && response.headers().stream().anyMatch(header -> header.name().equals(CACHE_CONTROL));
-    return response.withHeaders(headers(auditId, warnings, hasCacheControl));
+    return response.withHeaders(headers(auditId, notes.warnings(), hasCacheControl));
+  }
+
+  private AuditTrail beginAudit(ResolvedRequest request, String auditId, RequestTrace trace) {
+    return auditLog.isPresent()
+        ? auditLog
+            .get()
+            .begin(
+                request.raw(),
+                auditId,
+                accessOf(NOT_AUTHENTICATED, request.info()),
+                isLongRunning(request.info()),
+                trace)
+        : AuditTrail.NONE;
   }
 
   /// The steps of every request, in their order, which is that of kube-apiserver's filters.
@@ -133,41 +233,98 @@ public final class RequestPipeline {
       ResolvedRequest request,
       String auditId,
       NetworkHandlers handlers,
-      Supplier<UserInfo> authenticator,
-      Warnings warnings) {
+      Function<RequestNotes, UserInfo> authenticator,
+      RequestNotes notes) {
     Optional<Response> unauthenticatedResponse =
         answerOf(handlers.unauthenticated(), request.raw());
     if (unauthenticatedResponse.isPresent()) {
       return unauthenticatedResponse.get();
     }
     checkTimeout(request);
-    AuthenticatedRequest authenticated = new AuthenticatedRequest(request, authenticator.get());
+    UserInfo user = authenticator.apply(notes);
+    if (!notes.audit().authenticated(user)) {
+      return ErrorResponses.notEvaluated("failed to store audit event", request.raw());
+    }
+    if (user.inGroup(UserInfo.MASTERS) || user.inGroup(MONITORING)) {
+      RequestTrace.current().trust();
+    }
+    RawRequest withoutCredentials = authentication.withoutCredentials(request.raw());
+    AuthenticatedRequest authenticated =
+        new AuthenticatedRequest(new ResolvedRequest(withoutCredentials, request.info()), user);
     AuthenticatedRequest impersonated;
     try {
-      impersonated = impersonate(authenticated);
+      impersonated = impersonate(authenticated, notes.audit());
     } catch (ApiException refusal) {
       return errorResponses.ofRefusal(refusal, request.raw());
     }
-    Optional<Seat> seat = inFlight.tryEnter(impersonated);
-    if (seat.isEmpty()) {
-      return ErrorResponses.tooManyRequests();
-    }
-    try (Seat _ = seat.get()) {
-      AuthorizedRequest authorized;
-      try {
-        authorized = authorize(impersonated);
-      } catch (ApiException refusal) {
-        if (refusal.status().code() != FORBIDDEN) {
-          throw refusal;
-        }
-        return errorResponses.ofRefusal(refusal, request.raw());
+    Function<Runnable, Response> handler =
+        beforeDelegation -> {
+          RequestTrace.completed("wait for its turn");
+          return interceptor.intercept(
+              impersonated.user(),
+              request.info(),
+              request.raw(),
+              () -> {
+                try {
+                  return answer(impersonated, auditId, handlers, notes, beforeDelegation);
+                } catch (RuntimeException | Error failure) {
+                  return errorResponses.of(failure, request.raw(), auditId, notes.audit());
+                }
+              });
+        };
+    return isUnlimited(request.info())
+        ? handler.apply(() -> {})
+        : limited.handle(arrivalOf(impersonated, handlers), request.raw(), handler);
+  }
+
+  /// Streams to pods and the like may last for hours, and cost little.
+  private static boolean isUnlimited(RequestInfo info) {
+    return info instanceof ResourceInfo resource
+        && resource.isLongRunning()
+        && resource.verb() != Verb.WATCH;
+  }
+
+  /// A request may spend a quarter of its time waiting for its turn.
+  private static Arrival arrivalOf(AuthenticatedRequest request, NetworkHandlers handlers) {
+    boolean isWatch = isLongRunning(request.info());
+    Duration allowed = isWatch ? LONGEST_TIMEOUT : timeout(request.raw());
+    return new Arrival(
+        accessOf(request.user(), request.info()),
+        request.raw().query(),
+        allowed.dividedBy(4),
+        handlers.forServer());
+  }
+
+  /// Authorizes a request and passes it to its handler.
+  ///
+  /// @param beforeDelegation called before the request is passed on to an aggregated API
+  private Response answer(
+      AuthenticatedRequest request,
+      String auditId,
+      NetworkHandlers handlers,
+      RequestNotes notes,
+      Runnable beforeDelegation) {
+    AuthorizedRequest authorized;
+    try {
+      authorized = authorize(request, notes.audit());
+    } catch (ApiException refusal) {
+      if (refusal.status().code() == INTERNAL_ERROR) {
+        return ErrorResponses.notEvaluated(refusal.status().message(), request.raw());
       }
-      return handlers
-          .aggregated()
-          .find(request.raw().path())
-          .map(server -> server.answer(callOf(authorized, auditId)))
-          .orElseGet(() -> dispatch(authorized, warnings));
+      if (refusal.status().code() != FORBIDDEN) {
+        throw refusal;
+      }
+      return errorResponses.ofRefusal(refusal, request.raw());
     }
+    return handlers
+        .aggregated()
+        .find(request.raw().path())
+        .map(
+            server -> {
+              beforeDelegation.run();
+              return server.answer(callOf(authorized, auditId));
+            })
+        .orElseGet(() -> dispatch(authorized, notes));
   }
 
   private static Optional<Response> answerOf(List<PathHandler> handlers, RawRequest raw) {
@@ -180,14 +337,37 @@ public final class RequestPipeline {
     return Optional.empty();
   }
 
-  private AuthenticatedRequest impersonate(AuthenticatedRequest request) {
+  private AuthenticatedRequest impersonate(AuthenticatedRequest request, AuditTrail audit) {
     return request.withUser(
         impersonation.impersonate(
-            accessOf(request.user(), request.info()), request.raw().headers()));
+            accessOf(request.user(), request.info()), request.raw().headers(), audit));
   }
 
-  private AuthorizedRequest authorize(AuthenticatedRequest request) {
-    authorization.require(accessOf(request.user(), request.info()));
+  private AuthorizedRequest authorize(AuthenticatedRequest request, AuditTrail audit) {
+    AccessRequest access = accessOf(request.user(), request.info());
+    long started = System.nanoTime();
+    String result = "error";
+    try {
+      Decision decision = authorization.decide(access);
+      result =
+          switch (decision) {
+            case Decision.Allow _ -> "allowed";
+            case Decision.Deny _ -> "denied";
+            case Decision.NoOpinion _ -> "no-opinion";
+          };
+      boolean isAllowed = decision instanceof Decision.Allow;
+      audit.annotate("authorization.k8s.io/decision", isAllowed ? "allow" : "forbid");
+      audit.annotate(AUTHORIZATION_REASON, decision.reason());
+      if (!isAllowed) {
+        throw AuthorizationChain.forbidden(access, decision.reason());
+      }
+    } catch (ApiException failed) {
+      audit.annotate(AUTHORIZATION_REASON, "internal error");
+      throw failed;
+    } finally {
+      metrics.access().recordAuthorization(result, since(started));
+      RequestTrace.completed("authorization");
+    }
     return new AuthorizedRequest(request.resolved(), request.user());
   }
 
@@ -203,24 +383,30 @@ public final class RequestPipeline {
               resource.resource().resource(),
               resource.subresource(),
               resource.namespace(),
-              resource.name().isEmpty() ? resource.selectedName() : resource.name());
+              resource.name().isEmpty() ? resource.selectedName() : resource.name(),
+              resource.selectors());
     };
   }
 
+  private static boolean isLongRunning(RequestInfo info) {
+    return info instanceof ResourceInfo resource && resource.isLongRunning();
+  }
+
   private static AuthorizedCall callOf(AuthorizedRequest request, String auditId) {
-    boolean isLongRunning = request.info() instanceof ResourceInfo info && info.isLongRunning();
     return new AuthorizedCall(
         request.raw(),
         request.user(),
         auditId,
-        isLongRunning ? Optional.empty() : Optional.of(Deadline.after(timeout(request.raw()))));
+        isLongRunning(request.info())
+            ? Optional.empty()
+            : Optional.of(Deadline.after(timeout(request.raw()))));
   }
 
-  private Response dispatch(AuthorizedRequest request, Warnings warnings) {
+  private Response dispatch(AuthorizedRequest request, RequestNotes notes) {
     return switch (request.info()) {
       case ResourceInfo info when !hasExactPrefix(request.raw(), info) ->
           ErrorResponses.pageNotFound();
-      case ResourceInfo info -> operations.dispatch(operationRequest(request, info, warnings));
+      case ResourceInfo info -> operations.dispatch(operationRequest(request, info, notes));
       case PathInfo path -> answerOf(paths, request.raw()).orElseGet(ErrorResponses::pageNotFound);
     };
   }
@@ -232,7 +418,7 @@ public final class RequestPipeline {
   }
 
   private static OperationRequest operationRequest(
-      AuthorizedRequest request, ResourceInfo info, Warnings warnings) {
+      AuthorizedRequest request, ResourceInfo info, RequestNotes notes) {
     // Upstream authorizes a HEAD as a GET, and any method on a `/watch/` path as a watch, and then
     // finds no route for them. Only the proxy subresource serves HEAD.
     boolean isRead =
@@ -259,14 +445,14 @@ public final class RequestPipeline {
         request.raw().headers(),
         request.raw().body().withDeadline(deadline),
         deadline,
-        warnings,
-        new AuditAnnotations(),
+        notes.warnings(),
+        notes.audit(),
         request.raw());
   }
 
   /// Refuses a malformed `timeout` parameter; upstream does so before authentication.
   private static void checkTimeout(ResolvedRequest request) {
-    if (!(request.info() instanceof ResourceInfo info && info.isLongRunning())) {
+    if (!isLongRunning(request.info())) {
       timeout(request.raw());
     }
   }

@@ -12,8 +12,8 @@ sealed interface RequestStage {
 
   /// A request with its user: the authenticated one, or after impersonation the impersonated one.
   record AuthenticatedRequest(ResolvedRequest resolved, UserInfo user) implements RequestStage {
-    AuthenticatedRequest withUser(UserInfo other) {
-      return new AuthenticatedRequest(resolved, other);
+    AuthenticatedRequest withUser(UserInfo newUser) {
+      return new AuthenticatedRequest(resolved, newUser);
     }
 
     RawRequest raw() {

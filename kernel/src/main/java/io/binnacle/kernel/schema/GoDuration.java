@@ -58,6 +58,31 @@ public sealed interface GoDuration {
     return new Valid(Duration.ofNanos(text.startsWith("-") ? -whole : whole));
   }
 
+  /// Formats a duration that is not negative as Go does: `1m2.5s`, `1.5ms`, `0s`.
+  static String format(Duration duration) {
+    long nanos = duration.toNanos();
+    if (nanos == 0) {
+      return "0s";
+    }
+    if (nanos < 1_000) {
+      return nanos + "ns";
+    }
+    if (nanos < 1_000_000) {
+      return decimal(nanos, 3) + "µs";
+    }
+    if (nanos < 1_000_000_000) {
+      return decimal(nanos, 6) + "ms";
+    }
+    long hours = duration.toHours();
+    String minutes = duration.toMinutes() > 0 ? duration.toMinutesPart() + "m" : "";
+    return (hours > 0 ? hours + "h" : "") + minutes + decimal(nanos % 60_000_000_000L, 9) + "s";
+  }
+
+  private static String decimal(long nanos, int places) {
+    BigDecimal value = BigDecimal.valueOf(nanos, places);
+    return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
+  }
+
   private static boolean isDigit(char c) {
     return c >= '0' && c <= '9';
   }

@@ -55,10 +55,10 @@ public final class GoTime {
   private Moment parse() throws IllTypedException {
     int year = year();
     skip("-");
-    int month = number("01", true, 1, 12, "month");
+    int month = number("01", /* twoDigits= */ true, 1, 12, "month");
     skip("-");
     // Like Go, checks the day's range at the end.
-    int day = number("02", true, 0, Integer.MAX_VALUE, "day");
+    int day = number("02", /* twoDigits= */ true, 0, Integer.MAX_VALUE, "day");
     int hour = 0;
     int minute = 0;
     int second = 0;
@@ -66,11 +66,11 @@ public final class GoTime {
     int offset = 0;
     if (layout != Layout.DATE) {
       skip("T");
-      hour = number("15", false, 0, 23, "hour");
+      hour = number("15", /* twoDigits= */ false, 0, 23, "hour");
       skip(":");
-      minute = number("04", true, 0, 59, "minute");
+      minute = number("04", /* twoDigits= */ true, 0, 59, "minute");
       skip(":");
-      second = number("05", true, 0, 59, "second");
+      second = number("05", /* twoDigits= */ true, 0, 59, "second");
       nanos = layout == Layout.MICROSECONDS ? fraction() : optionalFraction();
       offset = layout == Layout.WITHOUT_OFFSET ? 0 : offset();
     }

@@ -11,5 +11,9 @@ public enum JsonPresence {
   /// for an absent list or time.
   ALWAYS,
   /// A pointer without `omitempty`: written as null if not set.
-  NULLABLE
+  NULLABLE;
+
+  boolean isWrittenWhenUnset() {
+    return this == ALWAYS || this == NULLABLE;
+  }
 }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// Normalizes floats to the values that result from writing and reading them, so that an object
+/// Normalizes floats to their values after encoding and decoding them as JSON, so that an object
 /// equals its copy in a response. Pure.
 public final class NumberNormalizer {
   private static final int MAX_INTEGER_LENGTH = 20;

@@ -27,8 +27,10 @@ public final class ObjectNormalizer {
 
   private final List<String> unknown = new ArrayList<>();
 
-  /// The steps to the current value: a field's name, `[index]` for an item, `{key` for a map entry.
-  private final List<String> path = new ArrayList<>();
+  /// The steps to the current value: a field's name, the index of an item, or a [MapKey].
+  private final List<Object> path = new ArrayList<>();
+
+  private record MapKey(String text) {}
 
   /// Whether to only look for the first value of a wrong type, in the order of the document.
   private final boolean searchesOnly;
@@ -45,13 +47,13 @@ public final class ObjectNormalizer {
   /// @throws IllTypedException if a value has the wrong type
   public static NormalizedObject normalize(ObjectValue object, StructSchema schema)
       throws IllTypedException {
-    ObjectNormalizer normalizer = new ObjectNormalizer(schema, false);
+    ObjectNormalizer normalizer = new ObjectNormalizer(schema, /* searchesOnly= */ false);
     try {
       ObjectValue normalized = normalizer.normalizeStruct(object, schema);
       return new NormalizedObject(normalized, normalizer.unknown);
     } catch (IllTypedException illTyped) {
       // This is the first error in the order of the schema. Go reports the first in the document.
-      new ObjectNormalizer(schema, true).throwFirstIllTyped(object, schema);
+      new ObjectNormalizer(schema, /* searchesOnly= */ true).throwFirstIllTyped(object, schema);
       throw illTyped;
     }
   }
@@ -68,33 +70,53 @@ public final class ObjectNormalizer {
       throwFirstIllTyped(object, schema);
       return object;
     }
-    ObjectValue.Builder result = ObjectValue.builder(object.size() + 2);
-    int known = 0;
-    for (Field field : schema.fields()) {
-      Optional<Value> input = object.get(field.name());
-      if (input.isPresent()) {
-        known++;
+    long[] members = schema.membersInOrder(object);
+    int[] unset = schema.writtenWhenUnset();
+    int nextUnset = 0;
+    ObjectValue.Builder result = ObjectValue.builder(members.length + unset.length);
+    boolean unchanged = members.length == object.size();
+    for (long member : members) {
+      int position = (int) (member >>> Integer.SIZE);
+      while (nextUnset < unset.length && unset[nextUnset] < position) {
+        appendUnset(schema.fields().get(unset[nextUnset++]), result);
       }
+      Field field = schema.fields().get(position);
+      Value input = object.valueAt((int) member);
       path.addLast(field.name());
-      Optional<Value> value =
-          input.isPresent() ? normalizeField(input.get(), field, schema) : Optional.empty();
+      Optional<Value> value = normalizeField(input, field, schema);
       path.removeLast();
       if (value.isPresent()) {
+        unchanged &= isSame(value.get(), input) && (int) member == result.size();
         result.append(field.name(), value.get());
-      } else if (field.presence() == JsonPresence.ALWAYS) {
-        result.append(field.name(), zero(field.schema()));
-      } else if (field.presence() == JsonPresence.NULLABLE) {
-        result.append(field.name(), NullValue.NULL);
+        nextUnset += nextUnset < unset.length && unset[nextUnset] == position ? 1 : 0;
+      } else {
+        unchanged = false;
       }
     }
-    if (known < object.size()) {
+    while (nextUnset < unset.length) {
+      appendUnset(schema.fields().get(unset[nextUnset++]), result);
+    }
+    if (members.length < object.size()) {
       for (int i = 0; i < object.size(); i++) {
         if (schema.field(object.nameAt(i)).isEmpty()) {
           reportUnknown(pathTo(object.nameAt(i)));
         }
       }
     }
-    return result.build();
+    // Most objects are normalized more than once: only the first time makes a new one.
+    return unchanged && result.size() == object.size() ? object : result.build();
+  }
+
+  /// Compares by identity: values that need no change stay the same instances.
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean isSame(Value normalized, Value input) {
+    return normalized == input;
+  }
+
+  private void appendUnset(Field field, ObjectValue.Builder result) throws IllTypedException {
+    result.append(
+        field.name(),
+        field.presence() == JsonPresence.ALWAYS ? zero(field.schema()) : NullValue.NULL);
   }
 
   /// Normalizes the fields in the order of the document, only to find a value of a wrong type.
@@ -183,16 +205,19 @@ public final class ObjectNormalizer {
       throw illTyped(input, goType(schema), owner);
     }
     List<Value> items = new ArrayList<>(list.size());
+    boolean unchanged = true;
     for (int i = 0; i < list.size(); i++) {
       Value item = list.get(i);
-      path.addLast("[" + i + "]");
-      items.add(
+      path.addLast(i);
+      Value normalized =
           item == NullValue.NULL
               ? zero(schema.element())
-              : normalizeValue(item, schema.element(), owner));
+              : normalizeValue(item, schema.element(), owner);
       path.removeLast();
+      items.add(normalized);
+      unchanged &= isSame(normalized, item);
     }
-    return new ListValue(items);
+    return unchanged ? list : new ListValue(items);
   }
 
   private ObjectValue normalizeMap(Value input, MapSchema schema, StructSchema owner)
@@ -200,18 +225,29 @@ public final class ObjectNormalizer {
     if (!(input instanceof ObjectValue object)) {
       throw illTyped(input, goType(schema), owner);
     }
-    Map<String, Value> members = new TreeMap<>(Comparator.naturalOrder());
-    for (int i = 0; i < object.size(); i++) {
+    Value[] values = new Value[object.size()];
+    boolean unchanged = true;
+    for (int i = 0; i < values.length; i++) {
+      String key = object.nameAt(i);
       Value member = object.valueAt(i);
       // Map keys are in the paths of unknown fields, but not in Go's paths of values of the wrong
       // type.
-      path.addLast("{" + object.nameAt(i));
-      members.put(
-          object.nameAt(i),
+      path.addLast(new MapKey(key));
+      values[i] =
           member == NullValue.NULL
               ? zeroEntry(schema)
-              : normalizeValue(member, schema.value(), owner));
+              : normalizeValue(member, schema.value(), owner);
       path.removeLast();
+      unchanged &= isSame(values[i], member) && (i == 0 || object.nameAt(i - 1).compareTo(key) < 0);
+    }
+    return unchanged ? object : sorted(object, values);
+  }
+
+  /// Returns the object with other values, sorted by name.
+  private static ObjectValue sorted(ObjectValue object, Value[] values) {
+    Map<String, Value> members = new TreeMap<>(Comparator.naturalOrder());
+    for (int i = 0; i < values.length; i++) {
+      members.put(object.nameAt(i), values[i]);
     }
     ObjectValue.Builder result = ObjectValue.builder(members.size());
     members.forEach(result::append);
@@ -333,10 +369,10 @@ public final class ObjectNormalizer {
   private String goFields() {
     StringBuilder fields = new StringBuilder();
     Schema current = root;
-    for (String step : path) {
+    for (Object step : path) {
       switch (current) {
         case StructSchema struct -> {
-          Field field = struct.field(step).orElseThrow();
+          Field field = struct.field((String) step).orElseThrow();
           fields.append(field.embedded().isEmpty() ? "" : "." + field.embedded());
           fields.append('.').append(step);
           current = field.schema();
@@ -380,12 +416,11 @@ public final class ObjectNormalizer {
 
   private String pathTo(String name) {
     StringBuilder full = new StringBuilder();
-    for (String step : path) {
-      if (step.startsWith("[")) {
-        full.append(step);
-      } else {
-        full.append(full.isEmpty() ? "" : ".")
-            .append(step.startsWith("{") ? step.substring(1) : step);
+    for (Object step : path) {
+      switch (step) {
+        case Integer index -> full.append('[').append(index).append(']');
+        case MapKey key -> full.append(full.isEmpty() ? "" : ".").append(key.text());
+        default -> full.append(full.isEmpty() ? "" : ".").append(step);
       }
     }
     return full.append(full.isEmpty() ? "" : ".").append(name).toString();

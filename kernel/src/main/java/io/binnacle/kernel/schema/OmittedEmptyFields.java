@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 public final class OmittedEmptyFields {
   private static final String SELECTOR = ".meta.v1.LabelSelector";
   private static final OmittedEmptyFields NONE =
-      new OmittedEmptyFields(ObjectValue.empty(), new StructSchema("", false));
+      new OmittedEmptyFields(ObjectValue.empty(), new StructSchema("", /* atomic= */ false));
 
   /// A tree of the sent object's fields whose leaves are the empty values; items of lists are named
   /// by index.
@@ -45,14 +45,17 @@ public final class OmittedEmptyFields {
   /// Adds the empty fields to an object where their parents still exist and nothing replaced them.
   /// Does not add empty bytes: upstream stores these, so that sending them again changes nothing.
   public ObjectValue restoreIn(ObjectValue object) {
-    return tree.isEmpty() ? object : new Restorer(false).restoreStruct(object, tree, schema);
+    return tree.isEmpty()
+        ? object
+        : new Restorer(/* includesBytes= */ false).restoreStruct(object, tree, schema);
   }
 
   /// Adds the empty fields that Go's messages show: all except those of label selectors.
   public ObjectValue restoreForMessages(ObjectValue object) {
     return tree.isEmpty()
         ? object
-        : new Restorer(true).restoreStruct(object, withoutSelectors(tree, schema), schema);
+        : new Restorer(/* includesBytes= */ true)
+            .restoreStruct(object, withoutSelectors(tree, schema), schema);
   }
 
   private static ObjectValue withoutSelectors(ObjectValue tree, StructSchema schema) {
@@ -135,7 +138,7 @@ public final class OmittedEmptyFields {
       int size, IntFunction<String> names, IntFunction<Value> parts, Schema schema) {
     ObjectValue.Builder found = ObjectValue.builder();
     for (int i = 0; i < size; i++) {
-      Value part = emptyFieldsIn(parts.apply(i), schema, false);
+      Value part = emptyFieldsIn(parts.apply(i), schema, /* omitsEmpty= */ false);
       if (part != NullValue.NULL) {
         found.put(names.apply(i), part);
       }
@@ -155,8 +158,8 @@ public final class OmittedEmptyFields {
 
   /// Adds the empty fields to an object.
   ///
-  /// @param bytes whether to add empty bytes too
-  private record Restorer(boolean bytes) {
+  /// @param includesBytes whether to add empty bytes too
+  private record Restorer(boolean includesBytes) {
     ObjectValue restoreStruct(ObjectValue object, ObjectValue tree, StructSchema schema) {
       ObjectValue.Builder result = ObjectValue.builder(object.size() + 1);
       for (Field field : schema.fields()) {
@@ -167,7 +170,7 @@ public final class OmittedEmptyFields {
         } else if (kept.isPresent()) {
           result.append(field.name(), restoreValue(kept.get(), emptyField.get(), field.schema()));
         } else if (isLeaf(emptyField.get())
-            && (bytes || !(emptyField.get() instanceof TextValue))) {
+            && (includesBytes || !(emptyField.get() instanceof TextValue))) {
           result.append(field.name(), emptyField.get());
         }
       }

@@ -44,11 +44,11 @@ public final class ProtobufFieldNumbers {
   private final Map<Integer, ProtobufFieldNumbers> embedded = new HashMap<>();
   private final List<Member> descending;
 
-  /// @param all the fields of a message and of the messages embedded in it
+  /// @param allFields the fields of a message and of the messages embedded in it
   /// @param depth how many messages this one is embedded in
-  private ProtobufFieldNumbers(List<Field> all, int depth) {
-    Map<Integer, List<Field>> below = new HashMap<>();
-    for (Field field : all) {
+  private ProtobufFieldNumbers(List<Field> allFields, int depth) {
+    Map<Integer, List<Field>> embeddedFields = new HashMap<>();
+    for (Field field : allFields) {
       List<Integer> path = field.protoPath();
       if (path.getFirst() == NO_NUMBER) {
         continue;
@@ -56,11 +56,12 @@ public final class ProtobufFieldNumbers {
       if (path.size() == depth + 1) {
         fields.putIfAbsent(path.get(depth), field);
       } else if (path.size() > depth) {
-        below.computeIfAbsent(path.get(depth), _ -> new ArrayList<>()).add(field);
+        embeddedFields.computeIfAbsent(path.get(depth), _ -> new ArrayList<>()).add(field);
       }
     }
-    below.forEach(
-        (number, some) -> embedded.put(number, new ProtobufFieldNumbers(some, depth + 1)));
+    embeddedFields.forEach(
+        (number, fieldsOfStruct) ->
+            embedded.put(number, new ProtobufFieldNumbers(fieldsOfStruct, depth + 1)));
     List<Member> members = new ArrayList<>();
     fields.forEach((number, field) -> members.add(new Member.SingleField(number, field)));
     embedded.forEach((number, inner) -> members.add(new Member.EmbeddedStruct(number, inner)));

@@ -5,9 +5,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses quantities, and normalizes their texts as parsing and writing `resource.Quantity` does. A
-/// short number stays as it was written, such as `1e3`, `+5` or `1.500`, unless a factor of 1000 or
-/// 1024 could move to the suffix. All other numbers become canonical. Pure.
+/// Parses quantities, and normalizes their texts as Go does when it parses and formats a
+/// `resource.Quantity`. A short number stays as it was written, such as `1e3`, `+5` or `1.500`,
+/// unless a factor of 1000 or 1024 could move to the suffix. All other numbers become canonical.
+/// Pure.
 public final class QuantityText {
   private static final Pattern PARTS =
       Pattern.compile("[-+]?0*+([0-9]*+)(?:\\.([0-9]*+))?([eEinumkKMGTP]*+[-+]?[0-9]*+)");

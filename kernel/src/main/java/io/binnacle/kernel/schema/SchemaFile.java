@@ -98,8 +98,8 @@ public final class SchemaFile {
     }
     return switch (text.charAt(0)) {
       case '=' -> struct(text.substring(1));
-      case '*' -> new AnySchema(false);
-      case '+' -> new AnySchema(true);
+      case '*' -> new AnySchema(/* objectOnly= */ false);
+      case '+' -> new AnySchema(/* objectOnly= */ true);
       default -> new ScalarSchema(ScalarType.ofLetter(text.charAt(0)));
     };
   }

@@ -67,11 +67,11 @@ public final class SemanticEquality {
   }
 
   private ObjectValue alignStruct(ObjectValue older, ObjectValue newer, StructSchema struct) {
-    ObjectValue alike = older;
+    ObjectValue aligned = older;
     for (Field field : comparedByValue(struct)) {
-      alike = alignMember(alike, newer, field.name(), field.schema());
+      aligned = alignMember(aligned, newer, field.name(), field.schema());
     }
-    return alike;
+    return aligned;
   }
 
   private ObjectValue alignMember(ObjectValue older, ObjectValue newer, String name, Schema type) {
@@ -80,8 +80,8 @@ public final class SemanticEquality {
     if (before.isEmpty() || now.isEmpty()) {
       return older;
     }
-    Value alike = alignValue(before.get(), now.get(), type);
-    return same(alike, before.get()) ? older : older.with(name, alike);
+    Value aligned = alignValue(before.get(), now.get(), type);
+    return same(aligned, before.get()) ? older : older.with(name, aligned);
   }
 
   private Value alignValue(Value older, Value newer, Schema type) {
@@ -94,25 +94,25 @@ public final class SemanticEquality {
       case ListSchema list when older instanceof ListValue o && newer instanceof ListValue n ->
           alignList(o, n, list.element());
       case MapSchema map when older instanceof ObjectValue o && newer instanceof ObjectValue n -> {
-        ObjectValue alike = o;
+        ObjectValue aligned = o;
         for (String name : o.names()) {
-          alike = alignMember(alike, n, name, map.value());
+          aligned = alignMember(aligned, n, name, map.value());
         }
-        yield alike;
+        yield aligned;
       }
       default -> older;
     };
   }
 
   private ListValue alignList(ListValue older, ListValue newer, Schema element) {
-    List<Value> alike = new ArrayList<>(older.items());
+    List<Value> aligned = new ArrayList<>(older.items());
     boolean changed = false;
     for (int i = 0; i < older.size() && i < newer.size(); i++) {
       Value item = alignValue(older.get(i), newer.get(i), element);
       changed |= !same(item, older.get(i));
-      alike.set(i, item);
+      aligned.set(i, item);
     }
-    return changed ? new ListValue(alike) : older;
+    return changed ? new ListValue(aligned) : older;
   }
 
   private static boolean differsInNotationOnly(Value one, Value other, ScalarType type) {

@@ -77,7 +77,7 @@ public final class StorageRoundTrip {
   }
 
   private ObjectValue convertStruct(ObjectValue object, StructSchema struct) {
-    ObjectValue kept = object;
+    ObjectValue converted = object;
     for (Field field : affectedFields(struct)) {
       Value value = object.get(field.name()).orElse(NullValue.NULL);
       Value result =
@@ -85,10 +85,10 @@ public final class StorageRoundTrip {
               ? NullValue.NULL
               : convertValue(value, field.schema());
       if (!same(result, value)) {
-        kept = kept.with(field.name(), result);
+        converted = converted.with(field.name(), result);
       }
     }
-    return kept;
+    return converted;
   }
 
   /// Compares by identity, which suffices: parts that did not change are the same instances.
@@ -118,24 +118,24 @@ public final class StorageRoundTrip {
   }
 
   private Value convertList(ListValue items, Schema element) {
-    List<Value> kept = new ArrayList<>(items.size());
+    List<Value> converted = new ArrayList<>(items.size());
     boolean unchanged = true;
     for (Value item : items) {
       Value result = convertValue(item, element);
       unchanged &= same(result, item);
-      kept.add(result);
+      converted.add(result);
     }
-    return unchanged ? items : new ListValue(kept);
+    return unchanged ? items : new ListValue(converted);
   }
 
   private Value convertMap(ObjectValue entries, Schema element) {
-    ObjectValue kept = entries;
+    ObjectValue converted = entries;
     for (int i = 0; i < entries.size(); i++) {
       Value result = convertValue(entries.valueAt(i), element);
       if (!same(result, entries.valueAt(i))) {
-        kept = kept.with(entries.nameAt(i), result);
+        converted = converted.with(entries.nameAt(i), result);
       }
     }
-    return kept;
+    return converted;
   }
 }

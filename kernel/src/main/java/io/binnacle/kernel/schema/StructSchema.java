@@ -1,9 +1,12 @@
 package io.binnacle.kernel.schema;
 
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// A struct, an object with known fields. Compared by identity, since schemas can contain
 /// themselves. The fields are set once, when its [SchemaSet] is loaded.
@@ -12,6 +15,8 @@ public final class StructSchema implements Schema {
   private final boolean atomic;
   private List<Field> fields = List.of();
   private Map<String, Field> byName = Map.of();
+  private Map<String, Integer> positions = Map.of();
+  private int[] writtenWhenUnset = {};
   private ProtobufFieldNumbers numbers = ProtobufFieldNumbers.of(List.of());
 
   /// Makes a struct whose fields are set later.
@@ -25,15 +30,24 @@ public final class StructSchema implements Schema {
   }
 
   /// Sets the fields. Called once, before the struct is shared.
-  public void define(List<Field> all) {
+  public void define(List<Field> newFields) {
     if (!fields.isEmpty()) {
       throw new IllegalStateException(name + " is defined already");
     }
-    Map<String, Field> named = HashMap.newHashMap(all.size());
-    all.forEach(field -> named.put(field.name(), field));
-    fields = List.copyOf(all);
+    Map<String, Field> named = HashMap.newHashMap(newFields.size());
+    Map<String, Integer> numbered = HashMap.newHashMap(newFields.size());
+    for (Field field : newFields) {
+      numbered.put(field.name(), numbered.size());
+      named.put(field.name(), field);
+    }
+    fields = List.copyOf(newFields);
     byName = Map.copyOf(named);
-    numbers = ProtobufFieldNumbers.of(all);
+    positions = Map.copyOf(numbered);
+    writtenWhenUnset =
+        IntStream.range(0, newFields.size())
+            .filter(position -> newFields.get(position).presence().isWrittenWhenUnset())
+            .toArray();
+    numbers = ProtobufFieldNumbers.of(newFields);
   }
 
   public String name() {
@@ -62,6 +76,34 @@ public final class StructSchema implements Schema {
 
   public Optional<Field> field(String jsonName) {
     return Optional.ofNullable(byName.get(jsonName));
+  }
+
+  /// Returns the members of an object that are fields of this struct, in the order of the fields.
+  /// Does not go through all fields, since most objects have few of them.
+  ///
+  /// @return the position of the field in the upper half of each number, that of the member in the
+  ///   lower half
+  long[] membersInOrder(ObjectValue object) {
+    long[] members = new long[object.size()];
+    int count = 0;
+    boolean ordered = true;
+    for (int i = 0; i < members.length; i++) {
+      Integer position = positions.get(object.nameAt(i));
+      if (position != null) {
+        members[count] = (long) position << Integer.SIZE | i;
+        ordered &= count == 0 || members[count - 1] < members[count];
+        count++;
+      }
+    }
+    if (!ordered) {
+      Arrays.sort(members, 0, count);
+    }
+    return count == members.length ? members : Arrays.copyOf(members, count);
+  }
+
+  /// Returns the positions of the fields that are written to JSON even if they are unset.
+  int[] writtenWhenUnset() {
+    return writtenWhenUnset;
   }
 
   /// Returns the fields by protobuf number.

@@ -20,10 +20,10 @@ public final class UnstructuredConversionErrors {
   /// not looked for: normalizing reports them.
   public static Optional<String> first(ObjectValue object, StructSchema schema) {
     for (Field field : schema.fields()) {
-      Optional<String> fault =
+      Optional<String> error =
           object.get(field.name()).flatMap(value -> first(value, field.schema()));
-      if (fault.isPresent()) {
-        return fault;
+      if (error.isPresent()) {
+        return error;
       }
     }
     return Optional.empty();

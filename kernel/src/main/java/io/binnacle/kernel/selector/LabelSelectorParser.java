@@ -65,11 +65,11 @@ final class LabelSelectorParser {
     if (key.kindAsValue() != SelectorToken.Kind.IDENTIFIER) {
       throw invalidRequirement("found '" + key.text() + "', expected: identifier");
     }
-    List<String> faults = NameRules.labelKey(key.text());
-    if (!faults.isEmpty()) {
+    List<String> keyErrors = NameRules.labelKey(key.text());
+    if (!keyErrors.isEmpty()) {
       // Upstream has a nil path here, which Go prints as `<nil>`.
       throw invalidRequirement(
-          FieldError.invalid("<nil>", FieldError.quote(key.text()), String.join("; ", faults))
+          FieldError.invalid("<nil>", FieldError.quote(key.text()), String.join("; ", keyErrors))
               .toString());
     }
     SelectorToken.Kind next = lookAhead().kind();
@@ -186,13 +186,13 @@ final class LabelSelectorParser {
     }
     int index = 0;
     for (String value : values) {
-      List<String> faults = NameRules.labelValue(value);
-      if (!faults.isEmpty()) {
+      List<String> valueErrors = NameRules.labelValue(value);
+      if (!valueErrors.isEmpty()) {
         errors.add(
             FieldError.invalid(
                     "values[" + index + "][" + key + "]",
                     FieldError.quote(value),
-                    String.join("; ", faults))
+                    String.join("; ", valueErrors))
                 .toString());
       }
       index++;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// What the server offers to admission plugins alone.
+/// The services of the server that only admission plugins can use.
 ///
 /// @param authorizer checks the permissions of users
 /// @param webhooks opens clients for webhooks

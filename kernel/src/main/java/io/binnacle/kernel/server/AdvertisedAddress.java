@@ -16,6 +16,8 @@ import java.util.Optional;
 final class AdvertisedAddress {
   private AdvertisedAddress() {}
 
+  /// Returns the IP address to advertise.
+  ///
   /// @param host the bind address or the configured advertised host: an IP address or a name
   static String of(String host) {
     try {
@@ -29,8 +31,8 @@ final class AdvertisedAddress {
   /// Formats an address as Kubernetes requires: Java writes `::1` with all its zeros, and appends
   /// the interface.
   private static String text(InetAddress address) {
-    String written = address.getHostAddress().replaceFirst("%.*", "");
-    return IpAddress.parse(written).map(IpAddress::toString).orElse(written);
+    String formatted = address.getHostAddress().replaceFirst("%.*", "");
+    return IpAddress.parse(formatted).map(IpAddress::toString).orElse(formatted);
   }
 
   /// The address of the first interface that is not loopback; loopback when there is none.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.time.ServerTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,17 +20,24 @@ final class BackgroundTasks implements AutoCloseable {
 
   /// @return the thread, which the caller must not interrupt
   Thread start(String name, Task task) {
+    return start(name, task, ServerTime.system());
+  }
+
+  /// @param time the server's time, which counts the task as work until the task waits
+  /// @return the thread, which the caller must not interrupt
+  Thread start(String name, Task task, ServerTime time) {
     Thread thread =
         Thread.ofVirtual()
             .name(name)
             .start(
-                () -> {
-                  try {
-                    task.run();
-                  } catch (InterruptedException closed) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
+                time.asWork(
+                    () -> {
+                      try {
+                        task.run();
+                      } catch (InterruptedException closed) {
+                        Thread.currentThread().interrupt();
+                      }
+                    }));
     threads.push(thread);
     return thread;
   }

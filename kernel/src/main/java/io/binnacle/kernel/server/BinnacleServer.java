@@ -5,64 +5,64 @@ import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.aggregation.ApiAggregator;
-import io.binnacle.kernel.bootstrap.ExtensionApiserverAuthentication;
+import io.binnacle.kernel.audit.AuditLog;
+import io.binnacle.kernel.audit.AuditLogFactory;
 import io.binnacle.kernel.bootstrap.LegacyTokenTracking;
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.bootstrap.SystemObjects;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.client.LoopbackClient;
-import io.binnacle.kernel.cluster.JoinTokenCleaner;
+import io.binnacle.kernel.controller.ControllerDependencies;
 import io.binnacle.kernel.controller.ControllerManager;
-import io.binnacle.kernel.controller.ControllerRuntime;
-import io.binnacle.kernel.controller.StoreLeadership;
-import io.binnacle.kernel.customresource.DefinitionStatusController;
-import io.binnacle.kernel.customresource.InstanceDeletionController;
 import io.binnacle.kernel.discovery.DiscoveryHandler;
 import io.binnacle.kernel.discovery.OpenApiHandler;
+import io.binnacle.kernel.discovery.ServerVersion;
+import io.binnacle.kernel.encryption.Encryption;
+import io.binnacle.kernel.encryption.EncryptionFactory;
+import io.binnacle.kernel.encryption.KeyService;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.health.HealthCheck;
-import io.binnacle.kernel.health.HealthReport;
-import io.binnacle.kernel.health.LogCheck;
+import io.binnacle.kernel.health.HealthReporter;
+import io.binnacle.kernel.health.LogHealthCheck;
 import io.binnacle.kernel.http.HttpServer;
 import io.binnacle.kernel.http.HttpSettings;
 import io.binnacle.kernel.http.HttpTimeouts;
 import io.binnacle.kernel.http.RequestHandler;
+import io.binnacle.kernel.metrics.ConfigurationMetrics;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.kernel.namespace.NamespaceController;
-import io.binnacle.kernel.namespace.RemoteObjects;
-import io.binnacle.kernel.operation.ServiceAllocationRepair;
 import io.binnacle.kernel.operation.StatusRendering;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.kernel.policy.PolicyStatusController;
-import io.binnacle.kernel.presence.IdentityLeaseController;
-import io.binnacle.kernel.presence.LeaseEndpointReconciler;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.MasterLeases.Server;
+import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.request.AuditIds;
 import io.binnacle.kernel.request.RequestPipeline;
+import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.servicecidr.DefaultServiceCidr;
-import io.binnacle.kernel.servicecidr.ServiceCidrController;
 import io.binnacle.kernel.strategy.ServiceIpRange;
-import io.binnacle.kernel.tls.CertificateRotation;
-import io.binnacle.kernel.tls.FrontProxyTls;
-import io.binnacle.kernel.tls.OutboundTls;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.tls.CertificateExpiry;
+import io.binnacle.kernel.tls.CertificateRenewal;
+import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.kernel.tls.PeerTls;
-import io.binnacle.kernel.tls.Pki;
 import io.binnacle.kernel.token.IssuerDiscovery;
-import io.binnacle.kernel.token.TokenSigner;
+import io.binnacle.kernel.ui.FiguresHandler;
+import io.binnacle.kernel.ui.PageHandler;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.audit.AuditSink;
 import io.binnacle.spi.authentication.TokenTrust;
-import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.encryption.KeyManagement;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import java.net.URI;
@@ -72,13 +72,17 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,55 +96,107 @@ public final class BinnacleServer implements AutoCloseable {
   private static final Duration FAILED_STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final String KUBECONFIG = "admin.kubeconfig";
 
+  /// The port that objects such as the Service `kubernetes` name until the server has chosen a free
+  /// port.
+  private static final int DEFAULT_PORT = 6443;
+
   /// The user for the server's own requests.
   private static final UserInfo SELF =
       UserInfo.of("system:apiserver", UserInfo.MASTERS, UserInfo.ALL_AUTHENTICATED);
+
+  /// The user for requests of the program that runs the server.
+  private static final UserInfo ADMIN =
+      UserInfo.of("kubernetes-admin", UserInfo.MASTERS, UserInfo.ALL_AUTHENTICATED);
 
   private final ServerOptions options;
   private final ServerNames names;
   private final Metrics metrics = new Metrics();
   private final HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
+  private final FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
   private final PostStartHooks hooks = new PostStartHooks();
-  private final Clock clock = Clock.systemUTC();
+  private final ServerEnvironment environment;
+  private final Optional<Origin> origin;
+  private final ServerTime time;
+  private final Clock clock;
   private final RandomGenerator random = new SecureRandom();
   private final LiveCatalog catalog = new LiveCatalog();
 
   /// The built-in resources, which never change.
   private final ResourceCatalog builtIn = catalog.get();
 
-  private final CachedObjectReader objects = new CachedObjectReader(catalog);
-  private final LoopbackClient client = new LoopbackClient(objects);
+  private final CachedObjectReader objects;
+  private final LoopbackClient client;
   private final PluginRegistry plugins;
   private final Extensions extensions;
   private final List<AutoCloseable> runningParts = new ArrayList<>();
   private final BackgroundTasks background = new BackgroundTasks();
 
-  /// Completed when the server is ready, or with false when it is stopped before.
+  /// Completed with true when the server is ready, with false when it is stopped before that.
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
 
   /// Completed when the server has stopped: with true after [#close], with false after a failure.
   private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
-  private volatile RequestHandler requestHandler =
-      _ -> {
-        throw ApiErrors.unavailable(
-            "the server is starting: it does not listen yet", ServerStorage.RETRY_SECONDS);
-      };
+  private volatile RequestHandler requestHandler = BinnacleServer::refuseEarlyRequest;
+  private volatile RequestHandler adminHandler = BinnacleServer::refuseEarlyRequest;
+  private volatile @Nullable ServerKeys keys;
+  private volatile @Nullable StorageBackend store;
   private volatile @Nullable ServerStorage startedStorage;
   private volatile @Nullable Thread startThread;
   private volatile @Nullable ControllerManager controllers;
+  private volatile BooleanSupplier memoryIsShort = () -> false;
   private volatile boolean bootstrapped;
   private volatile boolean stopRequested;
-  private final NewlyEnforcedObjects newlyEnforced;
-  private URI address = URI.create("https://localhost");
 
-  private BinnacleServer(ServerOptions options, PluginRegistry plugins) {
+  /// The reason of the fatal error that a plugin reported; null if there is none.
+  private volatile @Nullable String failure;
+
+  private final NewlyEnforcedObjects newlyEnforced;
+  private final RequestLimits limits;
+
+  /// The settings for [#listen]; null until the server can handle requests, and after its stop.
+  private @Nullable HttpSettings httpSettings;
+
+  private @Nullable HttpServer http;
+
+  /// The URL where the server listens; before it listens, the one in its objects.
+  private volatile URI address;
+
+  private BinnacleServer(
+      ServerOptions options,
+      PluginRegistry plugins,
+      ServerEnvironment environment,
+      Optional<Origin> origin) {
     this.options = options;
+    this.environment = environment;
+    this.origin = origin;
+    this.time = environment.time();
+    this.clock = time.clock();
+    this.objects = new CachedObjectReader(catalog, time);
+    this.client = new LoopbackClient(objects);
     this.names = new ServerNames(options);
+    this.address = urlOf(options.securePort() == 0 ? DEFAULT_PORT : options.securePort());
     this.plugins = plugins;
-    this.extensions = new Extensions(options, plugins, clock, random, metrics, client, this::fail);
-    this.newlyEnforced = new NewlyEnforcedObjects(options.dataDirectory());
+    this.extensions =
+        new Extensions(
+            options, plugins, environment, random, metrics, client, fileWatcher, this::fail);
+    this.limits =
+        new RequestLimits(
+            options.flowControl(),
+            new CachedCollectionSizes(catalog, this::cached),
+            metrics.flowControl());
+    this.newlyEnforced =
+        new NewlyEnforcedObjects(
+            options.dataDirectory(),
+            options.admission().stream().anyMatch(plugin -> plugin.name().equals("pod-security")));
     catalog.onChange(objects::wakeWatches);
+    metrics.showVersion(ServerVersion.labels());
+  }
+
+  /// Returns the objects of a resource that are in memory; empty while the store is not open.
+  private Optional<ResourceSnapshot> cached(ResourceDefinition resource) {
+    ServerStorage storage = startedStorage;
+    return storage == null ? Optional.empty() : storage.cached(resource);
   }
 
   /// Starts a server and returns when it is ready.
@@ -148,10 +204,60 @@ public final class BinnacleServer implements AutoCloseable {
   /// @throws StartException when it cannot start; everything is stopped then
   public static BinnacleServer start(ServerOptions options, PluginRegistry plugins)
       throws StartException, InterruptedException {
-    BinnacleServer server = begin(options, plugins);
-    server.awaitReady();
-    return server;
+    return start(options, plugins, ServerEnvironment.ofProcess());
   }
+
+  /// Starts a server within another program and returns when it is ready.
+  ///
+  /// @throws StartException when it cannot start; everything is stopped then
+  public static BinnacleServer start(
+      ServerOptions options, PluginRegistry plugins, ServerEnvironment environment)
+      throws StartException, InterruptedException {
+    return awaitStart(begin(options, plugins, environment));
+  }
+
+  /// Waits until a server is ready, and stops it if this thread is interrupted before.
+  private static BinnacleServer awaitStart(BinnacleServer server)
+      throws StartException, InterruptedException {
+    try {
+      if (server.awaitReady()) {
+        return server;
+      }
+    } catch (InterruptedException e) {
+      server.close();
+      throw e;
+    }
+    throw new StartException(
+        ErrorKind.UNAVAILABLE, "the server stopped while it was starting; its log says why");
+  }
+
+  /// Starts another server with the same options, keys and objects, and returns when it is ready.
+  /// From then on, changes in one server do not affect the other.
+  ///
+  /// @throws StartException when it cannot start, or when the store cannot be copied
+  public BinnacleServer fork(ServerEnvironment forkEnvironment)
+      throws StartException, InterruptedException {
+    ServerKeys ownKeys = keys;
+    StorageBackend ownStore = store;
+    if (ownKeys == null || ownStore == null || stopRequested) {
+      throw new StartException(ErrorKind.UNAVAILABLE, "the server has stopped");
+    }
+    StorageBackend copy =
+        ownStore
+            .fork(forkEnvironment.time())
+            .orElseThrow(
+                () ->
+                    new StartException(
+                        ErrorKind.CALLER,
+                        "the store \"" + options.storage().name() + "\" cannot be forked"));
+    return awaitStart(
+        begin(options, plugins, forkEnvironment, Optional.of(new Origin(ownKeys, copy))));
+  }
+
+  /// The keys and the store with which a fork starts.
+  ///
+  /// @param store a copy of the original server's store, not started yet
+  private record Origin(ServerKeys keys, StorageBackend store) {}
 
   /// Begins to start a server and returns when it listens and answers health checks. It is ready
   /// only when its store is, and the store may have to wait for other members to start.
@@ -159,9 +265,25 @@ public final class BinnacleServer implements AutoCloseable {
   /// @throws StartException when it cannot start; all its parts are stopped then
   public static BinnacleServer begin(ServerOptions options, PluginRegistry plugins)
       throws StartException {
-    BinnacleServer server = new BinnacleServer(options, plugins);
+    return begin(options, plugins, ServerEnvironment.ofProcess());
+  }
+
+  /// Does the same within another program.
+  public static BinnacleServer begin(
+      ServerOptions options, PluginRegistry plugins, ServerEnvironment environment)
+      throws StartException {
+    return begin(options, plugins, environment, Optional.empty());
+  }
+
+  private static BinnacleServer begin(
+      ServerOptions options,
+      PluginRegistry plugins,
+      ServerEnvironment environment,
+      Optional<Origin> origin)
+      throws StartException {
+    BinnacleServer server = new BinnacleServer(options, plugins, environment, origin);
     try {
-      server.listen();
+      server.startRequestHandling();
       return server;
     } catch (SpiException e) {
       server.close();
@@ -188,58 +310,73 @@ public final class BinnacleServer implements AutoCloseable {
     } catch (ExecutionException e) {
       close();
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw cause instanceof SpiException known ? startFailure(known) : internalError(cause);
+      throw cause instanceof SpiException reported ? startFailure(reported) : internalError(cause);
     }
   }
 
   private static StartException startFailure(SpiException cause) {
-    return cause instanceof StartException known ? known : StartException.of(cause);
+    return cause instanceof StartException reported ? reported : StartException.of(cause);
   }
 
   /// Starts everything that needs no store. The store and everything that needs it start on another
   /// thread.
-  private void listen() throws SpiException {
+  private void startRequestHandling() throws SpiException {
     List<ServiceIpRange> ranges = serviceRanges(options);
-    Path certificates = options.dataDirectory().resolve("pki");
-    Pki pki =
-        Pki.open(certificates, names.certificateNames(ranges.getFirst().firstAddress()), clock);
-    TokenSigner tokenSigner = new TokenSigner(pki.tokenKeys());
+    Path pkiDirectory = options.dataDirectory().resolve("pki");
+    ServerKeys serverKeys =
+        origin.isPresent()
+            ? origin.get().keys()
+            : ServerKeys.open(
+                options,
+                names.certificateNames(ranges.getFirst().firstAddress()),
+                clock,
+                fileWatcher);
+    keys = serverKeys;
+    ServerCertificates certificates = serverKeys.certificates();
     extensions.setTokenTrust(
-        new TokenTrust(
-            options.tokens().issuers(),
-            options.tokens().audiences(),
-            List.of(pki.tokenKeys().getPublic())));
-    OutboundTls outboundTls = OutboundTls.open(options.kubelets().tlsSettings(pki));
-    Optional<PeerTls> peers = openPeerTls(certificates);
-    FrontProxyTls frontProxy = FrontProxyTls.open(certificates, clock);
+        () ->
+            new TokenTrust(
+                options.tokens().issuers(),
+                options.tokens().audiences(),
+                certificates.tokenKeys().get().accepted()));
+    Optional<PeerTls> peers = openPeerTls(pkiDirectory);
     // The log goes to standard error.
-    LogCheck logCheck = new LogCheck(() -> System.err.flush(), System::nanoTime);
+    LogHealthCheck logCheck = new LogHealthCheck(() -> System.err.flush(), System::nanoTime);
     background.start("log-check", logCheck::run);
-    StorageBackend backend = extensions.create(ExtensionPoint.STORAGE, options.storage());
+    background.start("file-watcher", fileWatcher::run);
+    StorageBackend backend =
+        origin.isPresent()
+            ? origin.get().store()
+            : extensions.create(ExtensionPoint.STORAGE, options.storage());
+    store = backend;
     ServerStorage storage =
         new ServerStorage(
-            backend,
+            environment.storage().apply(backend),
             new ServerStorage.Dependencies(
-                options, catalog, objects, client, metrics, clock, random));
+                options, catalog, objects, client, openEncryption(), metrics, time, random));
     startedStorage = storage;
     CompletableFuture<RequestComponents> components = new CompletableFuture<>();
     startThread =
         Thread.ofVirtual()
             .name("start")
-            .start(() -> completeStart(() -> serve(backend, storage, components)));
+            .start(
+                () -> completeStart(() -> startStoreAndDependents(backend, storage, components)));
 
+    Optional<AuditLog> auditLog = openAuditLog();
+    auditLog.ifPresent(runningParts::add);
     AuthenticationChain authentication =
         new AuthenticationChain(
-            pki.clientCertificates(clock, metrics::recordClientCertificate),
+            new ClientCertificates(
+                certificates.clientAuthorities(), clock, metrics::recordClientCertificate),
             extensions.start(ExtensionPoint.AUTHENTICATION, options.authenticators()));
-    List<Authorizer> authorizers =
-        new ArrayList<>(extensions.start(ExtensionPoint.AUTHORIZATION, options.authorizers()));
-    authorizers.add(new StartupHealthAuthorizer(() -> bootstrapped));
-    AuthorizationChain authorization = new AuthorizationChain(authorizers);
+    AuthorizationChain authorization =
+        new AuthorizationChain(
+            ConfiguredAuthorizers.start(options, extensions, fileWatcher, metrics, clock),
+            List.of(new StartupHealthAuthorizer(() -> bootstrapped)));
     AdmissionChain admission =
         new AdmissionChain(
             extensions.startAdmission(authorization, storage::runsDefaultControllers),
-            new AdmissionObjectConverter(catalog, client),
+            new AdmissionObjectConverter(catalog, objects::get, objects::getCached),
             metrics.admission());
     hooks.markFinished(PostStartHook.ADMISSION);
 
@@ -247,19 +384,19 @@ public final class BinnacleServer implements AutoCloseable {
         new ApiAggregator(
             catalog,
             client,
-            frontProxy,
+            serverKeys.frontProxy(),
             new EndpointServiceResolver(client, random),
-            new VirtualThreadScope(),
+            new VirtualThreadScope(time),
             metrics.aggregation(),
-            clock);
+            time);
     OpenApiHandler openApi = new OpenApiHandler(builtIn, catalog, aggregation::remoteApis, clock);
     background.start("openapi-cache", openApi::run);
-    HealthReport health = new HealthReport(healthChecks(storage, logCheck), sliMetrics);
+    HealthReporter health = new HealthReporter(healthChecks(storage, logCheck), sliMetrics);
     RequestPipeline pipeline =
         new RequestPipeline(
             authentication,
             authorization,
-            storage::dispatch,
+            new MemoryAwareDispatcher(storage::dispatch, () -> memoryIsShort.getAsBoolean(), SELF),
             List.of(storage::answerJoinRequest),
             aggregation,
             List.of(
@@ -268,44 +405,85 @@ public final class BinnacleServer implements AutoCloseable {
                 new DiscoveryHandler(
                     catalog, aggregation::remoteApis, () -> address.getAuthority()),
                 openApi,
-                new IssuerDiscovery(options.tokens(), tokenSigner, () -> address.getAuthority()),
+                new IssuerDiscovery(
+                    options.tokens(), serverKeys.tokenSigner(), () -> address.getAuthority()),
+                new PageHandler(),
+                new FiguresHandler(metrics.requests(), storage::objectCounts),
+                request -> limits.answer(request, clock),
                 storage::answerOperatorRequest),
             catalog,
             metrics,
             new AuditIds(random),
-            new StatusRendering(builtIn.schemas()));
+            auditLog,
+            new StatusRendering(builtIn.schemas()),
+            limits.limiter(),
+            environment.requests(),
+            Tracing.start(options.tracingFile(), names.serverId(), background, clock, random),
+            time);
     client.setPipeline(request -> pipeline.handleAs(SELF, request));
-    requestHandler = request -> handle(pipeline, request);
-
-    HttpServer http =
-        HttpServer.start(
-            new HttpSettings(
-                options.bindAddress(),
-                options.securePort(),
-                pki.servingKeyStore(),
-                pki.clientTrustStore(),
-                HttpSettings.LARGEST_BODY,
-                HttpTimeouts.defaults()),
-            requestHandler);
-    runningParts.add(http);
-    runningParts.add(startCertificateRotation(pki, http, outboundTls, frontProxy, peers));
-    address = URI.create("https://" + names.urlHost() + ":" + http.address().getPort());
+    requestHandler = request -> reportRead(request, pipeline.handle(request));
+    adminHandler = request -> reportRead(request, pipeline.handleFromProgram(ADMIN, request));
+    httpSettings =
+        new HttpSettings(
+            options.bindAddress(),
+            options.securePort(),
+            certificates.serving(),
+            () -> extensions.clientAuthorities(certificates.clientAuthorities().get()),
+            HttpSettings.LARGEST_BODY,
+            HttpTimeouts.defaults());
+    if (environment.listensAtStart()) {
+      listen();
+    }
+    if (origin.isEmpty()) {
+      ServerCertificates.reloadOnChange(
+          serverKeys.outboundTls(), serverKeys.frontProxy(), peers, fileWatcher);
+      runningParts.add(startCertificateRenewal(pkiDirectory));
+    }
+    hooks.markFinished(PostStartHook.FRONT_PROXY_CERTIFICATE);
     components.complete(
         new RequestComponents(
-            pki,
-            ranges,
-            pipeline,
-            authentication,
-            authorization,
-            admission,
-            tokenSigner,
-            outboundTls,
-            frontProxy,
-            aggregation));
+            serverKeys, ranges, pipeline, authentication, authorization, admission, aggregation));
   }
 
-  private Response handle(RequestPipeline pipeline, RawRequest request) {
-    Response response = pipeline.handle(request);
+  private Optional<AuditLog> openAuditLog() throws SpiException {
+    Map<String, AuditSink> sinks = new LinkedHashMap<>();
+    for (ExtensionChoice choice : options.audit().sinks()) {
+      sinks.put(choice.name(), extensions.start(ExtensionPoint.AUDIT, choice));
+    }
+    return new AuditLogFactory(
+            metrics.audit(), new EndpointServiceResolver(client, random), random, clock, System.out)
+        .open(options.audit(), sinks);
+  }
+
+  /// Listens for requests from the network, if the server does not yet.
+  ///
+  /// @return the URL of the server
+  /// @throws SpiException when the address cannot be bound
+  public URI listen() throws SpiException {
+    synchronized (runningParts) {
+      if (httpSettings == null || stopRequested) {
+        throw new StartException(ErrorKind.UNAVAILABLE, "the server has stopped");
+      }
+      if (http == null) {
+        http = HttpServer.start(httpSettings, requestHandler);
+        runningParts.add(http);
+        address = urlOf(http.address().getPort());
+      }
+      return address;
+    }
+  }
+
+  private URI urlOf(int port) {
+    return URI.create("https://" + names.urlHost() + ":" + port);
+  }
+
+  private static Response refuseEarlyRequest(RawRequest request) {
+    throw ApiErrors.unavailable(
+        "the server is starting: it does not listen yet", ServerStorage.RETRY_SECONDS);
+  }
+
+  /// Reports a successful read to the controllers, and returns the response.
+  private Response reportRead(RawRequest request, Response response) {
     ControllerManager manager = controllers;
     if (manager != null && response.status() == 200 && request.method().equals("GET")) {
       manager.observeRead(request.path(), request.headers().first("user-agent").orElse(""));
@@ -314,30 +492,37 @@ public final class BinnacleServer implements AutoCloseable {
   }
 
   @FunctionalInterface
-  private interface Stage {
+  private interface StartStep {
     void run() throws SpiException, InterruptedException;
   }
 
-  private void completeStart(Stage rest) {
+  /// Runs the last step of the start, and completes [#ready] with its result.
+  private void completeStart(StartStep lastStep) {
     try {
-      rest.run();
+      lastStep.run();
       bootstrapped = true;
       ready.complete(true);
     } catch (InterruptedException ended) {
       ready.complete(false);
     } catch (SpiException | RuntimeException e) {
       if (stopRequested) {
-        // An interrupted start may fail with any exception, which is no error.
+        // An interrupted start may fail with any exception. That is not an error.
         LOG.atInfo().addKeyValue("cause", e.getMessage()).log("stopped while starting");
         ready.complete(false);
       } else {
-        ready.completeExceptionally(e);
+        String pluginFailure = failure;
+        if (pluginFailure != null && e.getCause() instanceof InterruptedException) {
+          // The start was interrupted because a plugin failed: report the failure of the plugin.
+          ready.completeExceptionally(new StartException(ErrorKind.UNAVAILABLE, pluginFailure, e));
+        } else {
+          ready.completeExceptionally(e);
+        }
       }
     }
   }
 
   /// Starts the store and everything that needs it; returns when the server is ready.
-  private void serve(
+  private void startStoreAndDependents(
       StorageBackend backend,
       ServerStorage storage,
       Future<RequestComponents> componentsWhenListening)
@@ -357,9 +542,15 @@ public final class BinnacleServer implements AutoCloseable {
           PostStartHook.INFORMERS, PostStartHook.CUSTOM_RESOURCES, PostStartHook.STORAGE_READINESS);
     }
     bootstrap(components, storage);
-    components
-        .pki()
-        .writeAdminKubeconfig(options.dataDirectory().resolve(KUBECONFIG), address.toString());
+    if (environment.listensAtStart()) {
+      components
+          .keys()
+          .pki()
+          .writeAdminKubeconfig(
+              options.dataDirectory().resolve(KUBECONFIG),
+              address.toString(),
+              names.ownCertificateName());
+    }
   }
 
   private static RequestComponents await(Future<RequestComponents> componentsWhenListening)
@@ -371,11 +562,35 @@ public final class BinnacleServer implements AutoCloseable {
     }
   }
 
-  private Optional<PeerTls> openPeerTls(Path certificates) throws SpiException {
+  private Supplier<Encryption> openEncryption() throws SpiException {
+    Optional<ExtensionChoice> choice = options.encryption().keyProvider();
+    Optional<KeyManagement> keyProvider =
+        choice.isPresent()
+            ? Optional.of(extensions.start(ExtensionPoint.ENCRYPTION, choice.get()))
+            : Optional.empty();
+    Supplier<Encryption> encryption =
+        ConfiguredEncryption.open(
+            options,
+            new EncryptionFactory(
+                ConfiguredEncryption.builtInResources(),
+                metrics.encryption(),
+                random,
+                provider ->
+                    keyProvider
+                        .<KeyService>map(ExtensionKeyService::new)
+                        .orElseGet(() -> new GrpcKeyService(provider, metrics.encryption()))),
+            fileWatcher,
+            new ConfigurationMetrics(
+                metrics.kubernetesMeters(), clock, "encryption", names.serverId()));
+    background.start("key-services", new KeyServiceChecks(encryption)::run);
+    return encryption;
+  }
+
+  private Optional<PeerTls> openPeerTls(Path pkiDirectory) throws SpiException {
     if (options.peers().isEmpty()) {
       return Optional.empty();
     }
-    PeerTls peers = PeerTls.open(certificates, options.peers().get(), clock);
+    PeerTls peers = PeerTls.open(pkiDirectory, options.peers().get(), clock);
     extensions.setPeers(peers);
     return Optional.of(peers);
   }
@@ -390,25 +605,15 @@ public final class BinnacleServer implements AutoCloseable {
     }
   }
 
-  private CertificateRotationTask startCertificateRotation(
-      Pki pki,
-      HttpServer http,
-      OutboundTls outboundTls,
-      FrontProxyTls frontProxy,
-      Optional<PeerTls> peers)
-      throws SpiException {
-    CertificateRotation rotation =
-        new CertificateRotation(
-            options.dataDirectory(),
-            clock,
-            () -> http.replaceCertificate(pki.reread().servingKeyStore()));
-    rotation.alsoRotate(outboundTls);
-    rotation.alsoRotate(frontProxy);
-    hooks.markFinished(PostStartHook.FRONT_PROXY_CERTIFICATE);
-    if (peers.isPresent()) {
-      rotation.alsoRotate(peers.get());
-    }
-    return new CertificateRotationTask(rotation);
+  private CertificateRenewalTask startCertificateRenewal(Path pkiDirectory) {
+    List<Path> configuredFiles = new ArrayList<>(options.certificates().certificateFiles());
+    options.kubelets().certificateFiles().forEach(configuredFiles::add);
+    // Clients verify the server's certificates by their own time, even if this server's is ahead.
+    Clock system = ServerTime.system().clock();
+    CertificateExpiry expiry =
+        new CertificateExpiry(pkiDirectory, configuredFiles, system, metrics.meters("certificate"));
+    return new CertificateRenewalTask(
+        new CertificateRenewal(options.dataDirectory(), system, expiry));
   }
 
   static List<ServiceIpRange> serviceRanges(ServerOptions options) throws SpiException {
@@ -421,8 +626,12 @@ public final class BinnacleServer implements AutoCloseable {
     }
   }
 
-  private List<HealthCheck> healthChecks(ServerStorage storage, LogCheck logCheck) {
+  private List<HealthCheck> healthChecks(ServerStorage storage, LogHealthCheck logCheck) {
     Set<PostStartHook> expected = EnumSet.allOf(PostStartHook.class);
+    if (!options.flowControl().isFair()) {
+      expected.remove(PostStartHook.FLOW_CONTROL_CONSUMER);
+      expected.remove(PostStartHook.FLOW_CONTROL_FILTER);
+    }
     if (!extensions.needRoles()) {
       expected.remove(PostStartHook.ROLES);
     }
@@ -437,14 +646,52 @@ public final class BinnacleServer implements AutoCloseable {
 
   private void bootstrap(RequestComponents components, ServerStorage storage)
       throws SpiException, InterruptedException {
+    ObjectReconciler reconciler =
+        new ObjectReconciler(
+            builtIn,
+            request -> components.pipeline().handleAs(SELF, request),
+            new ConcurrentSteps());
+    DefaultServiceCidr addresses = new DefaultServiceCidr(components.ranges());
+    if (origin.isEmpty()) {
+      createSystemObjects(components, storage, addresses, reconciler);
+    } else {
+      // A fork already has these objects.
+      hooks.markFinished(
+          PostStartHook.SYSTEM_NAMESPACES,
+          PostStartHook.PRIORITY_CLASSES,
+          PostStartHook.FLOW_CONTROL,
+          PostStartHook.CLUSTER_AUTHENTICATION,
+          PostStartHook.LEGACY_TOKEN_TRACKING,
+          PostStartHook.ROLES);
+    }
+    PostStartTasks tasks = new PostStartTasks(background, hooks, () -> stopRequested, time);
+    new KernelControllers(catalog, objects, storage, reconciler, tasks, time, random)
+        .start(
+            addresses,
+            new Server(AdvertisedAddress.of(names.advertisedHost()), address.getPort()),
+            components.aggregation(),
+            environment.runsNamespaceController());
+    limits.start(
+        tasks,
+        objects,
+        request -> components.pipeline().handleAs(SELF, request),
+        reconciler,
+        storage::isLeader,
+        time);
+    newlyEnforced.log(client);
+    objects.awaitSynced();
+    startControllers(components, storage);
+    runningParts.add(storage.startMaintenance());
+  }
+
+  private void createSystemObjects(
+      RequestComponents components,
+      ServerStorage storage,
+      DefaultServiceCidr addresses,
+      ObjectReconciler reconciler)
+      throws SpiException, InterruptedException {
     try (StartProgress progress =
         new StartProgress("creating the system objects", storage::quorumFailure)) {
-      ObjectReconciler reconciler =
-          new ObjectReconciler(
-              builtIn,
-              request -> components.pipeline().handleAs(SELF, request),
-              new ConcurrentSteps());
-      DefaultServiceCidr addresses = new DefaultServiceCidr(components.ranges());
       reconciler.reconcile(addresses);
       reconciler.reconcile(
           new SystemObjects(components.ranges().getFirst().firstAddress(), address.getPort()));
@@ -452,9 +699,13 @@ public final class BinnacleServer implements AutoCloseable {
           PostStartHook.SYSTEM_NAMESPACES,
           PostStartHook.PRIORITY_CLASSES,
           PostStartHook.FLOW_CONTROL);
-      reconciler.reconcile(
-          new ExtensionApiserverAuthentication(
-              components.pki().clientAuthorityPem(), components.frontProxy().authorityPem()));
+      ClientAuthorityPublisher authorities =
+          new ClientAuthorityPublisher(
+              components.keys().certificates().clientAuthorities(),
+              components.keys().frontProxy(),
+              reconciler);
+      authorities.publish();
+      background.start("client-authorities", authorities::run);
       hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
       reconciler.reconcile(new LegacyTokenTracking(clock));
       hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
@@ -463,111 +714,14 @@ public final class BinnacleServer implements AutoCloseable {
         reconciler.reconcile(wanted);
       }
       hooks.markFinished(PostStartHook.ROLES);
-      startBackground(storage, reconciler, addresses, components.aggregation().remoteObjects());
-      startAggregation(components.aggregation(), storage);
     }
-    newlyEnforced.log(client);
-    startControllers(components, storage);
-    runningParts.add(storage.startMaintenance());
-  }
-
-  private void startBackground(
-      ServerStorage storage,
-      ObjectReconciler reconciler,
-      DefaultServiceCidr addresses,
-      RemoteObjects remoteObjects) {
-    startWithHooks(
-        "custom-resources",
-        storage.servedDefinitions()::run,
-        PostStartHook.CUSTOM_RESOURCE_INFORMERS);
-    startWithHooks(
-        "definition-status",
-        new DefinitionStatusController(
-                builtIn,
-                storage.objects(),
-                storage::dispatch,
-                storage.servedDefinitions(),
-                storage::isLeader,
-                clock)
-            ::run,
-        PostStartHook.CUSTOM_RESOURCE_CONTROLLERS);
-    background.start(
-        "definition-deletion",
-        new InstanceDeletionController(
-                storage.servedDefinitions(),
-                catalog,
-                storage.objects(),
-                storage::dispatch,
-                storage::isLeader,
-                new VirtualThreadScope(),
-                clock)
-            ::run);
-    background.start(
-        "namespace-controller",
-        new NamespaceController(
-                catalog,
-                storage.objects(),
-                storage::dispatch,
-                remoteObjects,
-                storage::isLeader,
-                new VirtualThreadScope(),
-                clock)
-            ::run);
-    startWithHooks(
-        "service-allocation-repair",
-        new ServiceAllocationRepair(builtIn, storage.objects(), storage::isLeader, clock, random)
-            ::run,
-        PostStartHook.SERVICE_REPAIR);
-    startWithHooks(
-        "service-cidrs",
-        new ServiceCidrController(
-                builtIn,
-                storage.objects(),
-                storage::dispatch,
-                addresses,
-                reconciler,
-                storage::isLeader,
-                clock)
-            ::run,
-        PostStartHook.SERVICE_CIDR);
-    background.start(
-        "policy-status",
-        new PolicyStatusController(catalog, storage.objects(), storage::dispatch, storage::isLeader)
-            ::run);
-    Server self = new Server(AdvertisedAddress.of(names.advertisedHost()), address.getPort());
-    startWithHooks(
-        "kubernetes-endpoints",
-        new LeaseEndpointReconciler(storage.masterLeases(self), reconciler, objects)::run,
-        PostStartHook.KUBERNETES_SERVICE);
-    background.start(
-        "join-token-cleaner",
-        new JoinTokenCleaner(reconciler, objects, storage::isLeader, clock)::run);
-    startWithHooks(
-        "identity-leases",
-        new IdentityLeaseController(
-                storage.identity().node(), reconciler, objects, storage::isLeader, clock, random)
-            ::run,
-        PostStartHook.IDENTITY_LEASE,
-        PostStartHook.IDENTITY_LEASE_COLLECTION);
   }
 
   private void startControllers(RequestComponents components, ServerStorage storage)
       throws SpiException {
-    List<ExtensionChoice> choices = new ArrayList<>(options.controllers().enabled());
-    if (storage.runsDefaultControllers()) {
-      choices.addAll(options.controllers().byDefault());
-    } else if (!options.controllers().byDefault().isEmpty()) {
-      LOG.atWarn()
-          .log(
-              "the data was written by a release without controllers, so none run; enable them with"
-                  + " --controllers, --scheduler and --nodes");
-    }
-    if (choices.isEmpty()) {
-      return;
-    }
     RequestPipeline pipeline = components.pipeline();
-    ControllerRuntime runtime =
-        new ControllerRuntime(
+    ControllerDependencies dependencies =
+        new ControllerDependencies(
             client,
             (user, fieldManager) -> {
               LoopbackClient own = new LoopbackClient(objects, fieldManager);
@@ -580,67 +734,38 @@ public final class BinnacleServer implements AutoCloseable {
                         builtIn, request -> pipeline.handleAs(SELF, request), new ConcurrentSteps())
                     .reconcile(wanted),
             metrics.workQueues(),
-            clock);
-    ControllerManager manager =
-        new ControllerManager(
-            new ControllerStart(plugins, extensions, catalog).of(choices),
-            runtime,
-            new StoreLeadership() {
-              @Override
-              public boolean isLeader() {
-                return storage.isLeader();
-              }
-
-              @Override
-              public boolean hasMembers() {
-                return storage.hasMembers();
-              }
-            },
-            storage.identity().node()
-                + "_"
-                + Integer.toHexString(components.pki().clientAuthorityPem().hashCode()));
-    controllers = manager;
-    background.start("controllers", manager::run);
-  }
-
-  private void startAggregation(ApiAggregator aggregation, ServerStorage storage) {
-    startWithHooks(
-        "apiservice-availability",
-        () -> aggregation.checkAvailability(storage::isLeader),
-        PostStartHook.LOCAL_AVAILABILITY,
-        PostStartHook.REMOTE_AVAILABILITY);
-    startWithHooks(
-        "aggregated-documents",
-        aggregation::fetchDocuments,
-        PostStartHook.AGGREGATION_INFORMERS,
-        PostStartHook.API_REGISTRATION,
-        PostStartHook.AGGREGATED_DISCOVERY,
-        PostStartHook.AGGREGATED_OPENAPI_V2,
-        PostStartHook.AGGREGATED_OPENAPI_V3);
-    startWithHooks(
-        "local-apiservices",
-        () -> aggregation.registerLocalApis(storage::isLeader),
-        PostStartHook.LOCAL_REGISTRATION);
-  }
-
-  /// Starts a background task, and marks its post-start hooks as finished for as long as it runs.
-  private void startWithHooks(String name, BackgroundTasks.Task task, PostStartHook... taskHooks) {
-    Thread thread = background.start(name, task);
-    hooks.markFinished(() -> stopRequested || thread.isAlive(), taskHooks);
+            time);
+    Optional<ControllerManager> manager =
+        new ControllerManagerFactory(plugins, extensions, catalog)
+            .create(
+                options.controllers(),
+                storage,
+                dependencies,
+                storage.identity().node()
+                    + "_"
+                    + Integer.toHexString(components.keys().pki().clientAuthorityPem().hashCode()));
+    if (manager.isPresent()) {
+      controllers = manager.get();
+      background.start("controllers", manager.get()::run, time);
+    }
   }
 
   private void fail(String reason, Throwable cause) {
-    if (cause instanceof Error error) {
-      // Handled like an uncaught error: there may be no memory for an orderly stop.
-      Thread self = Thread.currentThread();
-      self.getUncaughtExceptionHandler().uncaughtException(self, error);
+    for (Throwable each = cause; each != null; each = each.getCause()) {
+      if (each instanceof Error error) {
+        // Handle it like an uncaught error: there may be no memory left for an orderly stop.
+        Thread self = Thread.currentThread();
+        self.getUncaughtExceptionHandler().uncaughtException(self, error);
+        break;
+      }
     }
+    failure = reason;
     LOG.atError()
         .setCause(cause)
         .addKeyValue("reason", reason)
         .log("plugin reported a fatal error; shutting down");
     // Not on the plugin's own thread, since closing the plugin may wait for that thread.
-    Thread.ofVirtual().name("stop-after-failure").start(() -> stop(false));
+    Thread.ofVirtual().name("stop-after-failure").start(() -> stop(/* requested= */ false));
     // The failed plugin may never finish closing.
     var _ = ready.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     var _ = stopped.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -649,6 +774,20 @@ public final class BinnacleServer implements AutoCloseable {
   /// Handles a request as if it came from the network.
   public Response handle(RawRequest request) {
     return requestHandler.handle(request);
+  }
+
+  /// Handles a request of the program that runs the server, as the administrator.
+  public Response handleAsAdmin(RawRequest request) {
+    return adminHandler.handle(request);
+  }
+
+  /// Returns the administrator's kubeconfig for the server's [#address].
+  public String adminKubeconfig() throws SpiException {
+    ServerKeys own = keys;
+    if (own == null) {
+      throw new StartException(ErrorKind.UNAVAILABLE, "the server has not started");
+    }
+    return own.pki().adminKubeconfig(address.toString(), names.ownCertificateName());
   }
 
   /// The URL of the server.
@@ -660,6 +799,11 @@ public final class BinnacleServer implements AutoCloseable {
   public long dataBytes() {
     ServerStorage storage = startedStorage;
     return storage == null ? 0 : storage.dataBytes();
+  }
+
+  /// Makes the server refuse requests that add data while `memoryShortage` returns true.
+  public void refuseDataWhen(BooleanSupplier memoryShortage) {
+    memoryIsShort = memoryShortage;
   }
 
   /// Waits until the server has stopped.
@@ -676,7 +820,7 @@ public final class BinnacleServer implements AutoCloseable {
   /// Stops the server: refuses new requests, ends watches and finishes writes.
   @Override
   public void close() {
-    stop(true);
+    stop(/* requested= */ true);
   }
 
   private void stop(boolean requested) {
@@ -704,7 +848,11 @@ public final class BinnacleServer implements AutoCloseable {
     if (storage != null) {
       storage.endWatches();
     }
-    runningParts.reversed().forEach(BinnacleServer::close);
+    synchronized (runningParts) {
+      // Nobody can listen from now on.
+      httpSettings = null;
+      runningParts.reversed().forEach(BinnacleServer::close);
+    }
     close(objects);
     if (storage != null) {
       close(storage);

@@ -9,7 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Runs steps concurrently, each on a virtual thread, and returns when all have ended. Thread-safe.
+/// Runs the steps of an [ObjectReconciler] concurrently, each on a virtual thread, and returns when
+/// all have ended. Thread-safe.
 final class ConcurrentSteps implements ObjectReconciler.ParallelSteps {
   @Override
   public void run(List<ObjectReconciler.Step> steps) throws SpiException, InterruptedException {

@@ -5,10 +5,9 @@ import java.util.List;
 
 /// Which controllers a server runs.
 ///
-/// @param enabled the controllers that were asked for
-/// @param byDefault the controllers that run unless somebody decides otherwise, and therefore only
-///   on a store that was begun by a release that has controllers: on older data they would create
-///   and delete objects that nobody expects them to touch
+/// @param enabled the controllers that the configuration enables
+/// @param byDefault the controllers that run by default, but not on a store that a release without
+///   controllers created: they would unexpectedly create and delete objects there
 /// @param admissionByDefault the admission plugins that come with the controllers in `byDefault`
 public record ControllerOptions(
     List<ExtensionChoice> enabled,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What only controllers can use of the [io.binnacle.spi.PluginContext].
+/// The services of the [io.binnacle.spi.PluginContext] that only controllers can use.
 ///
 /// @param informers returns the informer of a resource
 /// @param resources returns the resources that the server serves

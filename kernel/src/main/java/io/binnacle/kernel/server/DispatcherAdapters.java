@@ -8,6 +8,7 @@ import io.binnacle.kernel.admission.RequestScope;
 import io.binnacle.kernel.operation.AdmissionControl;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.Reviewer;
+import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.kernel.token.TokenRequests;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.authorization.AccessRequest;
@@ -48,12 +49,11 @@ final class DispatcherAdapters {
   }
 
   private static RequestScope scope(OperationRequest request) {
-    return new RequestScope(
-        request.warnings()::add, request.auditAnnotations()::add, request.deadline());
+    return new RequestScope(request.warnings()::add, request.audit()::annotate, request.deadline());
   }
 
-  /// Requires the permission to create, for an update that creates an object.
-  static void requireCreation(AuthorizationChain authorization, OperationRequest request) {
+  /// Requires the permission to `create`, which an update needs if it creates the object.
+  static void requireCreatePermission(AuthorizationChain authorization, OperationRequest request) {
     authorization.require(createAccess(request));
   }
 
@@ -83,7 +83,9 @@ final class DispatcherAdapters {
         "selfsubjectreviews.authentication.k8s.io",
         (request, review) -> reviews.answerSelfSubjectReview(request.user(), review),
         "tokenreviews.authentication.k8s.io",
-        (request, review) -> reviews.answerTokenReview(review),
+        (request, review) ->
+            // As in kube-apiserver, the warnings for the token's user are dropped.
+            reviews.answerTokenReview(review, new RequestNotes()),
         "selfsubjectaccessreviews.authorization.k8s.io",
         (request, review) -> reviews.answerSelfSubjectAccessReview(request.user(), review),
         "selfsubjectrulesreviews.authorization.k8s.io",
@@ -97,6 +99,6 @@ final class DispatcherAdapters {
             tokens.answer(
                 new ObjectKey(request.namespace(), request.name()),
                 review,
-                request.warnings()::add));
+                new RequestNotes(request.warnings(), request.audit())));
   }
 }

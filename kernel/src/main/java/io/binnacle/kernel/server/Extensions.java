@@ -1,6 +1,7 @@
 package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.admission.AdmissionChain;
+import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -22,15 +23,18 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.storage.StorageBackend;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// Creates and starts the configured extensions, and closes them in reverse order.
 ///
@@ -41,32 +45,43 @@ final class Extensions implements AutoCloseable {
 
   private final ServerOptions options;
   private final PluginRegistry plugins;
-  private final Clock clock;
+  private final ServerEnvironment environment;
   private final RandomGenerator random;
   private final Metrics metrics;
   private final ControllerClient client;
+  private final FileWatcher fileWatcher;
   private final BiConsumer<String, Throwable> failure;
   private final Deque<Lifecycle> started = new ArrayDeque<>();
-  private final List<BootstrapObjects> objectProviders = new ArrayList<>();
+  private final List<BootstrapObjects> bootstrapProviders = new ArrayList<>();
+
+  /// The CAs of client certificates that only some extensions accept.
+  private final List<Supplier<List<X509Certificate>>> otherAuthorities =
+      new CopyOnWriteArrayList<>();
+
+  private final String serverId;
   private Optional<PeerNetwork> peers = Optional.empty();
-  private Optional<TokenTrust> trust = Optional.empty();
+  private Optional<Supplier<TokenTrust>> tokenTrust = Optional.empty();
   private Optional<Authorizer> authorizer = Optional.empty();
 
+  /// @param fileWatcher reloads the files that extensions read
   /// @param failure called when an extension reports a fatal error
   Extensions(
       ServerOptions options,
       PluginRegistry plugins,
-      Clock clock,
+      ServerEnvironment environment,
       RandomGenerator random,
       Metrics metrics,
       ControllerClient client,
+      FileWatcher fileWatcher,
       BiConsumer<String, Throwable> failure) {
     this.options = options;
+    this.serverId = new ServerNames(options).serverId();
     this.plugins = plugins;
-    this.clock = clock;
+    this.environment = environment;
     this.random = random;
     this.metrics = metrics;
     this.client = client;
+    this.fileWatcher = fileWatcher;
     this.failure = failure;
   }
 
@@ -76,8 +91,8 @@ final class Extensions implements AutoCloseable {
   }
 
   /// Sets which service account tokens extensions accept.
-  void setTokenTrust(TokenTrust tokens) {
-    trust = Optional.of(tokens);
+  void setTokenTrust(Supplier<TokenTrust> trust) {
+    tokenTrust = Optional.of(trust);
   }
 
   /// Creates an extension without starting it.
@@ -85,7 +100,7 @@ final class Extensions implements AutoCloseable {
     return plugins.create(point, choice, context(point, choice, Optional.empty()));
   }
 
-  /// Creates a controller without starting it. Whoever runs it also starts and closes it.
+  /// Creates a controller without starting it. The controller manager starts and closes it.
   Controller createController(ExtensionChoice choice, ControllerServices services)
       throws SpiException {
     return plugins.create(
@@ -110,22 +125,22 @@ final class Extensions implements AutoCloseable {
       lifecycle.start();
     }
     if (extension instanceof BootstrapObjects provider) {
-      objectProviders.add(provider);
+      bootstrapProviders.add(provider);
     }
   }
 
-  private <T> T start(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
+  <T> T start(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
     T extension = create(point, choice);
     start(extension);
     return extension;
   }
 
   <T> List<T> start(ExtensionPoint<T> point, List<ExtensionChoice> choices) throws SpiException {
-    List<T> all = new ArrayList<>();
+    List<T> extensions = new ArrayList<>();
     for (ExtensionChoice choice : choices) {
-      all.add(start(point, choice));
+      extensions.add(start(point, choice));
     }
-    return all;
+    return extensions;
   }
 
   /// Sets the authorizer for admission plugins.
@@ -133,20 +148,23 @@ final class Extensions implements AutoCloseable {
     authorizer = Optional.of(authorization);
   }
 
+  /// Starts the admission plugins.
+  ///
   /// @param authorization the authorizer for the plugins
-  /// @param runsDefaultControllers whether the controllers that run by default do so here; the
-  ///   admission plugins that come with them are called only then
+  /// @param runsDefaultControllers whether this server runs the default controllers; only then are
+  ///   the admission plugins called that belong to them
   List<AdmissionChain.OrderedPlugin> startAdmission(
       Authorizer authorization, BooleanSupplier runsDefaultControllers) throws SpiException {
     setAuthorizer(authorization);
-    List<AdmissionChain.OrderedPlugin> all = new ArrayList<>();
-    addAdmission(all, options.admission(), () -> true);
-    addAdmission(all, options.controllers().admissionByDefault(), runsDefaultControllers);
-    return all;
+    List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
+    addAdmission(orderedPlugins, options.admission(), () -> true);
+    addAdmission(
+        orderedPlugins, options.controllers().admissionByDefault(), runsDefaultControllers);
+    return orderedPlugins;
   }
 
   private void addAdmission(
-      List<AdmissionChain.OrderedPlugin> all,
+      List<AdmissionChain.OrderedPlugin> orderedPlugins,
       List<ExtensionChoice> choices,
       BooleanSupplier isActive)
       throws SpiException {
@@ -156,18 +174,27 @@ final class Extensions implements AutoCloseable {
               ? factory.order()
               : Integer.MAX_VALUE;
       AdmissionPlugin plugin = start(ExtensionPoint.ADMISSION, choice);
-      all.add(new AdmissionChain.OrderedPlugin(choice.name(), order, plugin, isActive));
+      orderedPlugins.add(new AdmissionChain.OrderedPlugin(choice.name(), order, plugin, isActive));
     }
+  }
+
+  /// Returns the CAs whose client certificates the server or one of its extensions accepts.
+  ///
+  /// @param own the CAs whose certificates the server itself accepts
+  List<X509Certificate> clientAuthorities(List<X509Certificate> own) {
+    return Stream.concat(
+            own.stream(), otherAuthorities.stream().flatMap(others -> others.get().stream()))
+        .toList();
   }
 
   /// Returns the extensions that need objects in the API, such as RBAC roles.
   List<BootstrapObjects> bootstrapObjects() {
-    return List.copyOf(objectProviders);
+    return List.copyOf(bootstrapProviders);
   }
 
   /// Whether an extension needs RBAC objects.
   boolean needRoles() {
-    return objectProviders.stream()
+    return bootstrapProviders.stream()
         .flatMap(provider -> provider.bootstrapObjects().stream())
         .anyMatch(object -> object.text("apiVersion").orElse("").startsWith(RBAC));
   }
@@ -186,16 +213,21 @@ final class Extensions implements AutoCloseable {
     return new ExtensionContext(
         choice.name(),
         directory,
-        clock,
+        environment.time(),
         random,
         metrics.meters(point.key() + "_" + choice.name()),
+        metrics.kubernetesMeters(),
+        serverId,
         client,
         point.equals(ExtensionPoint.ADMISSION)
             ? authorizer.map(this::admissionServices)
             : Optional.empty(),
         controllers,
-        trust,
+        controllers.map(_ -> options.dataDirectory().resolve("pki")),
+        tokenTrust,
         storage ? peers : Optional.empty(),
+        fileWatcher,
+        otherAuthorities::add,
         failure);
   }
 
@@ -203,12 +235,15 @@ final class Extensions implements AutoCloseable {
     return new AdmissionServices(
         authorization,
         kubeconfig ->
-            new AdmissionWebhookClient(
-                new WebhookClient(
-                    new EndpointServiceResolver(client, random),
-                    kubeconfig.isPresent()
-                        ? WebhookUsers.read(kubeconfig.get())
-                        : WebhookUsers.none())),
+            environment
+                .webhooks()
+                .apply(
+                    new AdmissionWebhookClient(
+                        new WebhookClient(
+                            new EndpointServiceResolver(client, random),
+                            kubeconfig.isPresent()
+                                ? WebhookUsers.read(kubeconfig.get())
+                                : WebhookUsers.none()))),
         webhook -> new CompiledMatchConditions(webhook, authorization));
   }
 

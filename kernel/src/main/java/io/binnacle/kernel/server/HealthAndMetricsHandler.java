@@ -3,7 +3,7 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthEndpoint;
-import io.binnacle.kernel.health.HealthReport;
+import io.binnacle.kernel.health.HealthReporter;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.PathHandler;
@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 final class HealthAndMetricsHandler implements PathHandler {
   private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-  private final HealthReport health;
+  private final HealthReporter health;
   private final Metrics metrics;
   private final HealthcheckMetrics sliMetrics;
 
-  HealthAndMetricsHandler(HealthReport health, Metrics metrics, HealthcheckMetrics sliMetrics) {
+  HealthAndMetricsHandler(HealthReporter health, Metrics metrics, HealthcheckMetrics sliMetrics) {
     this.health = health;
     this.metrics = metrics;
     this.sliMetrics = sliMetrics;

@@ -7,6 +7,7 @@ import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The options for connections to kubelets.
 ///
@@ -42,6 +43,11 @@ public record KubeletOptions(
     } else if (authority.isPresent()) {
       OutboundTls.checkAuthority(authority.get());
     }
+  }
+
+  /// Returns the files with certificates.
+  List<Path> certificateFiles() {
+    return Stream.concat(authority.stream(), client.stream().map(Client::certificate)).toList();
   }
 
   OutboundTls.Settings tlsSettings(Pki pki) {

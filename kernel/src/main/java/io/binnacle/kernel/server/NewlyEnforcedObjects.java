@@ -15,28 +15,54 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs the webhook configurations, policy bindings and APIServices that come into force with an
-/// upgrade: earlier releases stored them and did not act on them. Does so at the first start with
-/// an old data directory, in which a file then remembers it.
+/// Logs the webhook configurations, policy bindings, flow control objects, APIServices and Pod
+/// Security labels that come into force with an upgrade: earlier releases stored them and did not
+/// act on them. This happens once, at the first start with an old data directory: a file in the
+/// directory records it.
 final class NewlyEnforcedObjects {
   private static final Logger LOG = LoggerFactory.getLogger(NewlyEnforcedObjects.class);
   private static final String FILE = "admission-in-force";
+
+  /// The content of the file when it covers Pod Security labels, which came into force later than
+  /// the rest.
+  private static final String POD_SECURITY = "pod-security\n";
+
+  private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
+  private static final String ENFORCED_LEVEL = "pod-security.kubernetes.io/enforce";
   private static final String ADMISSION = "admissionregistration.k8s.io";
+  private static final String FLOW_CONTROL = "flowcontrol.apiserver.k8s.io";
   private static final List<GroupVersionResource> RESOURCES =
       List.of(
           new GroupVersionResource(ADMISSION, "v1", "mutatingwebhookconfigurations"),
           new GroupVersionResource(ADMISSION, "v1", "validatingwebhookconfigurations"),
           new GroupVersionResource(ADMISSION, "v1", "mutatingadmissionpolicybindings"),
           new GroupVersionResource(ADMISSION, "v1", "validatingadmissionpolicybindings"),
+          new GroupVersionResource(FLOW_CONTROL, "v1", "flowschemas"),
+          new GroupVersionResource(FLOW_CONTROL, "v1", "prioritylevelconfigurations"),
           new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices"));
 
   private final Path file;
   private final boolean isUpgrade;
+  private final boolean enforcesLabels;
+  private final boolean enforcesNewLabels;
 
   /// Looks at a data directory, before the store is started in it.
-  NewlyEnforcedObjects(Path dataDirectory) {
+  ///
+  /// @param enforcesLabels whether the server enforces Pod Security labels
+  NewlyEnforcedObjects(Path dataDirectory, boolean enforcesLabels) {
     this.file = dataDirectory.resolve(FILE);
-    this.isUpgrade = Files.isDirectory(dataDirectory.resolve("store")) && !Files.exists(file);
+    boolean hasData = Files.isDirectory(dataDirectory.resolve("store"));
+    this.isUpgrade = hasData && !Files.exists(file);
+    this.enforcesLabels = enforcesLabels;
+    this.enforcesNewLabels = hasData && enforcesLabels && !coversLabels();
+  }
+
+  private boolean coversLabels() {
+    try {
+      return Files.exists(file) && Files.readString(file).equals(POD_SECURITY);
+    } catch (IOException e) {
+      return false; // To name objects twice does no harm.
+    }
   }
 
   /// Logs the objects if this is the first start after the upgrade.
@@ -50,9 +76,16 @@ final class NewlyEnforcedObjects {
               "an object that earlier releases did not act on is in force now; delete it if it is"
                   + " not wanted");
     }
+    for (String namespace : findNamespaces(objects)) {
+      LOG.atWarn()
+          .addKeyValue("namespace", namespace)
+          .log(
+              "Pod Security labels that earlier releases did not act on are in force now; new pods"
+                  + " that violate them are refused");
+    }
     try {
-      if (!Files.exists(file)) {
-        DurableFile.write(file, ReadAccess.EVERYBODY, "");
+      if (!Files.exists(file) || enforcesNewLabels) {
+        DurableFile.write(file, ReadAccess.EVERYBODY, enforcesLabels ? POD_SECURITY : "");
       }
     } catch (IOException e) {
       throw SpiException.misconfigured("cannot write " + file + ": " + FileErrors.reason(e, file));
@@ -73,9 +106,29 @@ final class NewlyEnforcedObjects {
     return found;
   }
 
+  /// Returns the namespaces whose labels come into force with this start and can refuse pods.
+  List<String> findNamespaces(ObjectReader objects) throws SpiException {
+    return enforcesNewLabels
+        ? objects.list(NAMESPACES, "").stream()
+            .filter(
+                namespace ->
+                    namespace
+                        .text("metadata", "labels", ENFORCED_LEVEL)
+                        .filter(level -> !level.equals("privileged"))
+                        .isPresent())
+            .map(namespace -> namespace.text("metadata", "name").orElse(""))
+            .toList()
+        : List.of();
+  }
+
   private static boolean isEnforced(GroupVersionResource resource, ObjectValue object) {
-    // An APIService without a service stands for an API of this server.
-    return !resource.resource().equals("apiservices")
-        || object.object("spec", "service").isPresent();
+    return switch (resource.resource()) {
+      // An APIService without a service stands for an API of this server.
+      case "apiservices" -> object.object("spec", "service").isPresent();
+      // Those of this server have an annotation.
+      case "flowschemas", "prioritylevelconfigurations" ->
+          object.text("metadata", "annotations", "apf.kubernetes.io/autoupdate-spec").isEmpty();
+      default -> true;
+    };
   }
 }

@@ -10,25 +10,36 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Reads files that have one object in YAML or JSON.
+/// Reads files that contain one object in YAML or JSON.
 final class ObjectFile {
   private ObjectFile() {}
 
   static ObjectValue read(Path file) throws SpiException {
+    return parse(file.toString(), readBytes(file));
+  }
+
+  static byte[] readBytes(Path file) throws SpiException {
     try {
-      ParsedDocument parsed = YamlReader.parseFile(Files.readAllBytes(file));
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be read: " + FileErrors.reason(e));
+    }
+  }
+
+  /// @param source the name of the file or setting with the text, for error messages
+  static ObjectValue parse(String source, byte[] text) throws SpiException {
+    try {
+      ParsedDocument parsed = YamlReader.parseFile(text);
       if (!parsed.duplicates().isEmpty()) {
         throw SpiException.misconfigured(
-            file + ": " + parsed.duplicates().getFirst() + " is written twice");
+            source + ": " + parsed.duplicates().getFirst() + " is written twice");
       }
       if (parsed.value() instanceof ObjectValue object) {
         return object;
       }
-      throw SpiException.misconfigured(file + ": must be keys and values");
-    } catch (IOException e) {
-      throw SpiException.misconfigured(file + ": cannot be read: " + FileErrors.reason(e));
+      throw SpiException.misconfigured(source + ": must be keys and values");
     } catch (MalformedException e) {
-      throw SpiException.misconfigured(file + ": " + e.getMessage());
+      throw SpiException.misconfigured(source + ": " + e.getMessage());
     }
   }
 }

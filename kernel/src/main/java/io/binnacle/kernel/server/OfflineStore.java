@@ -7,6 +7,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.Meters;
@@ -29,14 +30,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The store of a data directory while no server runs. Confined to one thread; the caller holds the
-/// directory's lock.
+/// Opens the store of a data directory while no server runs, for commands such as `restore` and
+/// `verify`. Confined to one thread; the caller holds the directory's lock.
 public final class OfflineStore implements AutoCloseable {
   private static final String DIRECTORY = "store";
 
   private final Path directory;
   private final Metrics metrics = new Metrics();
-  private final CachedObjectReader objects = new CachedObjectReader(ResourceCatalog::builtIn);
+  private final CachedObjectReader objects =
+      new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system());
   private final AtomicReference<String> fatalError = new AtomicReference<>("");
   private final Optional<PeerNetwork> peers;
   private final StorageBackend storage;

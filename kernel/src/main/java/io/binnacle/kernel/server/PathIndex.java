@@ -6,7 +6,7 @@ import io.binnacle.kernel.discovery.RemoteApis;
 import io.binnacle.kernel.discovery.RemoteVersion;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.health.HealthReport;
+import io.binnacle.kernel.health.HealthReporter;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -34,10 +34,10 @@ final class PathIndex implements PathHandler {
 
   private final Supplier<ResourceCatalog> catalog;
   private final Supplier<RemoteApis> remoteApis;
-  private final HealthReport health;
+  private final HealthReporter health;
 
   PathIndex(
-      Supplier<ResourceCatalog> catalog, Supplier<RemoteApis> remoteApis, HealthReport health) {
+      Supplier<ResourceCatalog> catalog, Supplier<RemoteApis> remoteApis, HealthReporter health) {
     this.catalog = catalog;
     this.remoteApis = remoteApis;
     this.health = health;

@@ -5,6 +5,8 @@ package io.binnacle.kernel.server;
 enum PostStartHook {
   ADMISSION("start-apiserver-admission-initializer"),
   INFORMERS("generic-apiserver-start-informers"),
+  FLOW_CONTROL_CONSUMER("priority-and-fairness-config-consumer"),
+  FLOW_CONTROL_FILTER("priority-and-fairness-filter"),
   CUSTOM_RESOURCE_INFORMERS("start-apiextensions-informers"),
   CUSTOM_RESOURCE_CONTROLLERS("start-apiextensions-controllers"),
   CUSTOM_RESOURCES("crd-informer-synced"),

@@ -44,12 +44,12 @@ final class PostStartHooks {
   }
 
   private HealthCheck check(
-      PostStartHook hook, Set<HealthEndpoint> endpoints, Optional<String> unfinished) {
+      PostStartHook hook, Set<HealthEndpoint> endpoints, Optional<String> failureWhileUnfinished) {
     Supplier<Optional<String>> failure =
         () -> {
           BooleanSupplier running = finished.get(hook);
           if (running == null) {
-            return unfinished;
+            return failureWhileUnfinished;
           }
           return running.getAsBoolean()
               ? Optional.empty()

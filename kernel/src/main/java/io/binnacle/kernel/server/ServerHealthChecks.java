@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 /// far as they apply, then those of this server alone.
 ///
 /// @param store the store, which most checks are about
-/// @param logFailure returns why the check `log` fails: threads that log to standard error are
-///   blocked; empty when it passes
+/// @param logFailure returns why the check `log` fails; empty if it passes. It fails while threads
+///   that log to standard error are blocked
 /// @param hooks the checks of post-start hooks
 /// @param bootstrapped whether all system objects exist
 /// @param stopping whether the server is stopping
@@ -31,7 +31,7 @@ record ServerHealthChecks(
     checks.add(new HealthCheck("log", HealthEndpoint.ALL, logFailure));
     checks.addAll(store.etcdChecks());
     checks.addAll(hooks);
-    checks.addAll(store.checks());
+    checks.addAll(store.ownChecks());
     checks.add(
         new HealthCheck(
             "bootstrap",

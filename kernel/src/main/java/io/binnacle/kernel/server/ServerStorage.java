@@ -4,11 +4,11 @@ import io.binnacle.kernel.access.AccessReviews;
 import io.binnacle.kernel.access.EscalationCheck;
 import io.binnacle.kernel.access.PolicyParameterCheck;
 import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.cluster.JoinHandler;
 import io.binnacle.kernel.cluster.JoinTokenWriteCheck;
 import io.binnacle.kernel.customresource.ServedDefinitions;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthCheck;
@@ -25,10 +25,12 @@ import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ControllerDefaults;
 import io.binnacle.kernel.registry.MasterLeases;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.ServiceIpRange;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.token.TokenRequests;
 import io.binnacle.kernel.webhook.CustomResourceConverterFactory;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
@@ -36,17 +38,19 @@ import io.binnacle.kernel.webhook.WebhookClient;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -65,23 +69,23 @@ final class ServerStorage implements AutoCloseable {
   ///
   /// @param objects for the server's own reads, once the store is open
   /// @param client for the server's own requests
+  /// @param encryption returns the current encryption of stored objects
   record Dependencies(
       ServerOptions options,
       LiveCatalog catalog,
       CachedObjectReader objects,
       ControllerClient client,
+      Supplier<Encryption> encryption,
       Metrics metrics,
-      Clock clock,
+      ServerTime time,
       RandomGenerator random) {}
 
   private final StorageBackend storage;
   private final Dependencies dependencies;
   private final StorageHealthChecks health;
+  private final StartupErrors startupErrors;
   private volatile boolean runsDefaultControllers = true;
-  private volatile OperationDispatcher operations =
-      request -> {
-        throw notOpen();
-      };
+  private volatile OperationDispatcher operations;
   private volatile @Nullable ObjectStore objectStore;
   private volatile @Nullable ServedDefinitions servedDefinitions;
   private volatile @Nullable StoreMaintenance maintenance;
@@ -92,6 +96,11 @@ final class ServerStorage implements AutoCloseable {
     this.storage = storage;
     this.dependencies = dependencies;
     this.health = new StorageHealthChecks(storage, () -> objectStore != null);
+    this.startupErrors = new StartupErrors(storage, System::nanoTime);
+    this.operations =
+        request -> {
+          throw startupErrors.error();
+        };
   }
 
   /// Loads the watch cache from the started store, and handles requests from then on. Waits for a
@@ -102,26 +111,31 @@ final class ServerStorage implements AutoCloseable {
             storage.membership(),
             dependencies.client(),
             dependencies.options().dataDirectory().resolve("pki"),
-            dependencies.clock());
+            dependencies.time().clock());
     StoreMaintenance current =
         new StoreMaintenance(
             storage,
+            dependencies.options().maintenance(),
             identity(),
-            dependencies.clock(),
+            dependencies.time().clock(),
             dependencies.random(),
             dependencies.metrics());
     maintenance = current;
-    operatorHandlers = List.of(current.requestHandler(), new MembershipHandler(storage));
+    operatorHandlers =
+        List.of(
+            current.requestHandler(),
+            current.reencryptionHandler(dependencies.encryption()),
+            new MembershipHandler(storage));
     if (!dependencies.options().ephemeral()) {
       runsDefaultControllers =
           retryWhileUnavailable(() -> ControllerDefaults.areOn(storage.store()));
     }
-    ObjectStore store = startObjectStore();
+    ObjectStore store = startObjectStore(current.storageForObjects(dependencies.encryption()));
     servedDefinitions = serveDefinitions(store);
     operations = dispatcher(store, components);
   }
 
-  /// Whether the controllers that run by default do so on this store.
+  /// Whether the default controllers run on this store.
   boolean runsDefaultControllers() {
     return runsDefaultControllers;
   }
@@ -135,7 +149,8 @@ final class ServerStorage implements AutoCloseable {
             store,
             new CustomResourceConverterFactory(
                 new WebhookClient(
-                    new EndpointServiceResolver(dependencies.objects(), dependencies.random()))));
+                    new EndpointServiceResolver(dependencies.objects(), dependencies.random()))),
+            dependencies.time());
     retryWhileUnavailable(
         () -> {
           definitions.start();
@@ -154,12 +169,14 @@ final class ServerStorage implements AutoCloseable {
     return definitions;
   }
 
-  private ObjectStore startObjectStore() throws SpiException, InterruptedException {
+  private ObjectStore startObjectStore(StorageBackend backend)
+      throws SpiException, InterruptedException {
     List<StoredResource> resources = new ArrayList<>(ResourceDispatcherFactory.internalResources());
     dependencies.catalog().get().allServed().stream()
         .map(StoredResource::of)
         .forEach(resources::add);
-    ObjectStore store = new ObjectStore(storage, resources);
+    ObjectStore store =
+        new ObjectStore(backend, resources, dependencies.metrics().storage(), dependencies.time());
     objectStore = store;
     retryWhileUnavailable(
         () -> {
@@ -192,27 +209,28 @@ final class ServerStorage implements AutoCloseable {
                                     .map(ResourceDefinition::address))
                         ::check)),
             components.ranges().stream().map(ServiceIpRange::family).toList(),
-            request -> DispatcherAdapters.requireCreation(components.authorization(), request),
+            request ->
+                DispatcherAdapters.requireCreatePermission(components.authorization(), request),
             components.authorization()::refusal,
             DispatcherAdapters.reviewers(
                 new AccessReviews(
                     components.authentication(),
                     components.authorization(),
                     options.tokens().audiences(),
-                    dependencies.clock()),
+                    dependencies.time().clock()),
                 new TokenRequests(
                     options.tokens(),
-                    components.tokenSigner(),
+                    components.keys().tokenSigner(),
                     dependencies.objects(),
-                    dependencies.clock(),
+                    dependencies.time().clock(),
                     dependencies.random())),
             new ResourceDispatcherFactory.Connections(
-                new Proxy(new OutboundClient(components.outboundTls())),
+                new Proxy(new OutboundClient(components.keys().outboundTls())),
                 options.kubelets().addressTypes(),
                 request ->
                     DispatcherAdapters.connectionRefusal(components.authorization(), request)),
             this::quorumFailure,
-            dependencies.clock(),
+            dependencies.time().clock(),
             dependencies.random()));
   }
 
@@ -230,6 +248,30 @@ final class ServerStorage implements AutoCloseable {
     return store;
   }
 
+  /// The objects of a resource that are in memory; empty while the store is not open.
+  Optional<ResourceSnapshot> cached(ResourceDefinition resource) {
+    ObjectStore store = objectStore;
+    return store == null ? Optional.empty() : store.cached(resource);
+  }
+
+  /// How many objects each served resource has. Resources that show the same objects, such as the
+  /// two of Events, are counted once.
+  Map<GroupVersionResource, Integer> objectCounts() {
+    ObjectStore store = objectStore;
+    if (store == null || !store.isReady()) {
+      throw startupErrors.error();
+    }
+    Map<GroupVersionResource, Integer> counts = new LinkedHashMap<>();
+    Set<String> counted = new HashSet<>();
+    for (ServedResource served : dependencies.catalog().get().allServed()) {
+      ResourceDefinition resource = served.definition();
+      if (resource.isStored() && counted.add(resource.storagePath())) {
+        store.count(resource).ifPresent(count -> counts.put(resource.address(), count));
+      }
+    }
+    return counts;
+  }
+
   /// Answers the requests of joining nodes; returns empty for any other request.
   Optional<Response> answerJoinRequest(RawRequest request) {
     JoinHandler handler = joinHandler;
@@ -237,7 +279,7 @@ final class ServerStorage implements AutoCloseable {
       return handler.answer(request);
     }
     if (request.path().equals(JoinHandler.PATH)) {
-      throw notOpen();
+      throw startupErrors.error();
     }
     return Optional.empty();
   }
@@ -245,7 +287,7 @@ final class ServerStorage implements AutoCloseable {
   /// Answers requests to the paths for operators; returns empty for any other path.
   Optional<Response> answerOperatorRequest(RawRequest request) {
     if (operatorHandlers.isEmpty() && request.path().startsWith("/binnacle/")) {
-      throw notOpen();
+      throw startupErrors.error();
     }
     for (PathHandler handler : operatorHandlers) {
       Optional<Response> answer = handler.answer(request);
@@ -256,21 +298,24 @@ final class ServerStorage implements AutoCloseable {
     return Optional.empty();
   }
 
-  private static ApiException notOpen() {
-    return ApiErrors.unavailable(
-        "the server is starting: the store is not open yet", RETRY_SECONDS);
-  }
-
   /// The health checks under this server's own names.
-  List<HealthCheck> checks() {
-    List<HealthCheck> checks = new ArrayList<>(health.all());
+  List<HealthCheck> ownChecks() {
+    List<HealthCheck> checks = new ArrayList<>(health.ownChecks());
     checks.add(new HealthCheck("watch-cache", HealthEndpoint.ALL_BUT_LIVEZ, this::cacheFailure));
     return checks;
   }
 
   /// The health checks under the names that kube-apiserver has for etcd and informers.
   List<HealthCheck> etcdChecks() {
-    List<HealthCheck> checks = new ArrayList<>(health.etcd());
+    List<HealthCheck> checks = new ArrayList<>(health.etcdChecks());
+    if (dependencies.encryption().get().usesKeyServices()
+        || dependencies.options().encryption().automaticReload()) {
+      checks.add(
+          new HealthCheck(
+              "kms-providers",
+              HealthEndpoint.ALL,
+              () -> dependencies.encryption().get().keyServiceProblem()));
+    }
     checks.add(new HealthCheck("informer-sync", Set.of(HealthEndpoint.READYZ), this::cacheFailure));
     return checks;
   }
@@ -295,7 +340,7 @@ final class ServerStorage implements AutoCloseable {
     if (current == null) {
       throw new IllegalStateException("the store is not open");
     }
-    return retryWhileUnavailable(() -> current.start(dependencies.options().maintenance()));
+    return retryWhileUnavailable(() -> current.start());
   }
 
   /// The size of keys and values in bytes; 0 while it is unknown.
@@ -308,8 +353,8 @@ final class ServerStorage implements AutoCloseable {
   }
 
   /// Whether this server is the leader, which runs the controllers. For a moment two servers may
-  /// take themselves for the leader. That is harmless: their writes are conditional, and only one
-  /// of them has a quorum.
+  /// both consider themselves the leader. That is harmless: their writes are conditional, and only
+  /// one of them has a quorum.
   boolean isLeader() {
     return storage
         .membership()
@@ -330,17 +375,9 @@ final class ServerStorage implements AutoCloseable {
   ServerIdentity identity() {
     String version = ServerStorage.class.getPackage().getImplementationVersion();
     return new ServerIdentity(
-        storage.membership().map(Membership::self).orElseGet(ServerStorage::hostName),
+        storage.membership().map(Membership::self).orElseGet(ServerNames::hostName),
         version == null ? "unpackaged" : version,
         dependencies.options().storage().name());
-  }
-
-  private static String hostName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException unknown) {
-      return "localhost";
-    }
   }
 
   @FunctionalInterface

@@ -2,11 +2,14 @@ package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.client.LoopbackClient;
+import io.binnacle.kernel.file.FileWatcher;
+import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.spi.Checkable;
@@ -17,8 +20,8 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 
-/// Finds the errors that a server would fail to start with, for `config check`: creates extensions
-/// without starting them, reads files without writing any, and does not listen.
+/// Checks for the command `config check` whether a server could start with its options: creates the
+/// extensions without starting them, reads files without writing any, and does not listen.
 public final class StartCheck {
   private StartCheck() {}
 
@@ -31,20 +34,24 @@ public final class StartCheck {
       Pki.check(options.dataDirectory().resolve("pki"));
       FrontProxyTls.check(options.dataDirectory().resolve("pki"));
     }
+    ServerCertificates.check(options.certificates());
     options.kubelets().check();
     try (Metrics metrics = new Metrics();
-        CachedObjectReader objects = new CachedObjectReader(ResourceCatalog::builtIn)) {
+        CachedObjectReader objects =
+            new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system())) {
       Extensions extensions =
           new Extensions(
               options,
               plugins,
-              Clock.systemUTC(),
+              ServerEnvironment.ofProcess(),
               new SecureRandom(),
               metrics,
               new LoopbackClient(objects),
+              new FileWatcher(metrics.meters("file")),
               (reason, cause) -> {});
       extensions.setTokenTrust(
-          new TokenTrust(options.tokens().issuers(), options.tokens().audiences(), List.of()));
+          () ->
+              new TokenTrust(options.tokens().issuers(), options.tokens().audiences(), List.of()));
       options
           .peers()
           .ifPresent(settings -> extensions.setPeers(new UnstartedPeerNetwork(settings)));
@@ -52,7 +59,23 @@ public final class StartCheck {
       createAndCheck(extensions, ExtensionPoint.STORAGE, List.of(options.storage()));
       createAndCheck(extensions, ExtensionPoint.AUTHENTICATION, options.authenticators());
       createAndCheck(extensions, ExtensionPoint.AUTHORIZATION, options.authorizers());
+      if (options.authorizationFile().isPresent()) {
+        var _ =
+            new ConfiguredAuthorizers(
+                    options.authorizationFile().get(),
+                    options.authorizers(),
+                    choice -> createAndCheck(extensions, ExtensionPoint.AUTHORIZATION, choice),
+                    new AuthorizationMetrics(metrics.kubernetesMeters(), Clock.systemUTC(), ""))
+                .load();
+      }
       createAndCheck(extensions, ExtensionPoint.ADMISSION, options.admission());
+      createAndCheck(
+          extensions,
+          ExtensionPoint.ENCRYPTION,
+          options.encryption().keyProvider().stream().toList());
+      if (options.encryption().configurationFile().isPresent()) {
+        ConfiguredEncryption.check(options.encryption().configurationFile().get());
+      }
     }
   }
 
@@ -60,9 +83,16 @@ public final class StartCheck {
       Extensions extensions, ExtensionPoint<?> point, List<ExtensionChoice> choices)
       throws SpiException {
     for (ExtensionChoice choice : choices) {
-      if (extensions.create(point, choice) instanceof Checkable checkable) {
-        checkable.check();
-      }
+      var _ = createAndCheck(extensions, point, choice);
     }
+  }
+
+  private static <T> T createAndCheck(
+      Extensions extensions, ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
+    T extension = extensions.create(point, choice);
+    if (extension instanceof Checkable checkable) {
+      checkable.check();
+    }
+    return extension;
   }
 }

@@ -17,7 +17,7 @@ public final class StartException extends SpiException {
     super(kind, "START", message, cause);
   }
 
-  /// A failure with the kind and message of its cause.
+  /// Returns an exception with the kind and message of its cause.
   public static StartException of(SpiException cause) {
     return new StartException(cause.kind(), String.valueOf(cause.getMessage()), cause);
   }

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// Allows everybody to read the health checks and `/version` while the server starts: the RBAC
-/// objects that allow it cannot be read before the store is open, and probes must not fail for that
-/// reason. Thread-safe.
+/// Allows everybody to read `/readyz`, `/livez`, `/healthz` and `/version` while the server starts:
+/// the RBAC objects that allow it cannot be read before the store is open, and probes must not fail
+/// for that reason. Thread-safe.
 final class StartupHealthAuthorizer implements Authorizer {
-  private static final Set<String> ENDPOINTS = Set.of("healthz", "livez", "readyz", "version");
+  /// The paths of the ClusterRole `system:public-info-viewer`. The path of a single check, such as
+  /// `/readyz/storage`, is not among them, since its response contains the reason of a failure.
+  private static final Set<String> PATHS =
+      Set.of("/healthz", "/livez", "/readyz", "/version", "/version/");
 
   private final BooleanSupplier started;
 
@@ -23,23 +26,18 @@ final class StartupHealthAuthorizer implements Authorizer {
 
   @Override
   public Decision authorize(AccessRequest request) {
-    boolean health =
+    boolean isPublicPath =
         request instanceof AccessRequest.PathAccess path
             && path.verb().equals("get")
-            && ENDPOINTS.contains(firstSegment(path.path()));
-    return health && !started.getAsBoolean()
+            && PATHS.contains(path.path());
+    return isPublicPath && !started.getAsBoolean()
         ? new Decision.Allow("the server is starting")
         : new Decision.NoOpinion("");
-  }
-
-  private static String firstSegment(String path) {
-    int slash = path.indexOf('/', 1);
-    return path.substring(1, slash < 0 ? path.length() : slash);
   }
 
   /// Reports no rules: the permission lasts only while the server starts.
   @Override
   public RuleSet rulesFor(UserInfo user, String namespace) {
-    return new RuleSet(List.of(), List.of(), true, "");
+    return new RuleSet(List.of(), List.of(), /* complete= */ true, "");
   }
 }

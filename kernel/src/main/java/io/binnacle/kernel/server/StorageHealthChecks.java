@@ -25,14 +25,15 @@ final class StorageHealthChecks {
     this.open = open;
   }
 
-  List<HealthCheck> all() {
+  /// The checks under this server's own names.
+  List<HealthCheck> ownChecks() {
     return List.of(
         new HealthCheck("storage", HealthEndpoint.ALL_BUT_LIVEZ, this::storageFailure),
         new HealthCheck("quorum", HealthEndpoint.ALL_BUT_LIVEZ, this::quorumFailure));
   }
 
   /// The same checks under the names that kube-apiserver has for etcd.
-  List<HealthCheck> etcd() {
+  List<HealthCheck> etcdChecks() {
     return List.of(
         new HealthCheck("etcd", HealthEndpoint.ALL_BUT_LIVEZ, this::storageFailure),
         new HealthCheck("etcd", Set.of(HealthEndpoint.LIVEZ), this::localFailure),

@@ -1,8 +1,14 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.encryption.EncryptedBackend;
+import io.binnacle.kernel.encryption.Encryption;
+import io.binnacle.kernel.encryption.Reencryption;
 import io.binnacle.kernel.maintenance.BackupSchedule;
-import io.binnacle.kernel.maintenance.LeaderChanges;
+import io.binnacle.kernel.maintenance.HistoryPurge;
+import io.binnacle.kernel.maintenance.LeaderChangeCounter;
 import io.binnacle.kernel.maintenance.MaintenanceOptions;
+import io.binnacle.kernel.maintenance.QuotaBackend;
+import io.binnacle.kernel.maintenance.ReencryptionHandler;
 import io.binnacle.kernel.maintenance.ScheduledBackups;
 import io.binnacle.kernel.maintenance.ServerIdentity;
 import io.binnacle.kernel.maintenance.StorageQuota;
@@ -15,6 +21,7 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Runs the maintenance of the store: its quota, scheduled backups and metrics. Confined to the
@@ -22,42 +29,67 @@ import java.util.random.RandomGenerator;
 final class StoreMaintenance {
 
   private final StorageBackend storage;
+  private final MaintenanceOptions options;
+  private final StorageQuota quota;
   private final Clock clock;
   private final Metrics metrics;
+  private final HistoryPurge historyPurge;
   private final StoreBackup backup;
   private final ServerIdentity identity;
-  private final Optional<LeaderChanges> leaderChanges;
+  private final Optional<LeaderChangeCounter> leaderChanges;
 
   StoreMaintenance(
       StorageBackend storage,
+      MaintenanceOptions options,
       ServerIdentity identity,
       Clock clock,
       RandomGenerator random,
       Metrics metrics) {
     this.storage = storage;
+    this.options = options;
+    this.quota = new StorageQuota(storage, options.quota());
     this.clock = clock;
     this.metrics = metrics;
     this.identity = identity;
+    this.historyPurge = new HistoryPurge(storage, identity.node());
     this.backup = new StoreBackup(storage, identity, clock, random);
-    StoreMetrics.register(storage, metrics.meters("storage"), System::nanoTime);
-    this.leaderChanges = storage.membership().map(members -> new LeaderChanges(members::leader));
-    leaderChanges.ifPresent(
-        changes -> metrics.registerLeaderMetrics(() -> storage.health().leader(), changes::count));
+    StoreMetrics.register(
+        storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);
+    this.leaderChanges =
+        storage.membership().map(members -> new LeaderChangeCounter(members::leader));
+    metrics.registerLeaderMetrics(
+        () -> storage.health().leader(),
+        () -> leaderChanges.map(LeaderChangeCounter::count).orElse(0L));
+  }
+
+  /// Returns the store for API objects, which encrypts them and refuses writes beyond the storage
+  /// quota.
+  ///
+  /// @param encryption returns the current encryption
+  StorageBackend storageForObjects(Supplier<Encryption> encryption) {
+    return new QuotaBackend(new EncryptedBackend(storage, encryption), quota, System::nanoTime);
   }
 
   /// Returns the handler of the paths for operators, such as backups.
   PathHandler requestHandler() {
-    return new StoreMaintenanceHandler(storage, backup, identity);
+    return new StoreMaintenanceHandler(storage, quota, backup, identity);
+  }
+
+  /// Returns the handler that encrypts stored objects again.
+  ///
+  /// @param encryption returns the current encryption
+  PathHandler reencryptionHandler(Supplier<Encryption> encryption) {
+    return new ReencryptionHandler(new Reencryption(storage.store(), encryption), historyPurge);
   }
 
   /// Starts the background tasks; closing the result ends them.
   ///
   /// @throws StorageException when the store does not support quotas
-  AutoCloseable start(MaintenanceOptions options) throws StorageException {
+  AutoCloseable start() throws StorageException {
     BackgroundTasks tasks = new BackgroundTasks();
-    StorageQuota quota = new StorageQuota(storage, options.quotaBytes());
     quota.applyAndCheck();
     tasks.start("storage-quota", quota::run);
+    tasks.start("history-purge", historyPurge::run);
     leaderChanges.ifPresent(changes -> tasks.start("leader-changes", changes::run));
     options
         .backups()

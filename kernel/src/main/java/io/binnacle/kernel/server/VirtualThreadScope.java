@@ -1,16 +1,19 @@
 package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.namespace.TaskScope;
+import io.binnacle.kernel.time.ServerTime;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// Runs each task on a virtual thread. Thread-safe.
-public final class VirtualThreadScope implements TaskScope {
+///
+/// @param time the server's time, which counts the running tasks as work
+public record VirtualThreadScope(ServerTime time) implements TaskScope {
   @Override
   public void run(Work work) throws InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
-        work.run(threads::execute);
+        work.run(task -> threads.execute(time.asWork(task)));
       } catch (InterruptedException ended) {
         threads.shutdownNow();
         throw ended;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.strategy;
 
 /// Looks up whether an IP address or a node port is already allocated. It allocates nothing: an
-/// allocation is written in the same commit as its Service. If another Service has got the address
-/// or port meanwhile, that commit fails and is retried. Thread-safe.
+/// allocation is written in the same commit as its Service. If another Service got the address or
+/// port first, that commit fails and the write is retried. Thread-safe.
 @FunctionalInterface
 public interface AllocationLookup {
 

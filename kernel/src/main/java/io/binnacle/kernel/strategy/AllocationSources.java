@@ -3,8 +3,7 @@ package io.binnacle.kernel.strategy;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The ranges, existing allocations and random numbers from which IP addresses and node ports for
-/// Services are chosen.
+/// The data from which free IP addresses and node ports for Services are chosen.
 ///
 /// @param families the IP families of `--service-cluster-ip-range`, the default one first
 /// @param ranges the ranges of addresses

@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /// The strategies of the built-in resources, by `resource.group`. Immutable and thread-safe.
 public final class BuiltInStrategies {
-  /// Makes the strategy of each resource that needs more than its traits.
+  /// Creates the strategies of the resources that need more than their traits.
   private final Map<String, Function<KindTraits, Strategy>> factories;
 
   /// @param addressRules validates the addresses of a Service; the second argument is the stored

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// What strategies look up outside the object that is written.
+/// Looks up what strategies need to know besides the object that is written.
 ///
 /// @param allocations the ranges and existing allocations of IP addresses and node ports for
 ///   Services

@@ -13,7 +13,7 @@ record DaemonSetStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public Optional<String> conversionError(ObjectValue object) {
-    return object.text(TEMPLATE_GENERATION).flatMap(GoInteger::fault);
+    return object.text(TEMPLATE_GENERATION).flatMap(GoInteger::error);
   }
 
   @Override
@@ -35,9 +35,9 @@ record DaemonSetStrategy(KindTraits traits) implements Strategy {
     long count = templateGeneration(old).orElse(1L);
     boolean same =
         KindTraits.semanticDeepEqual(object.at("spec", "template"), old.at("spec", "template"));
-    ObjectValue counted =
+    ObjectValue updated =
         object.withAt(Value.of(Long.toString(same ? count : count + 1)), TEMPLATE_GENERATION);
-    return traits.raiseGeneration(traits.keepStatus(counted, old), old);
+    return traits.raiseGeneration(traits.keepStatus(updated, old), old);
   }
 
   @Override
@@ -51,9 +51,13 @@ record DaemonSetStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue withoutVersionSpecificMetadata(ObjectValue object) {
-    ObjectValue bare = object.withoutAt(TEMPLATE_GENERATION);
-    boolean empty = bare.object("metadata", "annotations").filter(ObjectValue::isEmpty).isPresent();
-    return empty ? bare.withoutAt("metadata", "annotations") : bare;
+    ObjectValue withoutGeneration = object.withoutAt(TEMPLATE_GENERATION);
+    boolean empty =
+        withoutGeneration
+            .object("metadata", "annotations")
+            .filter(ObjectValue::isEmpty)
+            .isPresent();
+    return empty ? withoutGeneration.withoutAt("metadata", "annotations") : withoutGeneration;
   }
 
   private static Optional<Long> templateGeneration(ObjectValue daemonSet) {

@@ -111,8 +111,8 @@ public final class DisabledFields {
       return object.without(name);
     }
     Value inner = without(object.get(name).orElse(NullValue.NULL), rest);
-    boolean emptied = path.getFirst().endsWith("?") && inner.equals(ObjectValue.empty());
-    return emptied ? object.without(name) : object.with(name, inner);
+    boolean becomesEmpty = path.getFirst().endsWith("?") && inner.equals(ObjectValue.empty());
+    return becomesEmpty ? object.without(name) : object.with(name, inner);
   }
 
   private static ObjectValue withoutInMembers(ObjectValue object, List<String> rest) {

@@ -26,31 +26,31 @@ record EndpointSliceStrategy(KindTraits traits) implements Strategy {
     if (KindTraits.semanticDeepEqual(object.get("endpoints"), old.get("endpoints"))) {
       return slice;
     }
-    Set<String> known = new HashSet<>();
+    Set<String> storedNodes = new HashSet<>();
     for (Value value : old.items("endpoints")) {
-      topologyNode(value).filter(name -> !name.isEmpty()).ifPresent(known::add);
+      topologyNode(value).filter(name -> !name.isEmpty()).ifPresent(storedNodes::add);
     }
-    return withoutTopology(slice, known);
+    return withoutTopology(slice, storedNodes);
   }
 
-  private static ObjectValue withoutTopology(ObjectValue slice, Set<String> knownNodes) {
+  private static ObjectValue withoutTopology(ObjectValue slice, Set<String> storedNodes) {
     List<Value> endpoints = slice.items("endpoints");
     return endpoints.isEmpty()
         ? slice
         : slice.with(
             "endpoints",
             new ListValue(
-                endpoints.stream().map(value -> withoutTopology(value, knownNodes)).toList()));
+                endpoints.stream().map(value -> withoutTopology(value, storedNodes)).toList()));
   }
 
-  private static Value withoutTopology(Value value, Set<String> knownNodes) {
+  private static Value withoutTopology(Value value, Set<String> storedNodes) {
     if (!(value instanceof ObjectValue endpoint) || !endpoint.has(TOPOLOGY)) {
       return value;
     }
     Optional<String> node =
-        topologyNode(endpoint).filter(name -> !endpoint.has(NODE) && knownNodes.contains(name));
-    ObjectValue bare = endpoint.without(TOPOLOGY);
-    return node.isPresent() ? bare.with(NODE, Value.of(node.get())) : bare;
+        topologyNode(endpoint).filter(name -> !endpoint.has(NODE) && storedNodes.contains(name));
+    ObjectValue withoutTopology = endpoint.without(TOPOLOGY);
+    return node.isPresent() ? withoutTopology.with(NODE, Value.of(node.get())) : withoutTopology;
   }
 
   private static Optional<String> topologyNode(Value endpoint) {

@@ -36,9 +36,10 @@ record JobStrategy(KindTraits traits) implements Strategy {
 
   /// Whether the Job got the labels of its template by default. In Go both then share one map, so
   /// that labels added to the template are added to the Job as well.
-  private static boolean sharesLabels(ObjectValue sent) {
-    return !templateLabels(sent).isEmpty()
-        && sent.at("metadata", "labels")
+  private static boolean sharesLabels(ObjectValue submitted) {
+    return !templateLabels(submitted).isEmpty()
+        && submitted
+            .at("metadata", "labels")
             .filter(l -> l instanceof ObjectValue own && !own.isEmpty())
             .isEmpty();
   }

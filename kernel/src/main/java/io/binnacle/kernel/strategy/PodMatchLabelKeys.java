@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Merges `matchLabelKeys` and `mismatchLabelKeys` of a new pod into the label selectors beside
-/// them, with the pod's own values of those labels. Pure.
+/// Merges `matchLabelKeys` and `mismatchLabelKeys` of a new pod into the label selectors next to
+/// them: each key becomes a requirement with the pod's own value of that label. Pure.
 final class PodMatchLabelKeys {
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.strategy;
 
+import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -17,24 +18,6 @@ import java.util.Set;
 /// (`pkg/apis/core/helper/qos`).
 public final class QualityOfService {
   private static final List<String> COUNTED_RESOURCES = List.of("cpu", "memory");
-  private static final Map<String, BigDecimal> SUFFIXES =
-      Map.ofEntries(
-          Map.entry("n", new BigDecimal("1e-9")),
-          Map.entry("u", new BigDecimal("1e-6")),
-          Map.entry("m", new BigDecimal("1e-3")),
-          Map.entry("", BigDecimal.ONE),
-          Map.entry("k", new BigDecimal("1e3")),
-          Map.entry("M", new BigDecimal("1e6")),
-          Map.entry("G", new BigDecimal("1e9")),
-          Map.entry("T", new BigDecimal("1e12")),
-          Map.entry("P", new BigDecimal("1e15")),
-          Map.entry("E", new BigDecimal("1e18")),
-          Map.entry("Ki", BigDecimal.valueOf(1L << 10)),
-          Map.entry("Mi", BigDecimal.valueOf(1L << 20)),
-          Map.entry("Gi", BigDecimal.valueOf(1L << 30)),
-          Map.entry("Ti", BigDecimal.valueOf(1L << 40)),
-          Map.entry("Pi", BigDecimal.valueOf(1L << 50)),
-          Map.entry("Ei", BigDecimal.valueOf(1L << 60)));
 
   private QualityOfService() {}
 
@@ -84,28 +67,13 @@ public final class QualityOfService {
     return found;
   }
 
+  /// Returns the amount of a quantity; zero for an invalid one, which validation refuses elsewhere.
   private static BigDecimal amount(Value value) {
     return switch (value) {
-      case TextValue text -> parse(text.text());
+      case TextValue text ->
+          Quantity.parse(text.text()).map(Quantity::amount).orElse(BigDecimal.ZERO);
       case NumberValue number -> BigDecimal.valueOf(number.asDouble());
       default -> BigDecimal.ZERO;
     };
-  }
-
-  /// Returns the amount of a quantity; zero for an invalid quantity, which validation refuses
-  /// elsewhere.
-  private static BigDecimal parse(String quantity) {
-    int end = quantity.length();
-    while (end > 0 && Character.isLetter(quantity.charAt(end - 1))) {
-      end--;
-    }
-    BigDecimal factor = SUFFIXES.get(quantity.substring(end));
-    try {
-      return factor == null
-          ? BigDecimal.ZERO
-          : new BigDecimal(quantity.substring(0, end)).multiply(factor);
-    } catch (NumberFormatException malformed) {
-      return BigDecimal.ZERO;
-    }
   }
 }

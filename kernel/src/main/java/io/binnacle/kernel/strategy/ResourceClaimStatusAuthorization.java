@@ -27,28 +27,28 @@ final class ResourceClaimStatusAuthorization {
 
   private ResourceClaimStatusAuthorization() {}
 
-  static List<FieldError> faults(ObjectValue claim, ObjectValue old, WriteContext context) {
-    List<FieldError> faults = new ArrayList<>();
+  static List<FieldError> errors(ObjectValue claim, ObjectValue old, WriteContext context) {
+    List<FieldError> errors = new ArrayList<>();
     if (hasChanged(claim, old, "allocation") || hasChanged(claim, old, "reservedFor")) {
       context
           .lookups()
           .denialReason()
           .apply(access(context, context.verb(), "binding", WHOLE_CLUSTER, ANY_NAME))
           .map(
-              why ->
+              reason ->
                   FieldError.forbidden(
                       "status.allocation",
                       "changing status.allocation or status.reservedFor requires"
                           + " resource=\"resourceclaims/binding\", verb=\""
                           + context.verb()
                           + "\" permission: "
-                          + why))
-          .ifPresent(faults::add);
+                          + reason))
+          .ifPresent(errors::add);
     }
     if (claim.at("status", "allocation").isPresent()) {
-      checkDrivers(claim, old, context, faults);
+      checkDrivers(claim, old, context, errors);
     }
-    return faults;
+    return errors;
   }
 
   private static boolean hasChanged(ObjectValue claim, ObjectValue old, String member) {
@@ -56,7 +56,7 @@ final class ResourceClaimStatusAuthorization {
   }
 
   private static void checkDrivers(
-      ObjectValue claim, ObjectValue old, WriteContext context, List<FieldError> faults) {
+      ObjectValue claim, ObjectValue old, WriteContext context, List<FieldError> errors) {
     List<String> verbs = new ArrayList<>();
     if (runsOnAllocatedNode(context.user(), claim)) {
       verbs.add("associated-node:" + context.verb());
@@ -72,7 +72,7 @@ final class ResourceClaimStatusAuthorization {
             .ifPresent(refusals::add);
       }
       if (refusals.size() == verbs.size()) {
-        faults.add(
+        errors.add(
             FieldError.forbidden(
                 "status.devices",
                 "changing status.devices requires resource=\"resourceclaims/driver\", verb=\"["
@@ -93,15 +93,15 @@ final class ResourceClaimStatusAuthorization {
   private static Set<String> changedDrivers(ObjectValue claim, ObjectValue old) {
     Map<List<String>, ObjectValue> before = new HashMap<>();
     for (Value device : old.items("status", "devices")) {
-      if (device instanceof ObjectValue known) {
-        before.put(identity(known), known);
+      if (device instanceof ObjectValue oldDevice) {
+        before.put(identity(oldDevice), oldDevice);
       }
     }
     TreeSet<String> drivers = new TreeSet<>();
     for (Value device : claim.items("status", "devices")) {
       if (device instanceof ObjectValue after) {
-        Optional<ObjectValue> known = Optional.ofNullable(before.remove(identity(after)));
-        if (!known.equals(Optional.of(after))) {
+        Optional<ObjectValue> oldDevice = Optional.ofNullable(before.remove(identity(after)));
+        if (!oldDevice.equals(Optional.of(after))) {
           drivers.add(after.text("driver").orElse(""));
         }
       }

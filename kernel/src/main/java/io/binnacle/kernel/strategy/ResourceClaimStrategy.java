@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The strategy for ResourceClaims and ResourceClaimTemplates. Admin access includes devices that
-/// others use, so it is allowed only in namespaces with the label for it (KEP-5018).
+/// The strategy for ResourceClaims and ResourceClaimTemplates. Admin access gives access even to
+/// devices that are in use, so only namespaces with a certain label allow it (KEP-5018).
 ///
 /// @param requestsPath the path of the requests for devices
 record ResourceClaimStrategy(KindTraits traits, List<String> requestsPath) implements Strategy {
@@ -32,17 +32,17 @@ record ResourceClaimStrategy(KindTraits traits, List<String> requestsPath) imple
   @Override
   public List<FieldError> validateStatus(
       ObjectValue object, ObjectValue old, WriteContext context) {
-    List<FieldError> faults = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (indexOfFirstFlagged(allocationResults(old), List.of("adminAccess")).isEmpty()) {
-      faults.addAll(
+      errors.addAll(
           adminAccessErrors(
               allocationResults(object),
               List.of("adminAccess"),
               "status.allocation.devices.results",
               context));
     }
-    faults.addAll(ResourceClaimStatusAuthorization.faults(object, old, context));
-    return faults;
+    errors.addAll(ResourceClaimStatusAuthorization.errors(object, old, context));
+    return errors;
   }
 
   private static List<Value> allocationResults(ObjectValue claim) {

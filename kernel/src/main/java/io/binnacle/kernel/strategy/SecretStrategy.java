@@ -31,7 +31,7 @@ record SecretStrategy(KindTraits traits) implements Strategy {
     if (object.text("type").filter(TLS::equals).isEmpty()) {
       return List.of();
     }
-    return KeyPairCheck.fault(bytes(object, "tls.crt"), bytes(object, "tls.key")).stream().toList();
+    return KeyPairCheck.error(bytes(object, "tls.crt"), bytes(object, "tls.key")).stream().toList();
   }
 
   private static byte[] bytes(ObjectValue secret, String key) {

@@ -15,17 +15,18 @@ public final class ServiceAllocations {
 
   private ServiceAllocations() {}
 
-  /// The labels of an IPAddress that was made for a Service.
+  /// The labels of an IPAddress that was created for a Service.
   public static ObjectValue ipAddressLabels(String address) {
     IpFamily family = address.indexOf(':') < 0 ? IpFamily.IPV4 : IpFamily.IPV6;
     return ObjectValue.builder().put(FAMILY, family.toString()).put(MANAGED_BY, MANAGER).build();
   }
 
-  /// Whether an IPAddress was made for a Service, rather than by a user.
+  /// Whether an IPAddress was created for a Service, rather than by a user.
   public static boolean isManaged(ObjectValue ipAddress) {
     return ipAddress.text("metadata", "labels", MANAGED_BY).equals(Optional.of(MANAGER));
   }
 
+  /// Returns the IP addresses and node ports of a Service.
   public static Set<Allocation> of(ObjectValue service) {
     Set<Allocation> allocations = new LinkedHashSet<>();
     if (!Services.isExternalName(service)) {

@@ -95,15 +95,15 @@ final class ServiceAllocator {
     return familyAdded && !Services.isHeadless(old.get()) ? 1 : families.size();
   }
 
-  private void chooseRequestedAddress(String written, List<String> all) {
-    Optional<IpAddress> address = IpAddress.parse(written);
+  private void chooseRequestedAddress(String requested, List<String> addresses) {
+    Optional<IpAddress> address = IpAddress.parse(requested);
     if (address.isEmpty()) {
       // Validation refuses the address later, with upstream's message.
       return;
     }
     String reason;
     if (!isInRange(address.get())) {
-      reason = outOfRangeMessage(written);
+      reason = outOfRangeMessage(requested);
     } else if (dryRun || chooseRequested(Allocation.address(address.get().toString()))) {
       // Upstream's dry run does not check whether the address is taken.
       return;
@@ -116,8 +116,8 @@ final class ServiceAllocator {
         List.of(
             FieldError.invalid(
                 "spec.clusterIPs",
-                Services.goList(all),
-                "failed to allocate IP " + written + ": " + reason)));
+                Services.goList(addresses),
+                "failed to allocate IP " + requested + ": " + reason)));
   }
 
   /// Looks into the watch cache first, then into the store: a ServiceCIDR that became ready through
@@ -157,13 +157,13 @@ final class ServiceAllocator {
   /// costs little as long as another has free addresses.
   private Optional<String> freeAddress(List<ServiceIpRange> ready) {
     if (dryRun) {
-      // A dry run answers with the network's own address, as upstream. No Service can get it.
+      // As upstream, a dry run returns the network address, which no Service can get.
       return ready.stream().findFirst().map(range -> range.network().networkAddress().toString());
     }
     return Stream.concat(
             ready.stream().flatMap(range -> range.randomAddresses(random).limit(RANDOM_TRIES)),
             ready.stream().flatMap(range -> range.allAddresses(random)))
-        .filter(address -> choose(Allocation.address(address)))
+        .filter(address -> tryChoose(Allocation.address(address)))
         .findFirst();
   }
 
@@ -195,13 +195,13 @@ final class ServiceAllocator {
   /// them.
   private long nodePortOfNewService(ObjectValue port, String path, Map<Long, Long> chosenByPort) {
     long ownRequest = nodePort(port);
-    Long known = chosenByPort.get(portNumber(port));
-    if (known != null) {
-      if (ownRequest != 0 && ownRequest != known) {
+    Long shared = chosenByPort.get(portNumber(port));
+    if (shared != null) {
+      if (ownRequest != 0 && ownRequest != shared) {
         chooseRequestedNodePort(ownRequest, path);
         return ownRequest;
       }
-      return known;
+      return shared;
     }
     long requested = requestedNodePort(portNumber(port));
     if (requested != 0) {
@@ -268,7 +268,7 @@ final class ServiceAllocator {
     int start = random.nextInt(span);
     for (int i = 0; i < span; i++) {
       long candidate = FIRST_NODE_PORT + (long) (start + i) % span;
-      if (choose(Allocation.nodePort(candidate))) {
+      if (tryChoose(Allocation.nodePort(candidate))) {
         return candidate;
       }
     }
@@ -288,8 +288,8 @@ final class ServiceAllocator {
   }
 
   /// Chooses an address or port if the watch cache knows it to be free, and returns whether it did.
-  /// If another Service has got it meanwhile, the commit fails and the write is retried.
-  private boolean choose(Allocation allocation) {
+  /// If another Service got it first, the commit fails and the write is retried.
+  private boolean tryChoose(Allocation allocation) {
     return !stored.contains(allocation)
         && !existing.isAllocated(allocation, Freshness.CACHED)
         && chosen.add(allocation);

@@ -35,7 +35,7 @@ final class ServiceIpFamilies {
 
   ObjectValue withIpFamilyFields(String name, ObjectValue submitted, Optional<ObjectValue> old) {
     if (Services.isExternalName(submitted)
-        || old.filter(o -> sameDualPreference(submitted, o)).isPresent()) {
+        || old.filter(o -> keepsPreferDualStack(submitted, o)).isPresent()) {
       return submitted;
     }
     ObjectValue service = submitted;
@@ -43,22 +43,22 @@ final class ServiceIpFamilies {
       String inferred =
           old.map(ServiceIpFamilies::policy)
               .filter(before -> !before.isEmpty())
-              .orElse(headlessWithoutSelector(service) ? REQUIRE_DUAL : SINGLE);
+              .orElse(isHeadlessWithoutSelector(service) ? REQUIRE_DUAL : SINGLE);
       service = service.withAt(Value.of(inferred), "spec", "ipFamilyPolicy");
     }
     refuseIfAny(name, addressRules.apply(service, old.orElse(ObjectValue.empty())));
-    List<FieldError> faults = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (old.isPresent()) {
-      service = releaseSecondary(service, old.get(), faults);
+      service = releaseSecondary(service, old.get(), errors);
     }
     if (policy(service).equals(SINGLE)) {
-      requireSingle(Services.clusterIps(service), "cluster IPs", service, faults);
-      requireSingle(Services.families(service), "IP families", service, faults);
+      requireSingle(Services.clusterIps(service), "cluster IPs", service, errors);
+      requireSingle(Services.families(service), "IP families", service, errors);
     }
-    service = withFamiliesOfAddresses(service, faults);
-    refuseIfAny(name, faults);
-    if (headlessWithoutSelector(service)) {
-      return withMissingFamilies(service, true);
+    service = withFamiliesOfAddresses(service, errors);
+    refuseIfAny(name, errors);
+    if (isHeadlessWithoutSelector(service)) {
+      return withMissingFamilies(service, /* isSecondPossible= */ true);
     }
     refuseIfAny(name, unavailableFamilyErrors(service));
     return withMissingFamilies(service, clusterFamilies.size() == 2);
@@ -66,7 +66,7 @@ final class ServiceIpFamilies {
 
   /// Whether an update keeps the policy PreferDualStack, the type, the addresses and the families.
   /// Then nothing needs to be set.
-  private static boolean sameDualPreference(ObjectValue service, ObjectValue old) {
+  private static boolean keepsPreferDualStack(ObjectValue service, ObjectValue old) {
     return policy(service).equals(PREFER_DUAL)
         && (policy(old).isEmpty() || policy(old).equals(PREFER_DUAL))
         && Services.type(service).equals(Services.type(old))
@@ -77,7 +77,7 @@ final class ServiceIpFamilies {
   /// Removes the second address and family when the policy changes to SingleStack. With another
   /// policy it is an error to remove them.
   private static ObjectValue releaseSecondary(
-      ObjectValue submitted, ObjectValue old, List<FieldError> faults) {
+      ObjectValue submitted, ObjectValue old, List<FieldError> errors) {
     ObjectValue service = submitted;
     boolean single = policy(service).equals(SINGLE);
     for (String member : List.of("clusterIPs", "ipFamilies")) {
@@ -86,7 +86,7 @@ final class ServiceIpFamilies {
       if (single && now.equals(before) && now.size() > 1) {
         service = service.withAt(ListValue.of(Value.of(now.getFirst())), "spec", member);
       } else if (!single && !now.isEmpty() && now.size() < before.size()) {
-        faults.add(
+        errors.add(
             FieldError.invalid(
                 POLICY,
                 FieldError.quote(policy(service)),
@@ -98,9 +98,9 @@ final class ServiceIpFamilies {
   }
 
   private static void requireSingle(
-      List<String> values, String what, ObjectValue service, List<FieldError> faults) {
+      List<String> values, String what, ObjectValue service, List<FieldError> errors) {
     if (values.size() == 2) {
-      faults.add(
+      errors.add(
           FieldError.invalid(
               POLICY,
               FieldError.quote(policy(service)),
@@ -111,7 +111,7 @@ final class ServiceIpFamilies {
   }
 
   /// Adds the families of addresses for which no family is given.
-  private ObjectValue withFamiliesOfAddresses(ObjectValue service, List<FieldError> faults) {
+  private ObjectValue withFamiliesOfAddresses(ObjectValue service, List<FieldError> errors) {
     List<String> addresses = Services.clusterIps(service);
     List<String> families = new ArrayList<>(Services.families(service));
     int familyCount = families.size();
@@ -120,7 +120,7 @@ final class ServiceIpFamilies {
       if (clusterFamilies.contains(family)) {
         families.add(family.toString());
       } else {
-        faults.add(
+        errors.add(
             FieldError.invalid(
                 "spec.clusterIPs[" + i + "]",
                 Services.goList(addresses),
@@ -132,20 +132,20 @@ final class ServiceIpFamilies {
 
   /// Whether the Service is headless without a selector: it may then have families that the cluster
   /// does not have.
-  private static boolean headlessWithoutSelector(ObjectValue service) {
+  private static boolean isHeadlessWithoutSelector(ObjectValue service) {
     return Services.isHeadless(service)
         && service.object("spec", "selector").filter(s -> !s.isEmpty()).isEmpty();
   }
 
-  /// @param secondPossible whether a second family is possible; a Service gets it unless its policy
-  ///   is SingleStack
-  private ObjectValue withMissingFamilies(ObjectValue service, boolean secondPossible) {
+  /// @param isSecondPossible whether a second family is possible; a Service gets it unless its
+  ///   policy is SingleStack
+  private ObjectValue withMissingFamilies(ObjectValue service, boolean isSecondPossible) {
     List<String> specified = Services.families(service);
     List<String> families = new ArrayList<>(specified);
     if (families.isEmpty()) {
       families.add(clusterFamilies.getFirst().toString());
     }
-    if (secondPossible && families.size() == 1 && !policy(service).equals(SINGLE)) {
+    if (isSecondPossible && families.size() == 1 && !policy(service).equals(SINGLE)) {
       boolean ipv4 = families.getFirst().equals(IpFamily.IPV4.toString());
       families.add((ipv4 ? IpFamily.IPV6 : IpFamily.IPV4).toString());
     }
@@ -153,9 +153,9 @@ final class ServiceIpFamilies {
   }
 
   private List<FieldError> unavailableFamilyErrors(ObjectValue service) {
-    List<FieldError> faults = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (policy(service).equals(REQUIRE_DUAL) && clusterFamilies.size() < 2) {
-      faults.add(
+      errors.add(
           FieldError.invalid(
               POLICY,
               FieldError.quote(REQUIRE_DUAL),
@@ -164,20 +164,20 @@ final class ServiceIpFamilies {
     List<String> families = Services.families(service);
     for (int i = 0; i < families.size(); i++) {
       String family = families.get(i);
-      if (clusterFamilies.stream().noneMatch(known -> known.toString().equals(family))) {
-        faults.add(
+      if (clusterFamilies.stream().noneMatch(available -> available.toString().equals(family))) {
+        errors.add(
             FieldError.invalid(
                 "spec.ipFamilies[" + i + "]",
                 FieldError.quote(family),
                 "not configured on this cluster"));
       }
     }
-    return faults;
+    return errors;
   }
 
-  private static void refuseIfAny(String name, List<FieldError> faults) {
-    if (!faults.isEmpty()) {
-      throw ApiErrors.invalid(SERVICE, name, faults);
+  private static void refuseIfAny(String name, List<FieldError> errors) {
+    if (!errors.isEmpty()) {
+      throw ApiErrors.invalid(SERVICE, name, errors);
     }
   }
 

@@ -108,25 +108,25 @@ final class ServiceStrategy implements Strategy {
   }
 
   private static ObjectValue withNodePortsOf(ObjectValue service, ObjectValue old) {
-    Map<String, Long> byName = new HashMap<>();
+    Map<String, Long> oldNodePorts = new HashMap<>();
     for (Value value : old.items("spec", "ports")) {
       if (value instanceof ObjectValue port) {
-        byName.put(port.text("name").orElse(""), port.integer("nodePort").orElse(0L));
+        oldNodePorts.put(port.text("name").orElse(""), port.integer("nodePort").orElse(0L));
       }
     }
-    Set<Long> used = new HashSet<>();
+    Set<Long> givenNodePorts = new HashSet<>();
     for (Value value : service.items("spec", "ports")) {
       if (value instanceof ObjectValue port) {
-        port.integer("nodePort").ifPresent(used::add);
+        port.integer("nodePort").ifPresent(givenNodePorts::add);
       }
     }
     List<Value> ports = new ArrayList<>();
     for (Value value : service.items("spec", "ports")) {
       if (value instanceof ObjectValue port && port.integer("nodePort").orElse(0L) == 0) {
-        long known = byName.getOrDefault(port.text("name").orElse(""), 0L);
+        long oldNodePort = oldNodePorts.getOrDefault(port.text("name").orElse(""), 0L);
         ports.add(
-            known != 0 && !used.contains(known)
-                ? port.with("nodePort", NumberValue.of(known))
+            oldNodePort != 0 && !givenNodePorts.contains(oldNodePort)
+                ? port.with("nodePort", NumberValue.of(oldNodePort))
                 : port);
       } else {
         ports.add(value);

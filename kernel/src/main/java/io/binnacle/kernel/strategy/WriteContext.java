@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /// @param dryRun whether nothing will be stored
 /// @param warnings receives warnings for the client about fields that later steps no longer see
 /// @param submitted the object as the client sent it, without defaults; empty when there is none
-/// @param lookups looks up what a strategy needs to know of other objects
+/// @param lookups looks up allocations, namespaces and permissions
 public record WriteContext(
     UserInfo user,
     String verb,
@@ -24,11 +24,4 @@ public record WriteContext(
     boolean dryRun,
     Consumer<String> warnings,
     ObjectValue submitted,
-    ClusterLookups lookups) {
-
-  /// An update of an object that no client sent, without warnings.
-  public WriteContext(
-      UserInfo user, ObjectKey key, Instant now, boolean dryRun, ClusterLookups lookups) {
-    this(user, "update", key, now, dryRun, _ -> {}, ObjectValue.empty(), lookups);
-  }
-}
+    ClusterLookups lookups) {}

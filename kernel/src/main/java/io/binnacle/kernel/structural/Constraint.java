@@ -3,8 +3,8 @@ package io.binnacle.kernel.structural;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
-/// Keywords of a schema that restrict values without describing their structure. Where a schema has
-/// no limit, the limit here allows every value.
+/// Keywords of a schema that restrict values without describing their structure. Limits that the
+/// schema does not set have values that allow everything.
 sealed interface Constraint {
 
   /// The position of this check among those of kube-openapi's validator, which reports errors in

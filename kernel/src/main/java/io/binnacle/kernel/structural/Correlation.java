@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the old value that corresponds to a new one in an update, as upstream's
-/// `CorrelatedObject`: a member of an object by its name, an item of a list by its keys. Items of
-/// lists without keys correspond to none. Pure.
+/// `CorrelatedObject`: a member of an object by its name, an item of a list by its keys. An item of
+/// a list without keys has no corresponding old value. Pure.
 final class Correlation {
   /// The old items of a list, by their keys.
   static final class OldItems {
@@ -35,7 +35,7 @@ final class Correlation {
 
   private Correlation() {}
 
-  /// Returns the items of the old list, to be found by their keys; none if they have no keys.
+  /// Returns the items of the old list by their keys; no items if the list has no keys.
   ///
   /// @param old the old value; null if there is none
   static OldItems oldItems(SchemaNode schema, @Nullable Value old) {

@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The schemas that OpenAPI publishes for a version of a custom resource, as upstream's package
-/// `controller/openapi/builder` makes them. An instance holds the whole definition, so make one for
-/// each document instead of keeping it. Pure.
+/// `controller/openapi/builder` makes them. Create an instance for each document and do not keep
+/// it: it refers to the whole CustomResourceDefinition. Pure.
 public final class CustomResourceOpenApi {
   /// The version of an OpenAPI document.
   public enum Format {
-    /// Has no `nullable`, `allOf`, `anyOf`, `oneOf` or `not`. Nor may objects that preserve unknown
-    /// fields have `properties`: kubectl's parser cannot handle them.
+    /// Lacks `nullable`, `allOf`, `anyOf`, `oneOf` and `not`. Objects that preserve unknown fields
+    /// are published without `properties`, which kubectl's parser cannot handle there.
     V2("#/definitions/"),
     V3("#/components/schemas/");
 

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.metadata.NameRule;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
+import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.name.NameRules;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NumberValue;
@@ -81,7 +81,8 @@ public record CustomResourceStrategy(
   public List<FieldError> validate(ObjectValue object) {
     List<FieldError> errors = typeErrors(object, kind);
     if (errors.isEmpty()) {
-      errors.addAll(ObjectMetaRules.errorsOnCreate(NameRule.DNS_SUBDOMAIN, namespaced, object));
+      errors.addAll(
+          ObjectMetaRules.errorsOnCreate(ObjectNameRule.DNS_SUBDOMAIN, namespaced, object));
       errors.addAll(schema.valueErrors(object));
       scale.ifPresent(s -> errors.addAll(s.specErrors(object)));
       scale.ifPresent(s -> errors.addAll(s.statusErrors(object)));
@@ -151,7 +152,7 @@ public record CustomResourceStrategy(
     List<String> warnings = new ArrayList<>();
     for (String finalizer : added) {
       String subject = "metadata.finalizers: " + FieldError.quote(finalizer) + ": ";
-      NameRules.labelKey(finalizer).forEach(fault -> warnings.add(subject + fault));
+      NameRules.labelKey(finalizer).forEach(error -> warnings.add(subject + error));
       if (finalizer.indexOf('/') < 0 && !STANDARD_FINALIZERS.contains(finalizer)) {
         warnings.add(
             subject

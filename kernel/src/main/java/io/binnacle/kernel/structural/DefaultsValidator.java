@@ -3,12 +3,14 @@ package io.binnacle.kernel.structural;
 import io.binnacle.kernel.codec.GoValues;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.structural.ObjectCoercer.Step;
+import io.binnacle.kernel.structural.OutermostDefaults.LocatedSchema;
 import io.binnacle.kernel.structural.SchemaCompiler.Purpose;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ public final class DefaultsValidator {
   private static final String EMBEDDED = "x-kubernetes-embedded-resource";
 
   private final boolean reportsUnknown;
+  private final SchemaCompiler compiler = new SchemaCompiler(Purpose.DEFAULTS);
   private final List<FieldError> errors = new ArrayList<>();
 
   /// The CEL cost that the rules may still use. Negative after a rule exceeded a limit: then no
@@ -32,10 +35,11 @@ public final class DefaultsValidator {
   /// @param path the path of the schema in the CustomResourceDefinition
   /// @param node the same schema, compiled
   /// @param rules the CEL rules of the schema; null if it has none or they are not compiled yet
-  private record Part(String path, ObjectValue schema, SchemaNode node, @Nullable RuleNode rules) {
-    Part withRules() {
+  private record SubSchema(
+      String path, ObjectValue schema, SchemaNode node, @Nullable RuleNode rules) {
+    SubSchema withRules() {
       return rules == null && node.has(SchemaNode.HAS_RULES)
-          ? new Part(
+          ? new SubSchema(
               path,
               schema,
               node,
@@ -43,13 +47,13 @@ public final class DefaultsValidator {
           : this;
     }
 
-    Part items(SchemaNode items) {
-      return new Part(
+    SubSchema items(SchemaNode items) {
+      return new SubSchema(
           path + ".items", inner(schema, "items"), items, rules == null ? null : rules.items());
     }
 
-    Part property(String name, SchemaNode property) {
-      return new Part(
+    SubSchema property(String name, SchemaNode property) {
+      return new SubSchema(
           path + ".properties[" + name + "]",
           inner(inner(schema, "properties"), name),
           property,
@@ -65,7 +69,7 @@ public final class DefaultsValidator {
   private record Place(SchemaNode schema, @Nullable PositionInObject position, boolean inMetadata) {
     /// Returns the place of an object that has `kind` and `metadata` itself.
     static Place of(SchemaNode schema) {
-      return new Place(schema, null, false);
+      return new Place(schema, null, /* inMetadata= */ false);
     }
 
     Place member(String name, boolean resource) {
@@ -89,23 +93,33 @@ public final class DefaultsValidator {
   /// @param path the path of the schema in the CustomResourceDefinition
   /// @param reportsUnknown whether defaults with unknown fields are errors
   public static List<FieldError> errors(String path, ObjectValue schema, boolean reportsUnknown) {
-    // The kind has `apiVersion`, `kind` and `metadata`, like an embedded object.
-    ObjectValue resource = schema.with(EMBEDDED, Value.of(true));
-    SchemaNode root = new SchemaCompiler(Purpose.DEFAULTS).compile(resource);
     DefaultsValidator validator = new DefaultsValidator(reportsUnknown);
-    validator.check(new Part(path, resource, root, null), Place.of(root));
+    Optional<List<LocatedSchema>> outsideMetadata = OutermostDefaults.outsideMetadata(schema);
+    if (outsideMetadata.isPresent()) {
+      outsideMetadata
+          .get()
+          .forEach(found -> validator.checkAllWithin(path + found.path(), found.schema()));
+    } else {
+      // The kind has `apiVersion`, `kind` and `metadata`, like an embedded object.
+      validator.checkAllWithin(path, schema.with(EMBEDDED, Value.of(true)));
+    }
     return validator.errors;
   }
 
-  private void check(Part part, Place outer) {
-    SchemaNode node = part.node();
+  private void checkAllWithin(String path, ObjectValue schema) {
+    SchemaNode node = compiler.compile(schema);
+    check(new SubSchema(path, schema, node, null), Place.of(node));
+  }
+
+  private void check(SubSchema subSchema, Place outer) {
+    SchemaNode node = subSchema.node();
     if (!node.has(SchemaNode.HAS_DEFAULTS) || budget < 0) {
       return;
     }
     boolean resource = node.has(SchemaNode.EMBEDDED_RESOURCE);
     Place place = resource ? Place.of(node) : outer;
-    Value value = part.schema().get("default").orElse(NullValue.NULL);
-    Part current = value == NullValue.NULL ? part : part.withRules();
+    Value value = subSchema.schema().get("default").orElse(NullValue.NULL);
+    SubSchema current = value == NullValue.NULL ? subSchema : subSchema.withRules();
     if (value != NullValue.NULL) {
       if (place.inMetadata()) {
         checkInMetadata(current, value, place);
@@ -117,7 +131,7 @@ public final class DefaultsValidator {
     if (items != null) {
       check(current.items(items), place.item());
     }
-    for (String name : new TreeSet<>(inner(part.schema(), "properties").names())) {
+    for (String name : new TreeSet<>(inner(subSchema.schema(), "properties").names())) {
       SchemaNode property = node.property(name);
       if (property != null) {
         check(current.property(name, property), place.member(name, resource));
@@ -130,8 +144,8 @@ public final class DefaultsValidator {
   }
 
   /// Validates a default in metadata with the object around it.
-  private void checkInMetadata(Part part, Value value, Place place) {
-    String at = part.path() + ".default";
+  private void checkInMetadata(SubSchema subSchema, Value value, Place place) {
+    String defaultPath = subSchema.path() + ".default";
     ObjectValue object =
         PositionInObject.wrap(value, place.position()) instanceof ObjectValue wrapped
             ? wrapped
@@ -143,21 +157,22 @@ public final class DefaultsValidator {
     try {
       checkTypesInMetadata(object, place.schema());
     } catch (MalformedMetadataException malformed) {
-      errors.add(FieldError.invalid(at, GoValues.errorText(value), prefix + malformed.error()));
+      errors.add(
+          FieldError.invalid(defaultPath, GoValues.errorText(value), prefix + malformed.error()));
       return;
     }
-    List<FieldError> faults = EmbeddedResources.errors(object, place.schema());
-    if (faults.isEmpty()) {
-      checkValue(part, value);
+    List<FieldError> found = EmbeddedResources.errors(object, place.schema());
+    if (found.isEmpty()) {
+      checkValue(subSchema, value);
       return;
     }
     String messages =
-        faults.stream().map(FieldError::toString).distinct().collect(Collectors.joining(", "));
+        found.stream().map(FieldError::toString).distinct().collect(Collectors.joining(", "));
     errors.add(
         FieldError.invalid(
-            at,
+            defaultPath,
             GoValues.errorText(value),
-            prefix + (faults.size() == 1 ? messages : "[" + messages + "]")));
+            prefix + (found.size() == 1 ? messages : "[" + messages + "]")));
   }
 
   /// Decodes the metadata in a value only to find fields of the wrong type.
@@ -167,48 +182,49 @@ public final class DefaultsValidator {
   }
 
   /// Validates a default that is not in metadata, but may contain embedded objects with metadata.
-  private void checkOutsideMetadata(Part part, Value value) {
-    String at = part.path() + ".default";
-    SchemaNode node = part.node();
+  private void checkOutsideMetadata(SubSchema subSchema, Value value) {
+    String defaultPath = subSchema.path() + ".default";
+    SchemaNode node = subSchema.node();
     try {
       if (reportsUnknown
           && !new ObjectCoercer(Set.of(Step.PRUNE)).decodePart(value, node).equals(value)) {
         errors.add(
-            FieldError.invalid(at, GoValues.errorText(value), "must not have unknown fields"));
+            FieldError.invalid(
+                defaultPath, GoValues.errorText(value), "must not have unknown fields"));
       }
       checkTypesInMetadata(value, node);
     } catch (MalformedMetadataException malformed) {
-      errors.add(atPath(at, malformed.error()));
+      errors.add(withPathPrefix(defaultPath, malformed.error()));
       return;
     }
-    List<FieldError> faults = EmbeddedResources.errors(value, node);
-    if (faults.isEmpty()) {
-      checkValue(part, value);
+    List<FieldError> found = EmbeddedResources.errors(value, node);
+    if (found.isEmpty()) {
+      checkValue(subSchema, value);
     } else {
-      faults.forEach(fault -> errors.add(atPath(at, fault)));
+      found.forEach(error -> errors.add(withPathPrefix(defaultPath, error)));
     }
   }
 
   /// Validates a default against its schema, and then against the CEL rules of the schema.
-  private void checkValue(Part part, Value value) {
-    String at = part.path() + ".default";
-    List<FieldError> faults = ValueValidator.errors(at, value, part.node());
-    errors.addAll(faults);
-    RuleNode rules = part.rules();
-    if (faults.isEmpty() && rules != null) {
+  private void checkValue(SubSchema subSchema, Value value) {
+    String defaultPath = subSchema.path() + ".default";
+    List<FieldError> found = ValueValidator.errors(defaultPath, value, subSchema.node());
+    errors.addAll(found);
+    RuleNode rules = subSchema.rules();
+    if (found.isEmpty() && rules != null) {
       RuleEvaluation.DefaultResult result = RuleEvaluation.defaultErrors(rules, value, budget);
-      result.errors().forEach(error -> errors.add(atPath(at, error)));
+      result.errors().forEach(error -> errors.add(withPathPrefix(defaultPath, error)));
       budget = result.budget();
     }
   }
 
   /// Puts the path of a default before the path of an error within it.
-  private static FieldError atPath(String at, FieldError error) {
+  private static FieldError withPathPrefix(String defaultPath, FieldError error) {
     String path = error.path();
     String separator = path.startsWith("[") ? "" : ".";
     return new FieldError(
         error.type(),
-        path.equals(ValueValidator.NO_PATH) ? at : at + separator + path,
+        path.equals(ValueValidator.NO_PATH) ? defaultPath : defaultPath + separator + path,
         error.body());
   }
 }

@@ -3,8 +3,8 @@ package io.binnacle.kernel.structural;
 import io.binnacle.kernel.codec.GoValues;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.error.FieldErrorList;
-import io.binnacle.kernel.metadata.NameRule;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
+import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.name.NameRules;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.structural.ValuePath.Notation;
@@ -78,36 +78,36 @@ final class EmbeddedResources {
         errors.add(FieldError.required(at(name), ""));
       }
     }
-    object.get("apiVersion").ifPresent(value -> checkText("apiVersion", value, this::versionFault));
-    object.get("kind").ifPresent(value -> checkText("kind", value, this::kindFault));
+    object.get("apiVersion").ifPresent(value -> checkText("apiVersion", value, this::versionError));
+    object.get("kind").ifPresent(value -> checkText("kind", value, this::kindError));
     object.get("metadata").ifPresent(this::checkMetadata);
   }
 
   /// A rule for a string that is not empty: returns what is wrong with it.
   private interface TextRule {
-    Optional<String> fault(String text);
+    Optional<String> error(String text);
   }
 
   private void checkText(String name, Value value, TextRule rule) {
-    Optional<String> fault =
+    Optional<String> error =
         value instanceof TextValue text
-            ? text.text().isEmpty() ? Optional.of("must not be empty") : rule.fault(text.text())
+            ? text.text().isEmpty() ? Optional.of("must not be empty") : rule.error(text.text())
             : Optional.of("must be a string");
-    fault.ifPresent(f -> errors.add(FieldError.invalid(at(name), GoValues.errorText(value), f)));
+    error.ifPresent(f -> errors.add(FieldError.invalid(at(name), GoValues.errorText(value), f)));
   }
 
-  private Optional<String> versionFault(String version) {
+  private Optional<String> versionError(String version) {
     return version.indexOf('/') == version.lastIndexOf('/')
         ? Optional.empty()
         : Optional.of("unexpected GroupVersion string: " + version);
   }
 
-  private Optional<String> kindFault(String kind) {
-    List<String> faults = NameRules.dns1035Label(kind.toLowerCase(Locale.ROOT));
-    return faults.isEmpty()
+  private Optional<String> kindError(String kind) {
+    List<String> nameErrors = NameRules.dns1035Label(kind.toLowerCase(Locale.ROOT));
+    return nameErrors.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "may have mixed case, but should otherwise match: " + String.join(",", faults));
+            "may have mixed case, but should otherwise match: " + String.join(",", nameErrors));
   }
 
   private void checkMetadata(Value value) {
@@ -126,7 +126,7 @@ final class EmbeddedResources {
     }
     for (FieldError error :
         ObjectMetaRules.errorsOnCreate(
-            NameRule.PATH_SEGMENT, namespaced, ObjectValue.of("metadata", metadata))) {
+            ObjectNameRule.PATH_SEGMENT, namespaced, ObjectValue.of("metadata", metadata))) {
       errors.add(new FieldError(error.type(), at(error.path()), error.body()));
     }
   }

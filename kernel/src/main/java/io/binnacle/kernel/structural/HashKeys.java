@@ -4,8 +4,9 @@ import io.binnacle.kernel.codec.GoValues;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 
-/// Makes keys for hash tables from values that clients send. A client can easily send many numbers
-/// with equal hashes, and a `HashMap` searches such keys one by one unless they are `Comparable`.
+/// Creates keys for a `HashMap` from values that clients send, so that hash collisions cannot slow
+/// it down. A client can easily send many numbers with equal hashes, and a `HashMap` searches such
+/// keys one by one unless they are `Comparable`.
 final class HashKeys {
   private HashKeys() {}
 

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.structural;
 
-/// A JSONPath template is malformed, or cannot be evaluated on an object.
+/// Thrown when a JSONPath template is malformed, or cannot be evaluated on an object.
 final class JsonPathException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 /// A part of a JSONPath template, like the `Node` of client-go's package `jsonpath`.
 sealed interface JsonPathNode {
 
-  /// Parts that are applied one after the other: what stands in braces.
+  /// The parts within braces, which are applied one after the other.
   record Sequence(List<JsonPathNode> nodes) implements JsonPathNode {}
 
   /// A text, number or boolean, which is its own result.

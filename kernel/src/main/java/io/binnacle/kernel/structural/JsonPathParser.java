@@ -55,10 +55,10 @@ final class JsonPathParser {
   /// Parses up to the closing brace.
   private Sequence expression() throws JsonPathException {
     List<JsonPathNode> nodes = new ArrayList<>();
-    while (!skip("}")) {
-      if (skip("[?(")) {
+    while (!skipIfPresent("}")) {
+      if (skipIfPresent("[?(")) {
         nodes.add(filter());
-      } else if (skip("..")) {
+      } else if (skipIfPresent("..")) {
         if (!nodes.isEmpty() && nodes.getLast() instanceof JsonPathNode.Descendants) {
           throw new JsonPathException("invalid multiple recursive descent");
         }
@@ -73,7 +73,7 @@ final class JsonPathParser {
     return new Sequence(List.copyOf(nodes));
   }
 
-  private boolean skip(String prefix) {
+  private boolean skipIfPresent(String prefix) {
     boolean found = input.startsWith(prefix, position);
     position += found ? prefix.length() : 0;
     return found;
@@ -198,12 +198,12 @@ final class JsonPathParser {
     }
     OptionalInt start = index(parts.group(1));
     return parts.group(2) == null
-        ? new Slice(start.orElse(0), OptionalInt.empty(), OptionalInt.empty(), true)
+        ? new Slice(start.orElse(0), OptionalInt.empty(), OptionalInt.empty(), /* single= */ true)
         : new Slice(
             start.orElse(0),
             index(parts.group(2).substring(1)),
             parts.group(3) == null ? OptionalInt.empty() : index(parts.group(3).substring(1)),
-            false);
+            /* single= */ false);
   }
 
   private static OptionalInt index(String text) throws JsonPathException {
@@ -231,7 +231,7 @@ final class JsonPathParser {
         closed = true;
       } else if (c == ')' && (quote == 0 || closed)) {
         String text = input.substring(start, position - 1);
-        if (!skip("]")) {
+        if (!skipIfPresent("]")) {
           throw new JsonPathException("unclosed array expect ]");
         }
         return filter(text);

@@ -47,14 +47,14 @@ final class JsonPathStringLiteral {
 
   private void appendEscaped() throws JsonPathException {
     char c = position < text.length() ? text.charAt(position) : 0;
-    int known = "abfnrtv\\".indexOf(c);
+    int escapeIndex = "abfnrtv\\".indexOf(c);
     if (c >= '0' && c <= '7') {
       plain.write(number(3, 8, 0xff));
       return;
     }
     position++;
-    if (known >= 0) {
-      plain.write("\u0007\b\f\n\r\t\u000b\\".charAt(known));
+    if (escapeIndex >= 0) {
+      plain.write("\u0007\b\f\n\r\t\u000b\\".charAt(escapeIndex));
     } else if (c == quote) {
       plain.write(quote);
     } else if (c == 'x') {

@@ -2,7 +2,7 @@ package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.error.FieldError;
 
-/// The metadata of an embedded object has the wrong type.
+/// Thrown when the metadata of an embedded object has the wrong type.
 final class MalformedMetadataException extends Exception {
   private static final long serialVersionUID = 1L;
 

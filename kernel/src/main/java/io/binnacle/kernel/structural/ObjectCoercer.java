@@ -60,7 +60,7 @@ final class ObjectCoercer {
   NormalizedObject decode(ObjectValue document, SchemaNode schema)
       throws IllTypedException, MalformedMetadataException {
     List<String> paths = new ArrayList<>();
-    boolean keeps = !prunes || schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS);
+    boolean keepsUnknown = !prunes || schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS);
     ObjectValue.Builder result = ObjectValue.builder(document.size());
     for (int i = 0; i < document.size(); i++) {
       String name = document.nameAt(i);
@@ -70,7 +70,7 @@ final class ObjectCoercer {
       } else if (isTypeMeta(name)) {
         result.append(name, value);
       } else {
-        appendMember(name, value, schema, keeps, result);
+        appendMember(name, value, schema, keepsUnknown, result);
       }
     }
     Collections.sort(unknown);
@@ -95,15 +95,15 @@ final class ObjectCoercer {
   }
 
   /// @param schema the schema; null if there is none, so that all members are unknown
-  /// @param keeps whether unknown fields are kept
-  private Value coerce(Value value, @Nullable SchemaNode schema, boolean keeps)
+  /// @param keepsUnknown whether unknown fields are kept
+  private Value coerce(Value value, @Nullable SchemaNode schema, boolean keepsUnknown)
       throws MalformedMetadataException {
-    if (schema == null && keeps) {
+    if (schema == null && keepsUnknown) {
       return value;
     }
     return switch (value) {
-      case ObjectValue object -> coerceMembers(object, schema, keeps);
-      case ListValue list -> coerceItems(list, schema, keeps);
+      case ObjectValue object -> coerceMembers(object, schema, keepsUnknown);
+      case ListValue list -> coerceItems(list, schema, keepsUnknown);
       default -> value;
     };
   }
@@ -117,13 +117,13 @@ final class ObjectCoercer {
       }
       return ObjectValue.empty();
     }
-    boolean keeps = inherited || schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS);
+    boolean keepsUnknown = inherited || schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS);
     ObjectValue.Builder result = ObjectValue.builder(object.size());
     boolean changed = false;
     for (int i = 0; i < object.size(); i++) {
       int before = result.size();
       Value value = object.valueAt(i);
-      Value coerced = appendMember(object.nameAt(i), value, schema, keeps, result);
+      Value coerced = appendMember(object.nameAt(i), value, schema, keepsUnknown, result);
       changed |= result.size() == before || !same(coerced, value);
     }
     return changed ? result.build() : object;
@@ -133,7 +133,7 @@ final class ObjectCoercer {
   ///
   /// @return the decoded value of the member; the given one if the member was dropped
   private Value appendMember(
-      String name, Value value, SchemaNode schema, boolean keeps, ObjectValue.Builder result)
+      String name, Value value, SchemaNode schema, boolean keepsUnknown, ObjectValue.Builder result)
       throws MalformedMetadataException {
     SchemaNode property = schema.property(name);
     SchemaNode inner = property == null ? schema.additional() : property;
@@ -149,7 +149,7 @@ final class ObjectCoercer {
     if (embedded && isMeta(name)) {
       return appendEmbeddedMetadata(name, value, result);
     }
-    if (!specified && !keeps) {
+    if (!specified && !keepsUnknown) {
       reportUnknown(name);
       return value;
     }
@@ -170,13 +170,13 @@ final class ObjectCoercer {
 
   private ListValue coerceItems(ListValue list, @Nullable SchemaNode schema, boolean inherited)
       throws MalformedMetadataException {
-    boolean keeps =
+    boolean keepsUnknown =
         inherited || (schema != null && schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS));
     SchemaNode inner = schema == null ? null : schema.items();
     List<Value> changed = null;
     for (int i = 0; i < list.size(); i++) {
       path.enterItem(i);
-      Value coerced = coerce(list.get(i), inner, keeps);
+      Value coerced = coerce(list.get(i), inner, keepsUnknown);
       path.leave();
       if (!same(coerced, list.get(i))) {
         changed = changed == null ? new ArrayList<>(list.items()) : changed;

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes the Table printers of custom resources, as upstream's package `tableconvertor`.
+/// Creates the Table printers of custom resources, as upstream's package `tableconvertor`.
 public final class PrinterColumns {
   private static final ObjectValue AGE =
       ObjectValue.builder()

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// same place, it may if the enclosing value did not change. Immutable.
 ///
 /// @param current the value and its old one; null if there is no old one
-/// @param outer the nearest enclosing value that has an old one, with it; null if there is none
+/// @param outer the nearest enclosing value that has an old one, and that old value; null if there
+///   is none
 record Ratcheting(@Nullable Change current, @Nullable Change outer) {
   /// For new objects, in which nothing may violate a rule.
   static final Ratcheting NONE = new Ratcheting(null, null);

@@ -44,11 +44,11 @@ final class RuleCompiler {
       Optional<DeclaredType> type) {
     List<ValidationRule> compiled = compileRules(source, schema, type);
     List<RuleNode> allOf = new ArrayList<>();
-    for (Value one : source.items("allOf")) {
-      if (one instanceof ObjectValue inner) {
-        RuleNode ofInner = compile(inner, schema, node, isResource, type);
-        if (!ofInner.isEmpty()) {
-          allOf.add(ofInner);
+    for (Value item : source.items("allOf")) {
+      if (item instanceof ObjectValue inner) {
+        RuleNode innerRules = compile(inner, schema, node, isResource, type);
+        if (!innerRules.isEmpty()) {
+          allOf.add(innerRules);
         }
       }
     }
@@ -76,8 +76,8 @@ final class RuleCompiler {
     }
     Optional<DeclaredType> type =
         outer.flatMap(
-            known ->
-                switch (known) {
+            outerType ->
+                switch (outerType) {
                   case DeclaredType.ListType items -> Optional.of(items.element());
                   case DeclaredType.MapType entries -> Optional.of(entries.value());
                   default -> Optional.empty();
@@ -107,17 +107,17 @@ final class RuleCompiler {
       Optional<DeclaredType> type =
           escaped.isEmpty()
               ? SchemaTypes.of(property.get(), isResource)
-              : outer.flatMap(known -> fieldType(known, escaped.get()));
+              : outer.flatMap(outerType -> fieldType(outerType, escaped.get()));
       if (type.isPresent()) {
-        RuleNode ofProperty =
+        RuleNode propertyRules =
             compile(
                 sourceProperties.object(name).orElse(ObjectValue.empty()),
                 property.get(),
                 inner,
                 isResource,
                 type);
-        if (!ofProperty.isEmpty()) {
-          compiled.put(name, ofProperty);
+        if (!propertyRules.isEmpty()) {
+          compiled.put(name, propertyRules);
         }
       }
     }
@@ -138,10 +138,10 @@ final class RuleCompiler {
       if (item instanceof ObjectValue rule && !rule.text("rule").orElse("").isBlank()) {
         Optional<Environment> environment =
             type.map(
-                known ->
+                selfType ->
                     environments.computeIfAbsent(
                         rule.flag("optionalOldSelf"),
-                        optional -> ValidationRuleEnvironments.of(known, optional)));
+                        optional -> ValidationRuleEnvironments.of(selfType, optional)));
         compiled.add(compileRule(rule, schema, environment));
       }
     }
@@ -154,7 +154,7 @@ final class RuleCompiler {
     String message = rule.text("message").orElse("");
     String text = GoStrings.trimSpace(message.isEmpty() ? expression : message);
     String messageExpression = rule.text("messageExpression").orElse("");
-    Optional<Compilation> compilation = environment.map(known -> known.compile(expression));
+    Optional<Compilation> compilation = environment.map(present -> present.compile(expression));
     return new ValidationRule(
         compilation
             .map(RuleCompiler::toCompileResult)
@@ -170,7 +170,7 @@ final class RuleCompiler {
         message.isEmpty() ? "failed rule: " + text : text,
         environment
             .filter(_ -> !messageExpression.isEmpty())
-            .flatMap(known -> messageEvaluator(known.compile(messageExpression))),
+            .flatMap(present -> messageEvaluator(present.compile(messageExpression))),
         messageExpression,
         fieldPath(rule, schema),
         rule.text("reason").orElse(""));
@@ -205,8 +205,8 @@ final class RuleCompiler {
 
   private static String fieldPath(ObjectValue rule, ObjectValue schema) {
     try {
-      return FieldPath.parse(rule.text("fieldPath").orElse(""), schema).text();
-    } catch (FieldPath.MalformedPathException _) {
+      return SchemaFieldPath.parse(rule.text("fieldPath").orElse(""), schema).text();
+    } catch (SchemaFieldPath.MalformedPathException _) {
       return "";
     }
   }

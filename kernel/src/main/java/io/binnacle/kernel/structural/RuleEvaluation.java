@@ -109,13 +109,13 @@ final class RuleEvaluation {
   }
 
   private DefaultResult defaultErrors(RuleNode rules, Value value, @Nullable Value old) {
-    boolean goOn = check(rules, value, old, Ratcheting.NONE);
-    return new DefaultResult(errors, goOn ? budget : -1);
+    boolean isWithinLimits = check(rules, value, old, Ratcheting.NONE);
+    return new DefaultResult(errors, isWithinLimits ? budget : -1);
   }
 
-  /// Checks a value and all within it.
+  /// Evaluates the rules for a value and for all values within it.
   ///
-  /// @return whether to go on: not after a cost limit was exceeded
+  /// @return false if a cost limit was exceeded, so that no more rules may be evaluated
   private boolean check(RuleNode node, Value value, @Nullable Value old, Ratcheting ratcheting) {
     if (value == NullValue.NULL) {
       return true;
@@ -124,8 +124,8 @@ final class RuleEvaluation {
     if (!node.rules().isEmpty() && !checkRules(new Subject(node, value, before, ratcheting))) {
       return false;
     }
-    for (RuleNode one : node.allOf()) {
-      if (!check(one, value, before, ratcheting.allOf())) {
+    for (RuleNode inner : node.allOf()) {
+      if (!check(inner, value, before, ratcheting.allOf())) {
         return false;
       }
     }
@@ -143,21 +143,21 @@ final class RuleEvaluation {
       return true;
     }
     Correlation.OldItems oldItems = Correlation.oldItems(node.schema(), old);
-    boolean goOn = true;
-    for (int i = 0; goOn && i < list.size(); i++) {
+    boolean isWithinLimits = true;
+    for (int i = 0; isWithinLimits && i < list.size(); i++) {
       Value item = list.get(i);
       Value oldItem = oldItems.matching(item);
       path.enterItem(i);
-      goOn = check(items, item, oldItem, ratcheting.item(item, oldItem, items.schema()));
+      isWithinLimits = check(items, item, oldItem, ratcheting.item(item, oldItem, items.schema()));
       path.leave();
     }
-    return goOn;
+    return isWithinLimits;
   }
 
   private boolean checkMembers(
       RuleNode node, ObjectValue object, @Nullable Value old, Ratcheting ratcheting) {
-    boolean goOn = true;
-    for (int i = 0; goOn && i < object.size(); i++) {
+    boolean isWithinLimits = true;
+    for (int i = 0; isWithinLimits && i < object.size(); i++) {
       String name = object.nameAt(i);
       RuleNode additional = node.additional();
       RuleNode inner = additional == null ? node.properties().get(name) : additional;
@@ -169,11 +169,12 @@ final class RuleEvaluation {
         } else {
           path.enterEntry(name);
         }
-        goOn = check(inner, member, oldMember, ratcheting.member(name, member, inner.schema()));
+        isWithinLimits =
+            check(inner, member, oldMember, ratcheting.member(name, member, inner.schema()));
         path.leave();
       }
     }
-    return goOn;
+    return isWithinLimits;
   }
 
   private boolean checkRules(Subject subject) {
@@ -182,7 +183,7 @@ final class RuleEvaluation {
       return false;
     }
     for (ValidationRule rule : subject.node().rules()) {
-      boolean goOn =
+      boolean isWithinLimits =
           switch (rule.compileResult()) {
             case ValidationRule.CompileResult.Failure(String error) -> {
               addEvaluationError(subject, error);
@@ -193,7 +194,7 @@ final class RuleEvaluation {
                 (rule.usesOldSelf() && subject.old() == null && !rule.hasOptionalOldSelf())
                     || checkRule(subject, rule, evaluator);
           };
-      if (!goOn) {
+      if (!isWithinLimits) {
         return false;
       }
     }
@@ -259,14 +260,16 @@ final class RuleEvaluation {
 
   /// Reports that a value violates a rule.
   ///
-  /// @return whether to go on
+  /// @return false if a cost limit was exceeded
   private boolean addViolation(Subject subject, ValidationRule rule) {
     boolean isKept = !rule.usesOldSelf() && subject.ratcheting().isUnchanged();
     String message = rule.message();
     if (rule.messageExpression().isPresent()) {
       // Here `oldSelf` is never an optional value, whatever the rule says.
       Evaluation evaluation =
-          rule.messageExpression().get().evaluate(subject.variables(false), RULE_COST_LIMIT);
+          rule.messageExpression()
+              .get()
+              .evaluate(subject.variables(/* hasOptionalOldSelf= */ false), RULE_COST_LIMIT);
       Optional<String> exceeded = exceededLimit(evaluation, rule);
       if (exceeded.isPresent()) {
         report(
@@ -306,7 +309,7 @@ final class RuleEvaluation {
         : Optional.empty();
   }
 
-  /// Returns the message that a `messageExpression` made; empty if its result is no usable message.
+  /// Returns the message that a `messageExpression` returned; empty if it is not usable.
   private static Optional<String> message(CelValue value) {
     return Optional.of(value)
         .filter(CelString.class::isInstance)

@@ -43,9 +43,9 @@ public final class ScaleSubresource {
     Map<String, List<String>> replicasPaths = new HashMap<>();
     Optional<ObjectValue> scale = Optional.empty();
     for (Value item : spec.items("versions")) {
-      ObjectValue one = item instanceof ObjectValue object ? object : ObjectValue.empty();
-      String name = one.text("name").orElse("");
-      Optional<ObjectValue> declared = one.object("subresources", "scale");
+      ObjectValue candidate = item instanceof ObjectValue object ? object : ObjectValue.empty();
+      String name = candidate.text("name").orElse("");
+      Optional<ObjectValue> declared = candidate.object("subresources", "scale");
       replicasPaths.put(
           group + name,
           declared
@@ -147,19 +147,19 @@ public final class ScaleSubresource {
 
   private static List<FieldError> replicasErrors(ObjectValue object, String path) {
     long replicas = 0;
-    String fault = "";
+    String error = "";
     try {
       replicas = NestedFields.integer(object, NestedFields.path(path)).orElse(0L);
       if (replicas < 0) {
-        fault = "should be a non-negative integer";
+        error = "should be a non-negative integer";
       } else if (replicas > Integer.MAX_VALUE) {
-        fault = "should be less than or equal to " + Integer.MAX_VALUE;
+        error = "should be less than or equal to " + Integer.MAX_VALUE;
       }
     } catch (IllTypedException illTyped) {
-      fault = String.valueOf(illTyped.getMessage());
+      error = String.valueOf(illTyped.getMessage());
     }
-    return fault.isEmpty()
+    return error.isEmpty()
         ? List.of()
-        : List.of(FieldError.invalid(path, Long.toString(replicas), fault));
+        : List.of(FieldError.invalid(path, Long.toString(replicas), error));
   }
 }

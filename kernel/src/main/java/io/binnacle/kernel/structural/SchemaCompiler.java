@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SchemaCompiler {
   /// What the compiled schema validates. Upstream converts schemas differently for each.
   enum Purpose {
-    /// Custom resources. A format is ignored if `type` does not have it
+    /// Custom resources. A format is ignored if it does not belong to `type`
     /// (`ConvertJSONSchemaPropsWithPostProcess`).
     RESOURCES,
     /// The defaults in the schema (`ToKubeOpenAPI`).
@@ -40,22 +40,22 @@ final class SchemaCompiler {
   }
 
   SchemaNode compile(ObjectValue schema) {
-    return compile(schema, false);
+    return compile(schema, /* nested= */ false);
   }
 
   /// @param nested whether the schema is one in `allOf`, `anyOf`, `oneOf` or `not`
   private SchemaNode compile(ObjectValue schema, boolean nested) {
-    ObjectValue given = schema.object("properties").orElse(ObjectValue.empty());
-    int count = given.size();
+    ObjectValue givenProperties = schema.object("properties").orElse(ObjectValue.empty());
+    int count = givenProperties.size();
     String[] names = count == 0 ? SchemaNode.NO_NAMES : new String[count];
     for (int i = 0; i < count; i++) {
-      names[i] = intern(given.nameAt(i));
+      names[i] = intern(givenProperties.nameAt(i));
     }
     Arrays.sort(names);
     SchemaNode[] properties = count == 0 ? SchemaNode.NO_PROPERTIES : new SchemaNode[count];
     int innerFlags = 0;
     for (int i = 0; i < count; i++) {
-      properties[i] = compile(given.object(names[i]).orElse(ObjectValue.empty()), nested);
+      properties[i] = compile(givenProperties.object(names[i]).orElse(ObjectValue.empty()), nested);
       innerFlags |= properties[i].flags();
     }
     SchemaNode items = inner(schema, "items", nested);
@@ -82,12 +82,12 @@ final class SchemaCompiler {
             names(schema, "x-kubernetes-list-map-keys"),
             null);
     Optional<Value> defaultValue = schema.get("default").filter(v -> v != NullValue.NULL);
-    SchemaNode known = intern(node);
+    SchemaNode interned = intern(node);
     return defaultValue.isEmpty()
-        ? known
+        ? interned
         : withDefaults.computeIfAbsent(
-            new SchemaWithDefault(known, defaultValue.get()),
-            key -> known.withDefault(Defaults.set(key.value(), known)));
+            new SchemaWithDefault(interned, defaultValue.get()),
+            key -> interned.withDefault(Defaults.set(key.value(), interned)));
   }
 
   private @Nullable SchemaNode inner(ObjectValue schema, String keyword, boolean nested) {
@@ -131,29 +131,31 @@ final class SchemaCompiler {
   }
 
   private Constraint[] constraints(ObjectValue schema) {
-    List<Constraint> found = new ArrayList<>();
+    List<Constraint> constraints = new ArrayList<>();
     List<SchemaNode> anyOf = schemas(schema, "anyOf");
     if (!anyOf.isEmpty()) {
-      found.add(new Constraint.AnyOf(anyOf));
+      constraints.add(new Constraint.AnyOf(anyOf));
     }
     List<SchemaNode> oneOf = schemas(schema, "oneOf");
     if (!oneOf.isEmpty()) {
-      found.add(new Constraint.OneOf(oneOf));
+      constraints.add(new Constraint.OneOf(oneOf));
     }
     List<SchemaNode> allOf = schemas(schema, "allOf");
     if (!allOf.isEmpty()) {
-      found.add(new Constraint.AllOf(allOf));
+      constraints.add(new Constraint.AllOf(allOf));
     }
-    schema.object("not").ifPresent(not -> found.add(new Constraint.Not(compile(not, true))));
+    schema
+        .object("not")
+        .ifPresent(not -> constraints.add(new Constraint.Not(compile(not, /* nested= */ true))));
     if (hasAny(schema, "minLength", "maxLength", "pattern")) {
-      found.add(
+      constraints.add(
           new Constraint.Text(
               lowerLimit(schema, "minLength"),
               upperLimit(schema, "maxLength"),
               schema.text("pattern").orElse("")));
     }
     if (hasAny(schema, "multipleOf", "minimum", "maximum")) {
-      found.add(
+      constraints.add(
           new Constraint.Range(
               number(schema, "multipleOf"),
               number(schema, "minimum"),
@@ -163,25 +165,27 @@ final class SchemaCompiler {
     }
     boolean unique = schema.flag("uniqueItems");
     if (unique || hasAny(schema, "minItems", "maxItems")) {
-      found.add(
+      constraints.add(
           new Constraint.Items(
               lowerLimit(schema, "minItems"), upperLimit(schema, "maxItems"), unique));
     }
     List<Value> values = schema.items("enum");
     if (!values.isEmpty()) {
-      found.add(new Constraint.Enumeration(values));
+      constraints.add(new Constraint.Enumeration(values));
     }
     if (hasAny(schema, "minProperties", "maxProperties")) {
-      found.add(
+      constraints.add(
           new Constraint.Members(
               lowerLimit(schema, "minProperties"), upperLimit(schema, "maxProperties")));
     }
     List<String> required = names(schema, "required");
     if (!required.isEmpty()) {
-      found.add(new Constraint.Required(required));
+      constraints.add(new Constraint.Required(required));
     }
-    found.sort(Comparator.comparingInt(Constraint::order));
-    return found.isEmpty() ? SchemaNode.UNCONSTRAINED : found.toArray(Constraint[]::new);
+    constraints.sort(Comparator.comparingInt(Constraint::order));
+    return constraints.isEmpty()
+        ? SchemaNode.UNCONSTRAINED
+        : constraints.toArray(Constraint[]::new);
   }
 
   private static boolean hasAny(ObjectValue schema, String... keywords) {
@@ -206,7 +210,9 @@ final class SchemaCompiler {
     List<SchemaNode> schemas = new ArrayList<>();
     for (Value inner : schema.items(keyword)) {
       schemas.add(
-          compile(inner instanceof ObjectValue object ? object : ObjectValue.empty(), true));
+          compile(
+              inner instanceof ObjectValue object ? object : ObjectValue.empty(),
+              /* nested= */ true));
     }
     return List.copyOf(schemas);
   }
@@ -223,12 +229,12 @@ final class SchemaCompiler {
 
   /// Returns the one instance that stands for all equal schemas.
   private SchemaNode intern(SchemaNode node) {
-    SchemaNode known = nodes.putIfAbsent(node, node);
-    return known == null ? node : known;
+    SchemaNode existing = nodes.putIfAbsent(node, node);
+    return existing == null ? node : existing;
   }
 
   private String intern(String text) {
-    String known = strings.putIfAbsent(text, text);
-    return known == null ? text : known;
+    String existing = strings.putIfAbsent(text, text);
+    return existing == null ? text : existing;
   }
 }

@@ -52,7 +52,7 @@ final class SchemaNode {
   /// apply then accepts any scalar.
   static final int FORMATTED = 1 << 13;
 
-  /// The flags that a schema has if one within it has them.
+  /// The flags that a schema also gets from the schemas within it.
   static final int FROM_INNER =
       HAS_DEFAULTS | HAS_EMBEDDED_RESOURCES | HAS_UNIQUE_ITEMS | HAS_RULES;
 

@@ -100,10 +100,10 @@ public final class StructuralSchema {
 
   private NormalizedObject coerce(ObjectValue object, Step metadata)
       throws IllTypedException, MalformedMetadataException {
-    Set<Step> all = EnumSet.of(metadata);
-    all.addAll(steps);
+    Set<Step> allSteps = EnumSet.of(metadata);
+    allSteps.addAll(steps);
     Value normalized = NumberNormalizer.normalize(object);
-    return new ObjectCoercer(all)
+    return new ObjectCoercer(allSteps)
         .decode(normalized instanceof ObjectValue result ? result : object, root);
   }
 

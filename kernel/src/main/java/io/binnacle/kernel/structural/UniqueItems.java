@@ -89,9 +89,9 @@ final class UniqueItems {
     if (values.size() < 2) {
       return;
     }
-    Map<Object, Integer> times = HashMap.newHashMap(values.size());
+    Map<Object, Integer> counts = HashMap.newHashMap(values.size());
     for (int i = 0; i < values.size(); i++) {
-      if (times.merge(HashKeys.of(values.get(i)), 1, Integer::sum) == 2 && errors.hasRoom()) {
+      if (counts.merge(HashKeys.of(values.get(i)), 1, Integer::sum) == 2 && errors.hasRoom()) {
         errors.add(FieldError.duplicate(at(i), GoValues.errorText(values.get(i))));
       }
     }

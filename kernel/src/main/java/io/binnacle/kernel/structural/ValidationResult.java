@@ -35,7 +35,7 @@ final class ValidationResult {
     this.budget = budget;
   }
 
-  /// Makes an empty result with the same budget, for a schema that need not match.
+  /// Creates an empty result with the same budget, for a schema that the value need not match.
   ValidationResult newResult() {
     return new ValidationResult(budget);
   }
@@ -56,14 +56,14 @@ final class ValidationResult {
     passedChecks += count;
   }
 
-  /// @param violation makes the error, if there is still room for it
+  /// @param violation creates the error; not called if the budget is used up
   void add(Supplier<Violation> violation) {
     errorCount++;
     if (budget.used <= Budget.MAX_LENGTH) {
-      Violation made = violation.get();
-      budget.used += made.message().length() + made.error().body().length();
-      if (messages.add(made.message())) {
-        violations.add(made);
+      Violation created = violation.get();
+      budget.used += created.message().length() + created.error().body().length();
+      if (messages.add(created.message())) {
+        violations.add(created);
       }
     }
   }

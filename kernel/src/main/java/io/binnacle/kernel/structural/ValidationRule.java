@@ -32,7 +32,7 @@ record ValidationRule(
   sealed interface CompileResult {
     record Success(Evaluator evaluator) implements CompileResult {}
 
-    /// Happens only to rules that an earlier release accepted: CustomResourceDefinitions are
+    /// Occurs only for rules that an earlier release accepted: CustomResourceDefinitions are
     /// validated with the same compiler.
     ///
     /// @param error the message that the errors of all objects have

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class ValidationRules {
   private final SchemaNode schema;
 
-  /// What to compile; null when that is done.
+  /// The schema whose rules are to be compiled; null once they are.
   private @Nullable ObjectValue openApiSchema;
 
   private volatile @Nullable RuleNode compiled;
@@ -42,7 +42,8 @@ final class ValidationRules {
       ObjectValue source = Objects.requireNonNull(openApiSchema);
       // Schemas may be nested as deeply as request bodies, which is too deep for the caller's
       // stack.
-      rules = LargeStackThread.run(() -> RuleCompiler.compile(source, schema, true));
+      rules =
+          LargeStackThread.run(() -> RuleCompiler.compile(source, schema, /* isResource= */ true));
       openApiSchema = null;
       compiled = rules;
     }

@@ -2,8 +2,8 @@ package io.binnacle.kernel.structural;
 
 import java.util.Arrays;
 
-/// The path from the root of an object to the value that is being checked. Makes a text of it only
-/// when there is something to report. Confined to one thread.
+/// The path from the root of an object to the value that is being checked. Its text is created only
+/// when an error is reported. Confined to one thread.
 final class ValuePath {
   /// How a path is written. The notations differ in entries of maps, and in a leading dot.
   enum Notation {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// update, errors in unchanged parts are ignored, as upstream's `ratchetingValueValidator` does.
 /// Confined to one call.
 final class ValueValidator {
-  /// What errors without a path show instead of it: how Go prints a nil `*field.Path`.
+  /// The path in errors that have none, as Go prints a nil `*field.Path`.
   static final String NO_PATH = "<nil>";
 
   private static final double MAX_SAFE_INTEGER = (double) (1L << 53) - 1;
@@ -157,15 +157,15 @@ final class ValueValidator {
       return;
     }
     result.addPassedChecks(1);
-    boolean both = schema.has(SchemaNode.INT_OR_STRING);
-    boolean integer = both || types.equals("integer");
+    boolean isIntOrString = schema.has(SchemaNode.INT_OR_STRING);
+    boolean integer = isIntOrString || types.equals("integer");
     boolean numeric = integer || types.equals("number");
     boolean fits =
         switch (value) {
           case IntegerNumber _ -> numeric;
           case NumberValue.FloatNumber number ->
               types.equals("number") || (integer && isWhole(number.number()));
-          case TextValue _ when both -> true;
+          case TextValue _ when isIntOrString -> true;
           default -> types.equals(type(value));
         };
     boolean textual = value instanceof TextValue || value instanceof ListValue;
@@ -285,12 +285,12 @@ final class ValueValidator {
   private void checkAnyOf(Value value, List<SchemaNode> schemas, ValidationResult result) {
     ValidationResult best = null;
     for (SchemaNode schema : schemas) {
-      ValidationResult one = validateSeparately(value, schema, result);
-      if (one.isValid()) {
-        result.merge(one);
+      ValidationResult candidate = validateSeparately(value, schema, result);
+      if (candidate.isValid()) {
+        result.merge(candidate);
         return;
       }
-      best = best == null || one.passedChecks() > best.passedChecks() ? one : best;
+      best = best == null || candidate.passedChecks() > best.passedChecks() ? candidate : best;
     }
     addMismatch(" must validate at least one schema (anyOf)", result);
     result.merge(Objects.requireNonNull(best));
@@ -301,12 +301,12 @@ final class ValueValidator {
     ValidationResult first = null;
     int valid = 0;
     for (SchemaNode schema : schemas) {
-      ValidationResult one = validateSeparately(value, schema, result);
-      if (one.isValid()) {
-        first = first == null ? one : first;
+      ValidationResult candidate = validateSeparately(value, schema, result);
+      if (candidate.isValid()) {
+        first = first == null ? candidate : first;
         valid++;
-      } else if (valid == 0 && (best == null || one.passedChecks() > best.passedChecks())) {
-        best = one;
+      } else if (valid == 0 && (best == null || candidate.passedChecks() > best.passedChecks())) {
+        best = candidate;
       }
     }
     if (valid == 1 && first != null) {
@@ -325,9 +325,9 @@ final class ValueValidator {
   private void checkAllOf(Value value, List<SchemaNode> schemas, ValidationResult result) {
     int valid = 0;
     for (SchemaNode schema : schemas) {
-      ValidationResult one = validateSeparately(value, schema, result);
-      valid += one.isValid() ? 1 : 0;
-      result.merge(one);
+      ValidationResult candidate = validateSeparately(value, schema, result);
+      valid += candidate.isValid() ? 1 : 0;
+      result.merge(candidate);
     }
     if (valid < schemas.size()) {
       addMismatch(
@@ -353,7 +353,7 @@ final class ValueValidator {
           " in body should be at least " + limits.minLength() + " chars long",
           result);
     } else if (!limits.pattern().isEmpty()) {
-      Optional<String> malformed = GoPattern.fault(limits.pattern());
+      Optional<String> malformed = GoPattern.error(limits.pattern());
       if (malformed.isPresent() || !GoPattern.matchString(limits.pattern(), text)) {
         String expected =
             limits.pattern() + malformed.map(f -> ", but pattern is invalid: " + f).orElse("");
@@ -408,8 +408,8 @@ final class ValueValidator {
   }
 
   private void checkEnumeration(Value value, List<Value> allowed, ValidationResult result) {
-    for (Value one : allowed) {
-      if (isAllowed(value, one)) {
+    for (Value allowedValue : allowed) {
+      if (isAllowed(value, allowedValue)) {
         return;
       }
     }
@@ -418,7 +418,11 @@ final class ValueValidator {
           String name = name();
           List<String> shown =
               allowed.stream()
-                  .map(one -> one instanceof TextValue text ? text.text() : GoValues.json(one))
+                  .map(
+                      allowedValue ->
+                          allowedValue instanceof TextValue text
+                              ? text.text()
+                              : GoValues.json(allowedValue))
                   .toList();
           return new Violation(
               name
@@ -450,10 +454,22 @@ final class ValueValidator {
       checkMultiple(value, limits.multipleOf(), schema, result);
     }
     if (!Double.isNaN(limits.minimum())) {
-      checkBound(value, limits.minimum(), limits.exclusiveMinimum(), false, schema, result);
+      checkBound(
+          value,
+          limits.minimum(),
+          limits.exclusiveMinimum(),
+          /* isMaximum= */ false,
+          schema,
+          result);
     }
     if (!Double.isNaN(limits.maximum())) {
-      checkBound(value, limits.maximum(), limits.exclusiveMaximum(), true, schema, result);
+      checkBound(
+          value,
+          limits.maximum(),
+          limits.exclusiveMaximum(),
+          /* isMaximum= */ true,
+          schema,
+          result);
     }
   }
 
@@ -504,9 +520,9 @@ final class ValueValidator {
     if (!fits) {
       addUnrepresentable("MultipleOf", schema, result);
     }
-    boolean integers = fits && value instanceof IntegerNumber;
-    double by = integers ? (double) (long) factor : factor;
-    if (by <= 0) {
+    boolean asIntegers = fits && value instanceof IntegerNumber;
+    double divisor = asIntegers ? (double) (long) factor : factor;
+    if (divisor <= 0) {
       result.add(
           () -> {
             String name = name();
@@ -514,20 +530,20 @@ final class ValueValidator {
                 "factor MultipleOf declared for "
                     + name
                     + " must be positive: "
-                    + shown(by, integers);
+                    + shown(divisor, asIntegers);
             return new Violation(
-                message, FieldError.invalid(errorPath(name), shown(by, integers), message));
+                message, FieldError.invalid(errorPath(name), shown(divisor, asIntegers), message));
           });
       return;
     }
     boolean multiple =
-        (value instanceof IntegerNumber integer && integers)
-            ? integer.number() % (long) by == 0
-            : isWhole(by < 1 ? 1 / by * value.asDouble() : value.asDouble() / by);
+        (value instanceof IntegerNumber integer && asIntegers)
+            ? integer.number() % (long) divisor == 0
+            : isWhole(divisor < 1 ? 1 / divisor * value.asDouble() : value.asDouble() / divisor);
     if (!multiple) {
       addInvalid(
-          shown(value, integers),
-          " in body should be a multiple of " + shown(by, integers),
+          shown(value, asIntegers),
+          " in body should be a multiple of " + shown(divisor, asIntegers),
           result);
     }
   }
@@ -543,29 +559,29 @@ final class ValueValidator {
     if (!fits) {
       addUnrepresentable((isMaximum ? "Maximum" : "Minimum") + " boundary", schema, result);
     }
-    boolean integers = fits && value instanceof IntegerNumber;
+    boolean asIntegers = fits && value instanceof IntegerNumber;
     int order =
-        (value instanceof IntegerNumber integer && integers)
+        (value instanceof IntegerNumber integer && asIntegers)
             ? Long.compare(integer.number(), (long) bound)
             : Double.compare(value.asDouble(), bound);
     if ((isMaximum ? order > 0 : order < 0) || (exclusive && order == 0)) {
       addInvalid(
-          shown(value, integers),
+          shown(value, asIntegers),
           " in body should be "
               + (isMaximum ? "less than " : "greater than ")
               + (exclusive ? "" : "or equal to ")
-              + shown(bound, integers),
+              + shown(bound, asIntegers),
           result);
     }
   }
 
   /// Formats a number for messages: as a float if it was compared as one.
   private static String shown(NumberValue value, boolean integer) {
-    return integer ? GoValues.format(value) : GoFloat.text(value.asDouble());
+    return integer ? GoValues.format(value) : GoFloat.format(value.asDouble());
   }
 
   private static String shown(double limit, boolean integer) {
-    return integer ? Long.toString((long) limit) : GoFloat.text(limit);
+    return integer ? Long.toString((long) limit) : GoFloat.format(limit);
   }
 
   /// Returns whether a float is an integer. From 1 on, it may also exceed an integer by a rounding

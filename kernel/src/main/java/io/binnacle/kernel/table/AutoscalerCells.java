@@ -2,8 +2,8 @@ package io.binnacle.kernel.table;
 
 import static io.binnacle.kernel.table.PrintedObject.NONE;
 
+import io.binnacle.kernel.conversion.BuiltInConversions;
 import io.binnacle.kernel.conversion.Conversion;
-import io.binnacle.kernel.conversion.Conversions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -16,18 +16,19 @@ import java.util.Optional;
 final class AutoscalerCells {
   private static final int MAX_SHOWN = 2;
   private static final Conversion V1_CONVERSION =
-      Conversions.of(new GroupVersionResource("autoscaling", "v1", "horizontalpodautoscalers"))
+      BuiltInConversions.of(
+              new GroupVersionResource("autoscaling", "v1", "horizontalpodautoscalers"))
           .orElseThrow();
 
   private AutoscalerCells() {}
 
   /// Prints the object in its storage version, as upstream does: `autoscaling/v1` has no fields for
   /// metrics other than CPU.
-  static List<Value> cells(PrintedObject shown) {
+  static List<Value> cells(PrintedObject original) {
     PrintedObject o =
-        shown.text("apiVersion").equals("autoscaling/v1")
-            ? new PrintedObject(V1_CONVERSION.toStorage(shown.object()), shown.now())
-            : shown;
+        original.text("apiVersion").equals("autoscaling/v1")
+            ? new PrintedObject(V1_CONVERSION.toStorage(original.object()), original.now())
+            : original;
     return PrintedObject.row(
         o.name(),
         o.text("spec", "scaleTargetRef", "kind") + "/" + o.text("spec", "scaleTargetRef", "name"),

@@ -61,10 +61,10 @@ final class NetworkCells {
     return switch (o.text("spec", "type")) {
       case "ClusterIP", "NodePort" -> external.isEmpty() ? NONE : String.join(",", external);
       case "LoadBalancer" -> {
-        String all =
+        String addresses =
             Stream.concat(balancerAddresses(o).stream(), external.stream())
                 .collect(Collectors.joining(","));
-        yield all.isEmpty() ? "<pending>" : all;
+        yield addresses.isEmpty() ? "<pending>" : addresses;
       }
       case "ExternalName" -> o.text("spec", "externalName");
       default -> HumanDuration.UNKNOWN;

@@ -5,7 +5,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import java.util.Optional;
 
-/// Returns the conditions of a row in a Table. Only the rows of completed pods have conditions.
+/// Determines the `conditions` of a row in a Table. Only the rows of completed pods have
+/// conditions.
 final class RowConditions {
   private static final ListValue SUCCEEDED =
       completed("Succeeded", "The pod has completed successfully.");

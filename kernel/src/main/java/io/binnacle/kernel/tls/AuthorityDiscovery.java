@@ -11,7 +11,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
@@ -59,6 +61,9 @@ public final class AuthorityDiscovery {
       context.init(null, new TrustManager[] {new AnyServerTrustManager()}, null);
       try (SSLSocket socket =
           (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName(ServingCertificates.OWN_NAME)));
+        socket.setSSLParameters(parameters);
         socket.startHandshake();
         List<X509Certificate> chain = new ArrayList<>();
         for (Certificate certificate : socket.getSession().getPeerCertificates()) {

@@ -87,10 +87,10 @@ public final class CertificateAuthority {
             AUTHORITY_LIFE,
             List.of(
                 new CertificateExtension(
-                    Extension.basicConstraints, true, new BasicConstraints(true)),
+                    Extension.basicConstraints, /* critical= */ true, new BasicConstraints(true)),
                 new CertificateExtension(
                     Extension.keyUsage,
-                    true,
+                    /* critical= */ true,
                     new KeyUsage(
                         KeyUsage.digitalSignature
                             | KeyUsage.keyCertSign
@@ -108,12 +108,16 @@ public final class CertificateAuthority {
   }
 
   /// Issues a certificate for a member of the cluster, which is both client and server.
-  CertificateAndKey issuePeer(String member, String host) throws SpiException {
-    return issueLeaf(
+  ///
+  /// @param id the member's id in the store, when it is known
+  CertificateAndKey issuePeer(String name, Optional<String> id, String host) throws SpiException {
+    X500NameBuilder subject =
         new X500NameBuilder(BCStyle.INSTANCE)
             .addRDN(BCStyle.O, PeerCertificateCheck.ORGANIZATION)
-            .addRDN(BCStyle.CN, member)
-            .build(),
+            .addRDN(BCStyle.CN, name);
+    id.ifPresent(memberId -> subject.addRDN(PeerCertificateCheck.MEMBER_ID, memberId));
+    return issueLeaf(
+        subject.build(),
         new ExtendedKeyUsage(
             new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}),
         Optional.of(alternativeNames(List.of(host))));
@@ -159,30 +163,46 @@ public final class CertificateAuthority {
 
   /// Issues a client certificate for a user and groups.
   public CertificateAndKey issueClient(String user, List<String> groups) throws SpiException {
+    return issueClient(user, groups, LEAF_LIFE);
+  }
+
+  CertificateAndKey issueClient(String user, List<String> groups, Duration life)
+      throws SpiException {
     X500NameBuilder subject = new X500NameBuilder(BCStyle.INSTANCE);
     groups.forEach(group -> subject.addRDN(BCStyle.O, group));
     subject.addRDN(BCStyle.CN, user);
     return issueLeaf(
-        subject.build(), new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth), Optional.empty());
+        subject.build(),
+        new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth),
+        Optional.empty(),
+        life);
   }
 
   private CertificateAndKey issueLeaf(
       X500Name subject, ExtendedKeyUsage usage, Optional<GeneralNames> names) throws SpiException {
+    return issueLeaf(subject, usage, names, LEAF_LIFE);
+  }
+
+  private CertificateAndKey issueLeaf(
+      X500Name subject, ExtendedKeyUsage usage, Optional<GeneralNames> names, Duration life)
+      throws SpiException {
     KeyPair pair = newKeyPair();
     List<CertificateExtension> extensions = new ArrayList<>();
     names.ifPresent(
         alternativeNames ->
             extensions.add(
                 new CertificateExtension(
-                    Extension.subjectAlternativeName, false, alternativeNames)));
+                    Extension.subjectAlternativeName, /* critical= */ false, alternativeNames)));
     extensions.add(
-        new CertificateExtension(Extension.basicConstraints, true, new BasicConstraints(false)));
+        new CertificateExtension(
+            Extension.basicConstraints, /* critical= */ true, new BasicConstraints(false)));
     extensions.add(
         new CertificateExtension(
             Extension.keyUsage,
-            true,
+            /* critical= */ true,
             new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment)));
-    extensions.add(new CertificateExtension(Extension.extendedKeyUsage, false, usage));
+    extensions.add(
+        new CertificateExtension(Extension.extendedKeyUsage, /* critical= */ false, usage));
     X500Name issuer =
         X500Name.getInstance(identity.certificate().getSubjectX500Principal().getEncoded());
     X509Certificate certificate =
@@ -193,7 +213,7 @@ public final class CertificateAuthority {
             identity.certificate().getPublicKey(),
             identity.key(),
             clock.instant(),
-            LEAF_LIFE,
+            life,
             extensions);
     return new CertificateAndKey(certificate, pair.getPrivate());
   }

@@ -9,15 +9,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Lists and renews the certificates in a data directory.
 public final class CertificateFiles {
   /// How long before its expiry a certificate is renewed.
   public static final Duration RENEW_BEFORE = KeyPairFiles.RENEW_BEFORE;
 
-  private static final Pattern SERVER = Pattern.compile("(?m)^ +server: (\\S+)$");
   private static final List<String> AUTHORITIES =
       List.of(Pki.AUTHORITY, PeerTls.AUTHORITY, FrontProxyTls.AUTHORITY);
   private static final List<Leaf> LEAVES =
@@ -37,14 +36,23 @@ public final class CertificateFiles {
   /// @param name its file's name without `.crt`
   public record NamedCertificate(String name, X509Certificate certificate) {}
 
+  private static List<String> names() {
+    return Stream.concat(AUTHORITIES.stream(), LEAVES.stream().map(Leaf::name)).toList();
+  }
+
+  /// Returns the files of all certificates that a server may have.
+  ///
+  /// @param directory `DATA/pki`
+  static List<Path> paths(Path directory) {
+    return names().stream().map(name -> KeyPairFiles.of(directory, name).certificate()).toList();
+  }
+
   /// Returns all certificates, authorities first.
   ///
   /// @param directory `DATA/pki`
   public static List<NamedCertificate> list(Path directory) throws SpiException {
-    List<String> names = new ArrayList<>(AUTHORITIES);
-    LEAVES.forEach(leaf -> names.add(leaf.name()));
     List<NamedCertificate> found = new ArrayList<>();
-    for (String name : names) {
+    for (String name : names()) {
       KeyPairFiles files = KeyPairFiles.of(directory, name);
       if (files.exist()) {
         found.add(new NamedCertificate(name, Pem.readCertificate(files.certificate())));
@@ -79,7 +87,7 @@ public final class CertificateFiles {
             usable ? signer.renew(old) : KubeletClientCertificate.issue(signer);
         files.write(replacement);
         if (leaf.name().equals(Pki.ADMIN)) {
-          rewriteKubeconfig(data.resolve("admin.kubeconfig"), authority, replacement);
+          rewriteKubeconfig(data.resolve("admin.kubeconfig"), replacement);
         }
         renewed.add(leaf.name());
       }
@@ -87,17 +95,16 @@ public final class CertificateFiles {
     return renewed;
   }
 
-  private static void rewriteKubeconfig(
-      Path file, CertificateAndKey authority, CertificateAndKey admin) throws SpiException {
+  private static void rewriteKubeconfig(Path file, CertificateAndKey admin) throws SpiException {
     if (!Files.exists(file)) {
       return;
     }
-    Matcher server = SERVER.matcher(Pem.read(file));
-    if (server.find()) {
+    Optional<Kubeconfig.Target> server = Kubeconfig.Target.find(Pem.read(file));
+    if (server.isPresent()) {
       Kubeconfig renewed =
           new Kubeconfig(
-              server.group(1),
-              KeyPairFiles.pem(authority.certificate()),
+              server.get(),
+              Kubeconfig.ADMIN,
               KeyPairFiles.pem(admin.certificate()),
               Pem.clientKey(admin.pair()));
       Pem.write(file, renewed.text(), ReadAccess.OWNER);

@@ -7,21 +7,25 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
-/// Compares the names and addresses for which a certificate is valid with those that it needs.
+/// Checks and lists the host names and IP addresses for which a certificate is valid.
 final class CertificateNames {
+  /// The type of host names among the subject alternative names.
+  private static final Integer DNS_NAME = 2;
+
   private CertificateNames() {}
 
   /// Returns whether a certificate is valid for all these names and addresses.
   static boolean covers(X509Certificate certificate, List<String> names) {
     try {
       Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
-      Set<String> known = new LinkedHashSet<>();
+      Set<String> coveredNames = new LinkedHashSet<>();
       if (alternatives != null) {
-        alternatives.forEach(name -> known.add(canonical(String.valueOf(name.get(1)))));
+        alternatives.forEach(name -> coveredNames.add(canonical(String.valueOf(name.get(1)))));
       }
-      return names.stream().allMatch(name -> known.contains(canonical(name)));
+      return names.stream().allMatch(name -> coveredNames.contains(canonical(name)));
     } catch (GeneralSecurityException e) {
       return false;
     }
@@ -33,6 +37,21 @@ final class CertificateNames {
       return name.indexOf(':') >= 0 ? InetAddress.getByName(name).getHostAddress() : name;
     } catch (IOException e) {
       return name;
+    }
+  }
+
+  /// Returns the host names for which a certificate is valid, in lower case, without addresses.
+  static List<String> hosts(X509Certificate certificate) {
+    try {
+      Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
+      return alternatives == null
+          ? List.of()
+          : alternatives.stream()
+              .filter(name -> name.getFirst().equals(DNS_NAME))
+              .map(name -> String.valueOf(name.get(1)).toLowerCase(Locale.ROOT))
+              .toList();
+    } catch (GeneralSecurityException e) {
+      return List.of();
     }
   }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Verifies the client certificates of API requests. They are verified at every request, as in
@@ -33,7 +34,7 @@ public final class ClientCertificates {
   private static final int MAX_CACHED = 1024;
   private static final int MAX_SUBJECT_LENGTH = 200;
 
-  private final List<X509Certificate> authorities;
+  private final Supplier<List<X509Certificate>> authorities;
   private final Clock clock;
   private final Consumer<Duration> remainingValidity;
 
@@ -62,18 +63,23 @@ public final class ClientCertificates {
 
   /// A result and the period for which it holds, in which no certificate of the chain becomes valid
   /// or expires.
-  private record CachedVerdict(Verdict verdict, Instant from, Instant until) {
-    boolean isCurrent(Instant now) {
-      return !now.isBefore(from) && now.isBefore(until);
+  ///
+  /// @param trusted the CAs that were trusted then
+  private record CachedVerdict(
+      Verdict verdict, Instant from, Instant until, List<X509Certificate> trusted) {
+    boolean isCurrent(Instant now, List<X509Certificate> nowTrusted) {
+      return !now.isBefore(from) && now.isBefore(until) && trusted.equals(nowTrusted);
     }
   }
 
-  /// @param authorities the CAs for client certificates
+  /// @param authorities the CAs for client certificates, which may change
   /// @param remainingValidity receives, at every request with a valid certificate, how long the
   ///   certificate remains valid
   public ClientCertificates(
-      List<X509Certificate> authorities, Clock clock, Consumer<Duration> remainingValidity) {
-    this.authorities = List.copyOf(authorities);
+      Supplier<List<X509Certificate>> authorities,
+      Clock clock,
+      Consumer<Duration> remainingValidity) {
+    this.authorities = authorities;
     this.clock = clock;
     this.remainingValidity = remainingValidity;
   }
@@ -106,27 +112,31 @@ public final class ClientCertificates {
   }
 
   private Verdict cachedOrNewVerdict(List<X509Certificate> presented, Instant now) {
+    List<X509Certificate> trusted = authorities.get();
     CachedVerdict cached = validCache.get(presented);
     if (cached == null) {
       cached = invalidCache.get(presented);
     }
-    if (cached != null && cached.isCurrent(now)) {
+    if (cached != null && cached.isCurrent(now, trusted)) {
       return cached.verdict();
     }
-    Verdict verdict = verifyChain(presented, now);
-    CachedVerdict entry = cachedVerdict(verdict, presented, now);
+    Verdict verdict = verifyChain(presented, trusted, now);
+    CachedVerdict entry = cachedVerdict(verdict, presented, trusted, now);
     boolean verified = verdict instanceof Verified;
     (verified ? invalidCache : validCache).remove(presented);
     (verified ? validCache : invalidCache).put(presented, entry);
     return verdict;
   }
 
-  private CachedVerdict cachedVerdict(
-      Verdict verdict, List<X509Certificate> presented, Instant now) {
+  private static CachedVerdict cachedVerdict(
+      Verdict verdict,
+      List<X509Certificate> presented,
+      List<X509Certificate> trusted,
+      Instant now) {
     Instant from = Instant.MIN;
     Instant until = Instant.MAX;
     for (X509Certificate certificate :
-        Stream.concat(presented.stream(), authorities.stream()).toList()) {
+        Stream.concat(presented.stream(), trusted.stream()).toList()) {
       // `notAfter` is inclusive.
       Instant end = certificate.getNotAfter().toInstant().plusNanos(1);
       for (Instant change : List.of(certificate.getNotBefore().toInstant(), end)) {
@@ -137,21 +147,22 @@ public final class ClientCertificates {
         }
       }
     }
-    return new CachedVerdict(verdict, from, until);
+    return new CachedVerdict(verdict, from, until, trusted);
   }
 
   /// Builds chains from the trusted CAs down to the client certificate. So signatures are only
   /// checked with keys that are trusted already, whatever certificates a client sends.
-  private Verdict verifyChain(List<X509Certificate> presented, Instant now) {
+  private static Verdict verifyChain(
+      List<X509Certificate> presented, List<X509Certificate> trusted, Instant now) {
     X509Certificate clientCertificate = presented.getFirst();
-    Optional<String> fault = validityError(clientCertificate, now);
-    if (fault.isPresent()) {
-      return refused(clientCertificate, fault.get());
+    Optional<String> error = validityError(clientCertificate, now);
+    if (error.isPresent()) {
+      return refused(clientCertificate, error.get());
     }
     String reason = "it is not signed by a valid CA for client certificates";
     Set<X509Certificate> remaining = new LinkedHashSet<>(presented);
     Queue<List<X509Certificate>> chains = new ArrayDeque<>();
-    authorities.stream()
+    trusted.stream()
         .filter(authority -> validityError(authority, now).isEmpty())
         .forEach(authority -> chains.add(List.of(authority)));
     while (!chains.isEmpty()) {
@@ -163,11 +174,11 @@ public final class ClientCertificates {
         List<X509Certificate> chain = new ArrayList<>(List.of(candidate));
         chain.addAll(issuers);
         if (candidate.equals(clientCertificate)) {
-          fault = chainFault(chain, now);
-          if (fault.isEmpty()) {
+          error = chainError(chain, now);
+          if (error.isEmpty()) {
             return new Verified(chain.subList(0, chain.size() - 1));
           }
-          reason = fault.get();
+          reason = error.get();
         } else {
           remaining.remove(candidate);
           if (candidate.getBasicConstraints() >= 0 && validityError(candidate, now).isEmpty()) {
@@ -213,7 +224,7 @@ public final class ClientCertificates {
   /// Checks the constraints and usages of a chain whose signatures and dates are valid.
   ///
   /// @param chain the client certificate, its intermediate CAs and the trusted one
-  private static Optional<String> chainFault(List<X509Certificate> chain, Instant now) {
+  private static Optional<String> chainError(List<X509Certificate> chain, Instant now) {
     int last = chain.size() - 1;
     try {
       if (!chain.stream().allMatch(ClientCertificates::isForClients)) {

@@ -14,6 +14,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -29,8 +30,6 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 /// Creates TLS contexts for clients from CA certificates, a client certificate and its key, as in a
 /// kubeconfig.
 public final class ClientTls {
-  private static final char[] NO_PASSWORD = new char[0];
-
   private ClientTls() {}
 
   /// A client certificate and its key, both as PEM.
@@ -91,16 +90,18 @@ public final class ClientTls {
     }
   }
 
-  private static KeyStore authorities(String pem) throws GeneralSecurityException, IOException {
-    KeyStore trusted = emptyKeyStore();
-    int number = 0;
-    for (Certificate authority : certificates(pem)) {
-      trusted.setCertificateEntry("authority-" + number++, authority);
-    }
-    if (number == 0) {
+  private static KeyStore authorities(String pem)
+      throws GeneralSecurityException, IOException, SpiException {
+    List<Certificate> authorities = List.copyOf(certificates(pem));
+    if (authorities.isEmpty()) {
       throw new IOException("it holds no certificate");
     }
-    return trusted;
+    return InMemoryKeyStores.create(
+        store -> {
+          for (int i = 0; i < authorities.size(); i++) {
+            store.setCertificateEntry("authority-" + i, authorities.get(i));
+          }
+        });
   }
 
   static KeyManager[] keyManagers(Credentials credentials) throws SpiException {
@@ -113,21 +114,16 @@ public final class ClientTls {
       if (!new CertificateAndKey((X509Certificate) chain[0], key).keyMatches()) {
         throw new IOException("the key is not that of the certificate");
       }
-      KeyStore keyStore = emptyKeyStore();
-      keyStore.setKeyEntry("own", key, NO_PASSWORD, chain);
+      KeyStore keyStore =
+          InMemoryKeyStores.create(
+              store -> store.setKeyEntry("own", key, InMemoryKeyStores.NO_PASSWORD, chain));
       KeyManagerFactory factory =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      factory.init(keyStore, NO_PASSWORD);
+      factory.init(keyStore, InMemoryKeyStores.NO_PASSWORD);
       return factory.getKeyManagers();
     } catch (GeneralSecurityException | IOException e) {
       throw unreadable("client certificate or key", e);
     }
-  }
-
-  private static KeyStore emptyKeyStore() throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, NO_PASSWORD);
-    return store;
   }
 
   private static Collection<? extends Certificate> certificates(String pem)

@@ -7,8 +7,8 @@ import java.time.Clock;
 import java.util.List;
 
 /// The certificate by which this server identifies itself to the servers of aggregated APIs. They
-/// believe whom it names in the headers of a request, so the certificate has a CA that signs
-/// nothing else. Thread-safe.
+/// accept the user that this server names in the headers of a request, so the certificate has a CA
+/// that signs nothing else. Thread-safe.
 public final class FrontProxyTls {
   /// The common name of the certificate, and the name of its file.
   public static final String CLIENT = "front-proxy-client";
@@ -58,6 +58,11 @@ public final class FrontProxyTls {
     return new Credentials(KeyPairFiles.pem(client.certificate()), Pem.privateKey(client.pair()));
   }
 
+  /// Returns the files that `reload` reads.
+  public List<Path> files() {
+    return List.of(files.certificate(), files.key());
+  }
+
   /// Reloads the certificate from its files.
   ///
   /// @throws SpiException if the files are incomplete, for example during a renewal
@@ -70,7 +75,7 @@ public final class FrontProxyTls {
     return credentials;
   }
 
-  /// Returns, as PEM, the CA by which others recognize the certificate.
+  /// Returns, as PEM, the CA with which the other servers verify the certificate.
   public String authorityPem() throws SpiException {
     return KeyPairFiles.pem(authority.identity().certificate());
   }

@@ -1,15 +1,50 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A kubeconfig for one server and one user.
 ///
-/// @param server the server's URL
-/// @param authority the CA certificate that verifies the server's certificate, as PEM
+/// @param server the server
+/// @param user the name of the user in the file
 /// @param certificate the user's certificate, as PEM
 /// @param key the user's key, as PEM
-record Kubeconfig(String server, String authority, String certificate, String key) {
+record Kubeconfig(Target server, String user, String certificate, String key) {
+  static final String ADMIN = "admin";
+
+  private static final Pattern SERVER = Pattern.compile("(?m)^ +server: (\\S+)$");
+  private static final Pattern AUTHORITY =
+      Pattern.compile("(?m)^ +certificate-authority-data: (\\S+)$");
+  private static final Pattern TLS_SERVER_NAME = Pattern.compile("(?m)^ +tls-server-name: (\\S+)$");
+
+  /// The server that a kubeconfig leads to.
+  ///
+  /// @param url the server's URL
+  /// @param authority the CA certificate that verifies the server's certificate, as PEM
+  /// @param tlsServerName the name that the server's certificate must have; empty for that in the
+  ///   URL
+  record Target(String url, String authority, Optional<String> tlsServerName) {
+
+    /// Reads the server from a kubeconfig that a server wrote; empty if the file has another form.
+    static Optional<Target> find(String kubeconfig) {
+      Matcher url = SERVER.matcher(kubeconfig);
+      Matcher authority = AUTHORITY.matcher(kubeconfig);
+      Matcher tlsServerName = TLS_SERVER_NAME.matcher(kubeconfig);
+      return url.find() && authority.find()
+          ? Optional.of(
+              new Target(
+                  url.group(1),
+                  new String(
+                      Base64.getDecoder().decode(authority.group(1)), StandardCharsets.US_ASCII),
+                  tlsServerName.find() ? Optional.of(tlsServerName.group(1)) : Optional.empty()))
+          : Optional.empty();
+    }
+  }
 
   String text() {
     return """
@@ -20,19 +55,33 @@ record Kubeconfig(String server, String authority, String certificate, String ke
       cluster:
         server: %s
         certificate-authority-data: %s
-    users:
-    - name: admin
+    %susers:
+    - name: %s
       user:
         client-certificate-data: %s
         client-key-data: %s
     contexts:
-    - name: admin@binnacle
+    - name: %s
       context:
         cluster: binnacle
-        user: admin
-    current-context: admin@binnacle
+        user: %s
+    current-context: %s
     """
-        .formatted(server, base64(authority), base64(certificate), base64(key));
+        .formatted(
+            server.url(),
+            base64(server.authority()),
+            server.tlsServerName().map(name -> "    tls-server-name: " + name + "\n").orElse(""),
+            quoted(user),
+            base64(certificate),
+            base64(key),
+            quoted(user + "@binnacle"),
+            quoted(user),
+            quoted(user + "@binnacle"));
+  }
+
+  /// Quotes user names, which YAML might otherwise read as another type.
+  private String quoted(String name) {
+    return user.equals(ADMIN) ? name : JsonWriter.text(Value.of(name));
   }
 
   private static String base64(String text) {
@@ -42,6 +91,6 @@ record Kubeconfig(String server, String authority, String certificate, String ke
   /// Omits the key, so that it is not logged.
   @Override
   public String toString() {
-    return "Kubeconfig[" + server + "]";
+    return "Kubeconfig[" + user + " at " + server.url() + "]";
   }
 }

@@ -53,7 +53,7 @@ public final class OutboundTls {
   }
 
   /// Returns the files that `reload` reads.
-  List<Path> files() {
+  public List<Path> files() {
     List<Path> files = new ArrayList<>(List.of(settings.certificate(), settings.key()));
     settings.authority().ifPresent(files::add);
     return files;

@@ -25,13 +25,16 @@ record PeerCertificateCheck(X509Certificate authority, Clock clock) {
   static final String SERVER = "1.3.6.1.5.5.7.3.1";
   static final String CLIENT = "1.3.6.1.5.5.7.3.2";
 
+  /// The part of the subject that has the member's id. Earlier releases ignore it.
+  static final ASN1ObjectIdentifier MEMBER_ID = BCStyle.SERIALNUMBER;
+
   private static final int DIGITAL_SIGNATURE = 0;
 
   /// Returns the reason why a certificate is not that of a member.
   ///
   /// @param purpose the required extended key usage
   /// @return empty if the certificate is valid
-  Optional<String> fault(X509Certificate certificate, String purpose) {
+  Optional<String> error(X509Certificate certificate, String purpose) {
     if (!certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
         || !signedBy(certificate, authority.getPublicKey())) {
       return Optional.of("it is not signed by this cluster's peer CA");
@@ -51,10 +54,10 @@ record PeerCertificateCheck(X509Certificate authority, Clock clock) {
     if (memberName(certificate).isEmpty()) {
       return Optional.of("its subject has no single common name (CN), which is the member's name");
     }
-    return purposeFault(certificate, purpose);
+    return purposeError(certificate, purpose);
   }
 
-  private static Optional<String> purposeFault(X509Certificate certificate, String purpose) {
+  private static Optional<String> purposeError(X509Certificate certificate, String purpose) {
     boolean[] usage = certificate.getKeyUsage();
     if (certificate.getBasicConstraints() >= 0 || usage == null || !usage[DIGITAL_SIGNATURE]) {
       return Optional.of("it is a CA certificate, or lacks the key usage digitalSignature");
@@ -89,6 +92,13 @@ record PeerCertificateCheck(X509Certificate authority, Clock clock) {
     return names.size() == 1 && !names.getFirst().isEmpty()
         ? Optional.of(names.getFirst())
         : Optional.empty();
+  }
+
+  /// Returns the id of the member in the store; empty in certificates of earlier releases, which
+  /// have none.
+  static Optional<String> memberId(X509Certificate certificate) {
+    List<String> ids = values(certificate, MEMBER_ID);
+    return ids.isEmpty() ? Optional.empty() : Optional.of(String.join(",", ids));
   }
 
   private static List<String> values(X509Certificate certificate, ASN1ObjectIdentifier type) {

@@ -12,6 +12,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -33,18 +34,24 @@ public final class PeerTls implements PeerNetwork {
   private final Path directory;
   private final CertificateAuthority authority;
   private final PeerTrustManager trust;
+  private final Clock clock;
   private volatile SSLContext context;
+
+  /// This member's id; empty until it is set. Guarded by this.
+  private Optional<String> memberId = Optional.empty();
 
   private PeerTls(
       PeerSettings settings,
       Path directory,
       CertificateAuthority authority,
       PeerTrustManager trust,
+      Clock clock,
       SSLContext context) {
     this.settings = settings;
     this.directory = directory;
     this.authority = authority;
     this.trust = trust;
+    this.clock = clock;
     this.context = context;
   }
 
@@ -56,22 +63,43 @@ public final class PeerTls implements PeerNetwork {
       throws SpiException {
     CertificateAuthority authority =
         KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority("binnacle-peer-ca", clock);
-    List<String> names = List.of(settings.advertisedHost());
+    CertificateAndKey peer =
+        KeyPairFiles.of(directory, PEER)
+            .readOrRenew(
+                authority,
+                clock,
+                found -> isOwn(found, settings),
+                () ->
+                    authority.issuePeer(
+                        settings.name(), Optional.empty(), settings.advertisedHost()));
+    PeerTrustManager trust =
+        new PeerTrustManager(new PeerCertificateCheck(authority.identity().certificate(), clock));
+    return new PeerTls(
+        settings, directory, authority, trust, clock, context(peer, authority, trust));
+  }
+
+  private static boolean isOwn(X509Certificate certificate, PeerSettings settings) {
+    return PeerCertificateCheck.isPeer(certificate)
+        && PeerCertificateCheck.memberName(certificate).equals(Optional.of(settings.name()))
+        && CertificateNames.covers(certificate, List.of(settings.advertisedHost()));
+  }
+
+  /// Replaces the certificate if it has another id, or no id like those of earlier releases.
+  @Override
+  public synchronized void setMemberId(String id) throws SpiException {
     CertificateAndKey peer =
         KeyPairFiles.of(directory, PEER)
             .readOrRenew(
                 authority,
                 clock,
                 found ->
-                    PeerCertificateCheck.isPeer(found)
-                        && PeerCertificateCheck.memberName(found)
-                            .filter(settings.name()::equals)
-                            .isPresent()
-                        && CertificateNames.covers(found, names),
-                () -> authority.issuePeer(settings.name(), settings.advertisedHost()));
-    PeerTrustManager trust =
-        new PeerTrustManager(new PeerCertificateCheck(authority.identity().certificate(), clock));
-    return new PeerTls(settings, directory, authority, trust, context(peer, authority, trust));
+                    isOwn(found, settings)
+                        && PeerCertificateCheck.memberId(found).equals(Optional.of(id)),
+                () ->
+                    authority.issuePeer(
+                        settings.name(), Optional.of(id), settings.advertisedHost()));
+    context = context(peer, authority, trust);
+    memberId = Optional.of(id);
   }
 
   private static SSLContext context(
@@ -99,11 +127,28 @@ public final class PeerTls implements PeerNetwork {
     }
   }
 
+  /// Returns the files that `reload` reads.
+  public List<Path> files() {
+    KeyPairFiles files = KeyPairFiles.of(directory, PEER);
+    return List.of(files.certificate(), files.key());
+  }
+
   /// Reloads the certificate from its files, for new connections.
   ///
-  /// @throws SpiException if the files are incomplete, for example during a renewal
-  public void reload() throws SpiException {
-    context = context(KeyPairFiles.of(directory, PEER).readMatching(), authority, trust);
+  /// @throws SpiException if the files are incomplete, for example during a renewal, or were copied
+  ///   from another member, which would cut this one off from the cluster
+  public synchronized void reload() throws SpiException {
+    KeyPairFiles files = KeyPairFiles.of(directory, PEER);
+    CertificateAndKey peer = files.readMatching();
+    if (memberId.isPresent()
+        && !PeerCertificateCheck.memberId(peer.certificate()).equals(memberId)) {
+      throw SpiException.misconfigured(
+          files.certificate()
+              + ": does not have the id of this member, "
+              + memberId.get()
+              + "; the next start of the server replaces it");
+    }
+    context = context(peer, authority, trust);
   }
 
   @Override
@@ -133,10 +178,20 @@ public final class PeerTls implements PeerNetwork {
 
   @Override
   public String peerName(SSLSession session) throws SSLPeerUnverifiedException {
+    return PeerCertificateCheck.memberName(peerCertificate(session))
+        .orElseThrow(() -> new SSLPeerUnverifiedException("the certificate names no member"));
+  }
+
+  @Override
+  public Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException {
+    return PeerCertificateCheck.memberId(peerCertificate(session));
+  }
+
+  private static X509Certificate peerCertificate(SSLSession session)
+      throws SSLPeerUnverifiedException {
     if (session.getPeerCertificates()[0] instanceof X509Certificate certificate
         && PeerCertificateCheck.isPeer(certificate)) {
-      return PeerCertificateCheck.memberName(certificate)
-          .orElseThrow(() -> new SSLPeerUnverifiedException("the certificate names no member"));
+      return certificate;
     }
     throw new SSLPeerUnverifiedException("the certificate is not that of a peer");
   }

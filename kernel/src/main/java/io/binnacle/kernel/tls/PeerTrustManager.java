@@ -89,9 +89,9 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
       throw refused("none", session, "it presents no certificate");
     }
     X509Certificate certificate = chain[0];
-    Optional<String> fault = memberCheck.fault(certificate, purpose);
-    if (fault.isPresent()) {
-      throw refused(certificate.getSubjectX500Principal().getName(), session, fault.get());
+    Optional<String> error = memberCheck.error(certificate, purpose);
+    if (error.isPresent()) {
+      throw refused(certificate.getSubjectX500Principal().getName(), session, error.get());
     }
     if (session == null || !session.getProtocol().equals(PROTOCOL)) {
       throw refused(
@@ -101,15 +101,16 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  private CertificateException refused(String who, @Nullable SSLSession session, String why) {
-    if (logged.add(who + "\n" + why)) {
+  private CertificateException refused(
+      String subject, @Nullable SSLSession session, String reason) {
+    if (logged.add(subject + "\n" + reason)) {
       LOG.atWarn()
-          .addKeyValue("certificate", who)
+          .addKeyValue("certificate", subject)
           .addKeyValue("address", session == null ? "" : String.valueOf(session.getPeerHost()))
-          .addKeyValue("reason", why)
+          .addKeyValue("reason", reason)
           .log("refused a peer");
     }
-    return new CertificateException("refused the peer's certificate: " + why);
+    return new CertificateException("refused the peer's certificate: " + reason);
   }
 
   /// Empty, so that clients send their certificate whichever cluster's CA signed it.

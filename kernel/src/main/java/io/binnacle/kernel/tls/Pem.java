@@ -1,10 +1,10 @@
 package io.binnacle.kernel.tls;
 
-import io.binnacle.kernel.file.ByteOrderMark;
 import io.binnacle.kernel.file.DurableDirectory;
 import io.binnacle.kernel.file.DurableFile;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.file.ReadAccess;
+import io.binnacle.kernel.file.TextDecoder;
 import io.binnacle.spi.SpiException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
-/// Reads and writes certificates and keys as PEM files.
+/// Encodes certificates and keys as PEM, and reads and writes them as files.
 final class Pem {
   private static final int LINE = 64;
 
@@ -128,15 +128,15 @@ final class Pem {
   /// Reads a file as ISO 8859-1: text outside the PEM blocks, such as subject names, may be in any
   /// encoding.
   private static String text(Path file) throws IOException {
-    return ByteOrderMark.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+    return TextDecoder.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
   }
 
   private static SpiException unreadable(Path file, String what, Exception cause) {
-    String why =
+    String reason =
         cause instanceof IOException failure
             ? FileErrors.reason(failure)
             : String.valueOf(cause.getMessage());
-    return SpiException.misconfigured(file + ": the " + what + " cannot be read (" + why + ")");
+    return SpiException.misconfigured(file + ": the " + what + " cannot be read (" + reason + ")");
   }
 
   /// Returns the text of a file.

@@ -5,17 +5,14 @@ import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /// The certificates and keys in `DATA/pki`. They are created at the first start, and renewed when
 /// they are about to expire or no longer contain the server's names. The files have kubeadm's
@@ -31,21 +28,12 @@ public final class Pki {
 
   private final Path directory;
   private final CertificateAuthority authority;
-  private final CertificateAndKey serving;
   private final CertificateAndKey admin;
-  private final KeyPair tokenKeys;
 
-  private Pki(
-      Path directory,
-      CertificateAuthority authority,
-      CertificateAndKey serving,
-      CertificateAndKey admin,
-      KeyPair tokenKeys) {
+  private Pki(Path directory, CertificateAuthority authority, CertificateAndKey admin) {
     this.directory = directory;
     this.authority = authority;
-    this.serving = serving;
     this.admin = admin;
-    this.tokenKeys = tokenKeys;
   }
 
   /// Loads the certificates and keys and creates missing ones.
@@ -58,7 +46,7 @@ public final class Pki {
     CertificateAuthority authority =
         KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority("binnacle-ca", clock);
     List<String> servingNames = servingNames(names);
-    CertificateAndKey serving =
+    var _ =
         KeyPairFiles.of(directory, SERVING)
             .readOrRenew(
                 authority,
@@ -78,7 +66,8 @@ public final class Pki {
             clock,
             KubeletClientCertificate::isUsable,
             () -> KubeletClientCertificate.issue(authority));
-    return new Pki(directory, authority, serving, admin, readOrCreateServiceAccountKey(directory));
+    createTokenKeyIfMissing(directory);
+    return new Pki(directory, authority, admin);
   }
 
   /// Checks that the existing files can be read, without creating or renewing any.
@@ -95,49 +84,55 @@ public final class Pki {
         files.read();
       }
     }
-    readServiceAccountKey(directory);
+    if (Files.exists(tokenKey(directory)) && Files.exists(tokenPublicKeys(directory))) {
+      var _ = ServiceAccountKeys.read(tokenKey(directory), List.of(tokenPublicKeys(directory)));
+    }
   }
 
-  /// Returns a copy with the serving and admin certificates read again, after they were renewed.
+  /// Returns the files of the serving certificate and its key.
+  public List<Path> servingFiles() {
+    KeyPairFiles files = KeyPairFiles.of(directory, SERVING);
+    return List.of(files.certificate(), files.key());
+  }
+
+  /// Reads the serving certificate. It is followed by the certificate of the CA, which joining
+  /// nodes look for.
   ///
   /// @throws SpiException if the files are incomplete, for example during a renewal
-  public Pki reread() throws SpiException {
-    return new Pki(
-        directory,
-        authority,
-        KeyPairFiles.of(directory, SERVING).readMatching(),
-        KeyPairFiles.of(directory, ADMIN).readMatching(),
-        tokenKeys);
+  public ServingIdentity readServing() throws SpiException {
+    CertificateAndKey serving = KeyPairFiles.of(directory, SERVING).readMatching();
+    return new ServingIdentity(
+        List.of(serving.certificate(), authority.identity().certificate()), serving.key());
   }
 
-  /// The key pair that signs service account tokens.
-  public KeyPair tokenKeys() {
-    return tokenKeys;
+  /// Returns the file of the key that signs service account tokens.
+  public static Path tokenKey(Path directory) {
+    return directory.resolve(TOKEN_KEY);
   }
 
-  private static KeyPair readOrCreateServiceAccountKey(Path directory) throws SpiException {
-    Optional<KeyPair> existing = readServiceAccountKey(directory);
-    if (existing.isPresent()) {
-      return existing.get();
+  /// Returns the file of the public keys by which service account tokens are accepted.
+  public static Path tokenPublicKeys(Path directory) {
+    return directory.resolve(TOKEN_PUBLIC_KEY);
+  }
+
+  private static void createTokenKeyIfMissing(Path directory) throws SpiException {
+    Path key = tokenKey(directory);
+    Path publicKeys = tokenPublicKeys(directory);
+    if (Files.exists(key) && Files.exists(publicKeys)) {
+      return;
     }
-    KeyPair pair = CertificateAuthority.newKeyPair();
-    Pem.write(directory.resolve(TOKEN_KEY), Pem.privateKey(pair), ReadAccess.OWNER);
-    Pem.write(
-        directory.resolve(TOKEN_PUBLIC_KEY), Pem.publicKey(pair.getPublic()), ReadAccess.EVERYBODY);
-    return pair;
-  }
-
-  private static Optional<KeyPair> readServiceAccountKey(Path directory) throws SpiException {
-    Path key = directory.resolve(TOKEN_KEY);
-    Path publicKey = directory.resolve(TOKEN_PUBLIC_KEY);
-    return Files.exists(key) && Files.exists(publicKey)
-        ? Optional.of(
-            new KeyPair(Pem.readPublicKey(publicKey, "EC"), Pem.readPrivateKey(key, "EC")))
-        : Optional.empty();
+    KeyPair pair;
+    if (Files.exists(key)) {
+      pair = ServiceAccountKeys.read(key, List.of()).signing();
+    } else {
+      pair = CertificateAuthority.newKeyPair();
+      Pem.write(key, Pem.privateKey(pair), ReadAccess.OWNER);
+    }
+    Pem.write(publicKeys, Pem.publicKey(pair.getPublic()), ReadAccess.EVERYBODY);
   }
 
   private static List<String> servingNames(Collection<String> names) {
-    Set<String> all =
+    Set<String> allNames =
         new LinkedHashSet<>(
             List.of(
                 "localhost",
@@ -147,34 +142,13 @@ public final class Pki {
                 "kubernetes.default.svc.cluster.local",
                 "127.0.0.1",
                 "::1"));
-    all.addAll(names);
-    return new ArrayList<>(all);
+    allNames.addAll(names);
+    return new ArrayList<>(allNames);
   }
 
-  /// Returns a key store with the serving certificate and its key.
-  public KeyStore servingKeyStore() throws SpiException {
-    return InMemoryKeyStores.create(
-        keys ->
-            keys.setKeyEntry(
-                "serving",
-                serving.key(),
-                InMemoryKeyStores.NO_PASSWORD,
-                new Certificate[] {serving.certificate(), authority.identity().certificate()}));
-  }
-
-  /// Returns a key store with the CA that signs client certificates.
-  public KeyStore clientTrustStore() throws SpiException {
-    return InMemoryKeyStores.create(
-        keys -> keys.setCertificateEntry("ca", authority.identity().certificate()));
-  }
-
-  /// Returns the verifier of client certificates, which trusts this CA.
-  ///
-  /// @param remainingValidity receives, at every request with a valid certificate, how long the
-  ///   certificate remains valid
-  public ClientCertificates clientCertificates(Clock clock, Consumer<Duration> remainingValidity) {
-    return new ClientCertificates(
-        List.of(authority.identity().certificate()), clock, remainingValidity);
+  /// Returns the certificate of the CA that signs client certificates.
+  public X509Certificate clientAuthority() {
+    return authority.identity().certificate();
   }
 
   /// Returns, as PEM, the certificate of the CA that signs client certificates.
@@ -190,13 +164,22 @@ public final class Pki {
   }
 
   /// Writes the admin's kubeconfig, readable by its owner alone.
-  public void writeAdminKubeconfig(Path file, String server) throws SpiException {
-    Kubeconfig kubeconfig =
-        new Kubeconfig(
-            server,
-            KeyPairFiles.pem(authority.identity().certificate()),
+  ///
+  /// @param tlsServerName the name (SNI) for which the server presents the certificate from its own
+  ///   CA; empty if it always presents that one
+  public void writeAdminKubeconfig(Path file, String server, Optional<String> tlsServerName)
+      throws SpiException {
+    Pem.write(file, adminKubeconfig(server, tlsServerName), ReadAccess.OWNER);
+  }
+
+  /// Returns the admin's kubeconfig, as [#writeAdminKubeconfig] writes it.
+  public String adminKubeconfig(String server, Optional<String> tlsServerName) throws SpiException {
+    return new Kubeconfig(
+            new Kubeconfig.Target(
+                server, KeyPairFiles.pem(authority.identity().certificate()), tlsServerName),
+            Kubeconfig.ADMIN,
             KeyPairFiles.pem(admin.certificate()),
-            Pem.clientKey(admin.pair()));
-    Pem.write(file, kubeconfig.text(), ReadAccess.OWNER);
+            Pem.clientKey(admin.pair()))
+        .text();
   }
 }

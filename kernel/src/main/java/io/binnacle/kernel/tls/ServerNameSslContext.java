@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// kubeconfigs): sends that name as SNI and verifies the certificate for it. The JDK's HTTP client
 /// only knows the URL's name and sets it on each engine, so engines are wrapped. Thread-safe.
 public final class ServerNameSslContext extends SSLContext {
+  private static final String HOST_OF_URL = "";
+
   private ServerNameSslContext(SSLContext context, String name, List<SNIServerName> sniNames) {
     super(new Spi(context, name, sniNames), context.getProvider(), context.getProtocol());
   }
@@ -37,9 +39,21 @@ public final class ServerNameSslContext extends SSLContext {
         context, name, address ? List.of() : List.of(new SNIHostName(name)));
   }
 
+  /// Returns a context that requests from each server the certificate of its cluster's own CA, even
+  /// if an administrator has given the server another one. The certificate is verified as usual.
+  ///
+  /// @param context the context with the trusted CAs
+  public static SSLContext forOwnCertificate(SSLContext context) {
+    return new ServerNameSslContext(
+        context, HOST_OF_URL, List.of(new SNIHostName(ServingCertificates.OWN_NAME)));
+  }
+
   private static final class Spi extends SSLContextSpi {
     private final SSLContext context;
+
+    /// The name to verify.
     private final String name;
+
     private final List<SNIServerName> sniNames;
 
     Spi(SSLContext context, String name, List<SNIServerName> sniNames) {
@@ -73,7 +87,8 @@ public final class ServerNameSslContext extends SSLContext {
 
     @Override
     protected SSLEngine engineCreateSSLEngine(String host, int port) {
-      return new Engine(context.createSSLEngine(name, port), name, port, sniNames);
+      String verified = name.equals(HOST_OF_URL) ? host : name;
+      return new Engine(context.createSSLEngine(verified, port), verified, port, sniNames);
     }
 
     @Override
@@ -97,7 +112,7 @@ public final class ServerNameSslContext extends SSLContext {
     }
   }
 
-  /// Keeps its server name whatever parameters are set.
+  /// Always sends the given server names, whichever parameters are set.
   private static final class Engine extends SSLEngine {
     private final SSLEngine engine;
     private final List<SNIServerName> sniNames;

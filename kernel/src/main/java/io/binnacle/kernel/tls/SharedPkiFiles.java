@@ -16,10 +16,13 @@ public final class SharedPkiFiles {
   private static final List<String> NAMES =
       List.of("ca.crt", "ca.key", "peer-ca.crt", "peer-ca.key", "sa.key", "sa.pub");
 
-  /// The files that nodes of earlier releases do not have. A node that does not get them makes its
-  /// own, and the cluster trusts both.
+  /// The files that nodes of earlier releases do not have. A node that does not get them creates
+  /// its own, and the cluster trusts both.
   private static final List<String> NEWER_NAMES =
       List.of("front-proxy-ca.crt", "front-proxy-ca.key");
+
+  /// The file that exists only where Secrets are encrypted.
+  private static final String OPTIONAL_NAME = "secrets-encryption.yaml";
 
   private SharedPkiFiles() {}
 
@@ -35,6 +38,9 @@ public final class SharedPkiFiles {
     Map<String, String> files = new LinkedHashMap<>();
     for (String name : allNames()) {
       files.put(FOLDER + name, Pem.read(directory.resolve(name)));
+    }
+    if (Files.exists(directory.resolve(OPTIONAL_NAME))) {
+      files.put(FOLDER + OPTIONAL_NAME, Pem.read(directory.resolve(OPTIONAL_NAME)));
     }
     return files;
   }
@@ -56,7 +62,7 @@ public final class SharedPkiFiles {
       throw SpiException.misconfigured(
           directory + " holds the certificates of another cluster; use an empty --data-dir");
     }
-    for (String name : allNames()) {
+    for (String name : Stream.concat(allNames().stream(), Stream.of(OPTIONAL_NAME)).toList()) {
       String content = files.get(FOLDER + name);
       if (content != null) {
         Pem.write(directory.resolve(name), content, ReadAccess.OWNER);

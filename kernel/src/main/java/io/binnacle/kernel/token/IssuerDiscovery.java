@@ -32,7 +32,7 @@ public final class IssuerDiscovery implements PathHandler {
 
   @Override
   public Optional<Response> answer(RawRequest request) {
-    if (!settings.issuer().startsWith("https://") || !request.method().equals("GET")) {
+    if (!isUrlForDiscovery(settings.issuer()) || !request.method().equals("GET")) {
       return Optional.empty();
     }
     return switch (request.path()) {
@@ -42,13 +42,20 @@ public final class IssuerDiscovery implements PathHandler {
     };
   }
 
+  /// OpenID Connect Discovery demands `https` and forbids queries and fragments.
+  private static boolean isUrlForDiscovery(String issuer) {
+    return issuer.startsWith("https://") && issuer.indexOf('?') < 0 && issuer.indexOf('#') < 0;
+  }
+
   private ObjectValue discovery() {
     return ObjectValue.builder()
         .put("issuer", settings.issuer())
-        .put("jwks_uri", "https://" + hostAndPort.get() + KEYS)
+        .put("jwks_uri", settings.jwksUri().orElseGet(() -> "https://" + hostAndPort.get() + KEYS))
         .put("response_types_supported", ListValue.of(Value.of("id_token")))
         .put("subject_types_supported", ListValue.of(Value.of("public")))
-        .put("id_token_signing_alg_values_supported", ListValue.of(Value.of(signer.algorithm())))
+        .put(
+            "id_token_signing_alg_values_supported",
+            new ListValue(signer.algorithms().stream().<Value>map(Value::of).toList()))
         .build();
   }
 

@@ -6,6 +6,7 @@ import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.token.TokenClaims.Binding;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -20,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Handles TokenRequests for service accounts (`serviceaccounts/token`). Thread-safe.
 public final class TokenRequests {
+  private static final String ISSUED_CREDENTIAL =
+      "authentication.kubernetes.io/issued-credential-id";
+
   private static final GroupVersionResource ACCOUNTS = GroupVersionResource.core("serviceaccounts");
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
@@ -68,8 +71,9 @@ public final class TokenRequests {
   /// Issues a token and returns the TokenRequest with it.
   ///
   /// @param account the service account's namespace and name
+  /// @param context gets warnings, and the token's ID for the audit log
   /// @throws ApiException when there is no such account, or the request is invalid
-  public ObjectValue answer(ObjectKey account, ObjectValue request, Consumer<String> warnings) {
+  public ObjectValue answer(ObjectKey account, ObjectValue request, AuthenticationContext context) {
     checkName(account, request);
     ObjectValue serviceAccount = find(ACCOUNTS, account);
     String uid = serviceAccount.text("metadata", "uid").orElse("");
@@ -93,7 +97,7 @@ public final class TokenRequests {
     checkSeconds(seconds);
     Binding binding = findBinding(account, request);
     if (settings.maxSeconds() > 0 && seconds > settings.maxSeconds()) {
-      warnings.accept(
+      context.warn(
           "requested expiration of "
               + seconds
               + " seconds shortened to "
@@ -102,9 +106,12 @@ public final class TokenRequests {
       seconds = settings.maxSeconds();
     }
     boolean extended =
-        binding.pod().isPresent()
+        settings.extendsExpiration()
+            && binding.pod().isPresent()
             && seconds == PROJECTED_SECONDS
             && settings.audiences().containsAll(audiences);
+    String tokenId = uuid().toString();
+    context.annotateAudit(ISSUED_CREDENTIAL, "JTI=" + tokenId);
     String token =
         signer.sign(
             new TokenClaims(
@@ -114,7 +121,7 @@ public final class TokenRequests {
                     now,
                     extended ? EXTENDED_SECONDS : seconds,
                     extended ? Optional.of(now.plusSeconds(seconds)) : Optional.empty())
-                .toValue(settings.issuer(), uuid().toString()));
+                .toValue(settings.issuer(), tokenId));
     ObjectValue metadata =
         request
             .object("metadata")

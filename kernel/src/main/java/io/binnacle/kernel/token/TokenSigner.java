@@ -1,56 +1,41 @@
 package io.binnacle.kernel.token;
 
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.tls.ServiceAccountKeys;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import java.math.BigInteger;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.MessageDigest;
 import java.security.Signature;
-import java.security.interfaces.ECPublicKey;
 import java.util.Base64;
+import java.util.List;
+import java.util.function.Supplier;
 
-/// Signs tokens with an ECDSA key on P-256, `ES256`. Thread-safe.
+/// Signs tokens with the current key, and publishes the keys that verify them. Thread-safe.
 public final class TokenSigner {
-  private static final String ALGORITHM = "ES256";
-  private static final int COORDINATE_BYTES = 32;
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
-  private final KeyPair pair;
-  private final String keyId;
+  private final Supplier<ServiceAccountKeys> keys;
 
-  /// @param pair a pair on the curve P-256
-  public TokenSigner(KeyPair pair) {
-    if (!(pair.getPublic() instanceof ECPublicKey key)
-        || key.getParams().getCurve().getField().getFieldSize() != COORDINATE_BYTES * Byte.SIZE) {
-      throw new IllegalArgumentException("tokens are signed by a key on the curve P-256");
-    }
-    this.pair = pair;
-    // As in kube-apiserver, the key id is a hash of the public key.
-    this.keyId = BASE64.encodeToString(sha256(key.getEncoded()));
-  }
-
-  private static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+  /// @param keys the current keys, which may change
+  public TokenSigner(Supplier<ServiceAccountKeys> keys) {
+    this.keys = keys;
   }
 
   /// Signs claims; returns the compact serialization.
   public String sign(ObjectValue claims) {
-    ObjectValue header = ObjectValue.builder().put("alg", ALGORITHM).put("kid", keyId).build();
+    ServiceAccountKeys current = keys.get();
+    TokenKey key = TokenKey.of(current.signing().getPublic());
+    ObjectValue header =
+        ObjectValue.builder().put("alg", key.algorithm()).put("kid", key.id()).build();
     String signingInput =
         BASE64.encodeToString(JsonWriter.write(header))
             + "."
             + BASE64.encodeToString(JsonWriter.write(claims));
     try {
-      // JOSE requires both numbers of the signature at full length, without ASN.1.
-      Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
-      signature.initSign(pair.getPrivate());
+      Signature signature = Signature.getInstance(key.signature());
+      signature.initSign(current.signing().getPrivate());
       signature.update(signingInput.getBytes(StandardCharsets.US_ASCII));
       return signingInput + "." + BASE64.encodeToString(signature.sign());
     } catch (GeneralSecurityException e) {
@@ -58,35 +43,18 @@ public final class TokenSigner {
     }
   }
 
-  /// Returns the public key as a JSON Web Key Set.
+  /// Returns the public keys of all accepted tokens as a JSON Web Key Set.
   public ObjectValue keySet() {
-    ECPublicKey key = (ECPublicKey) pair.getPublic();
     return ObjectValue.of(
-        "keys",
-        ListValue.of(
-            ObjectValue.builder()
-                .put("use", "sig")
-                .put("kty", "EC")
-                .put("kid", keyId)
-                .put("crv", "P-256")
-                .put("alg", ALGORITHM)
-                .put("x", coordinate(key.getW().getAffineX()))
-                .put("y", coordinate(key.getW().getAffineY()))
-                .build()));
+        "keys", new ListValue(acceptedKeys().stream().<Value>map(TokenKey::toValue).toList()));
   }
 
-  /// The algorithm's name in JOSE.
-  public String algorithm() {
-    return ALGORITHM;
+  /// The names in JOSE of the algorithms of all accepted tokens.
+  public List<String> algorithms() {
+    return acceptedKeys().stream().map(TokenKey::algorithm).distinct().sorted().toList();
   }
 
-  /// Encodes a coordinate in 32 bytes, as JOSE requires. `BigInteger` omits leading zeros, and may
-  /// add a byte for the sign.
-  private static String coordinate(BigInteger number) {
-    byte[] bytes = number.toByteArray();
-    byte[] full = new byte[COORDINATE_BYTES];
-    int length = Math.min(bytes.length, COORDINATE_BYTES);
-    System.arraycopy(bytes, bytes.length - length, full, COORDINATE_BYTES - length, length);
-    return BASE64.encodeToString(full);
+  private List<TokenKey> acceptedKeys() {
+    return keys.get().accepted().stream().map(TokenKey::of).toList();
   }
 }

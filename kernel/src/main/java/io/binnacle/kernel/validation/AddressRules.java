@@ -26,7 +26,7 @@ public final class AddressRules {
   /// @return the address; empty if it is invalid
   private static Optional<IpAddress> parseIp(ValidatedField field) {
     Optional<IpAddress> address = IpAddress.parse(field.text());
-    String fault =
+    String error =
         address
             .map(
                 written ->
@@ -36,10 +36,10 @@ public final class AddressRules {
                       case PLAIN -> "";
                     })
             .orElse("must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)");
-    if (fault.isEmpty()) {
+    if (error.isEmpty()) {
       return address;
     }
-    field.reportInvalid(fault, FieldError.quote(field.text()));
+    field.reportInvalid(error, FieldError.quote(field.text()));
     return Optional.empty();
   }
 
@@ -60,7 +60,7 @@ public final class AddressRules {
   }
 
   /// Whether an Endpoints object or EndpointSlice belongs to the API servers themselves. It may
-  /// contain a loopback address, since an API server that listens on no other publishes that.
+  /// contain a loopback address, which an API server publishes if it listens only there.
   public static boolean belongToApiServers(ValidatedField endpoints) {
     ValidatedField metadata = endpoints.field("metadata");
     boolean named =
@@ -72,7 +72,7 @@ public final class AddressRules {
   /// Validates an address of an endpoint (`ValidateEndpointIP`): a workload must be reachable
   /// there.
   public static void checkEndpointIp(ValidatedField field) {
-    checkEndpointIp(field, false);
+    checkEndpointIp(field, /* allowLoopback= */ false);
   }
 
   /// @param allowLoopback whether loopback addresses are allowed

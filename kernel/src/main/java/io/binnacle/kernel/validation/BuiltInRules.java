@@ -8,12 +8,14 @@ import io.binnacle.kernel.validation.coordination.CoordinationRules;
 import io.binnacle.kernel.validation.core.CoreRules;
 import io.binnacle.kernel.validation.definition.CustomResourceDefinitionRules;
 import io.binnacle.kernel.validation.device.DynamicResourceAllocationRules;
-import io.binnacle.kernel.validation.extension.ExtensionRules;
 import io.binnacle.kernel.validation.flow.FlowControlRules;
 import io.binnacle.kernel.validation.network.NetworkRules;
 import io.binnacle.kernel.validation.pod.PodKindRules;
-import io.binnacle.kernel.validation.policy.PolicyRules;
+import io.binnacle.kernel.validation.policy.DisruptionBudgetRules;
+import io.binnacle.kernel.validation.policy.PriorityClassRules;
+import io.binnacle.kernel.validation.policy.RuntimeClassRules;
 import io.binnacle.kernel.validation.rbac.RbacRules;
+import io.binnacle.kernel.validation.registration.RegistrationRules;
 import io.binnacle.kernel.validation.storage.StorageRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -37,10 +39,12 @@ public final class BuiltInRules {
     rules.putAll(NetworkRules.all());
     rules.putAll(AutoscalerRules.all());
     rules.putAll(RbacRules.all());
-    rules.putAll(PolicyRules.all());
+    rules.put("poddisruptionbudgets.policy", new DisruptionBudgetRules());
+    rules.put("priorityclasses.scheduling.k8s.io", new PriorityClassRules());
+    rules.put("runtimeclasses.node.k8s.io", new RuntimeClassRules());
     rules.putAll(StorageRules.all());
     rules.putAll(FlowControlRules.all());
-    rules.putAll(ExtensionRules.all());
+    rules.putAll(RegistrationRules.all());
     rules.putAll(CustomResourceDefinitionRules.all());
     rules.putAll(DynamicResourceAllocationRules.all());
     rules.putAll(PodKindRules.all());
@@ -56,9 +60,9 @@ public final class BuiltInRules {
   /// @param shown the object as error messages print it
   public static List<FieldError> validateCreate(
       String qualifiedResource, ObjectValue object, ObjectValue shown) {
-    List<FieldError> faults = new ArrayList<>();
-    of(qualifiedResource).validateCreate(ValidatedField.root(object, shown, faults));
-    return faults;
+    List<FieldError> errors = new ArrayList<>();
+    of(qualifiedResource).validateCreate(ValidatedField.root(object, shown, errors));
+    return errors;
   }
 
   /// Validates a changed object.
@@ -71,13 +75,13 @@ public final class BuiltInRules {
       ObjectValue object,
       ObjectValue shown,
       ObjectValue old) {
-    List<FieldError> faults = new ArrayList<>();
-    ValidatedField root = ValidatedField.root(object, shown, faults);
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField root = ValidatedField.root(object, shown, errors);
     if (subresource.isEmpty() || subresource.equals("scale")) {
       of(qualifiedResource).validateUpdate(root, old);
     } else {
       of(qualifiedResource).validateSubresourceUpdate(subresource, root, old);
     }
-    return faults;
+    return errors;
   }
 }

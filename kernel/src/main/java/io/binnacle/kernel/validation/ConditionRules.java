@@ -29,8 +29,8 @@ public final class ConditionRules {
 
   private static void checkCondition(ValidatedField condition) {
     ValidatedField type = condition.field("type");
-    for (String fault : NameRules.labelKey(type.text())) {
-      type.reportInvalid(fault, FieldError.quote(type.text()));
+    for (String error : NameRules.labelKey(type.text())) {
+      type.reportInvalid(error, FieldError.quote(type.text()));
     }
     condition.field("status").requireOneOf(List.of("False", "True", "Unknown"));
     ValidatedField generation = condition.field("observedGeneration");

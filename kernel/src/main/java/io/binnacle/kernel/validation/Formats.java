@@ -32,23 +32,23 @@ public final class Formats {
 
   /// Validates a port name.
   public static List<String> portName(String name) {
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     if (NameRules.bytes(name) > LONGEST_PORT_NAME) {
-      faults.add("must be no more than " + LONGEST_PORT_NAME + " characters");
+      errors.add("must be no more than " + LONGEST_PORT_NAME + " characters");
     }
     if (!name.matches("[-a-z0-9]+")) {
-      faults.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
+      errors.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
     }
     if (!name.matches("(?s).*[a-z].*")) {
-      faults.add("must contain at least one letter (a-z)");
+      errors.add("must contain at least one letter (a-z)");
     }
     if (name.contains("--")) {
-      faults.add("must not contain consecutive hyphens");
+      errors.add("must not contain consecutive hyphens");
     }
     if (name.startsWith("-") || name.endsWith("-")) {
-      faults.add("must not begin or end with a hyphen");
+      errors.add("must not begin or end with a hyphen");
     }
-    return faults;
+    return errors;
   }
 
   /// Validates a user or group ID.
@@ -72,22 +72,22 @@ public final class Formats {
 
   /// Validates a key of a ConfigMap or of a Secret.
   public static List<String> configKey(String key) {
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     if (NameRules.bytes(key) > LONGEST_SUBDOMAIN) {
-      faults.add("must be no more than " + LONGEST_SUBDOMAIN + " characters");
+      errors.add("must be no more than " + LONGEST_SUBDOMAIN + " characters");
     }
     if (!CONFIG_KEY_PATTERN.matcher(key).matches()) {
-      faults.add(
+      errors.add(
           "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g."
               + " 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is"
               + " '[-._a-zA-Z0-9]+')");
     }
     if (key.equals(".") || key.equals("..")) {
-      faults.add("must not be '" + key + "'");
+      errors.add("must not be '" + key + "'");
     } else if (key.startsWith("..")) {
-      faults.add("must not start with '..'");
+      errors.add("must not start with '..'");
     }
-    return faults;
+    return errors;
   }
 
   /// Validates the name of an HTTP header.
@@ -110,39 +110,39 @@ public final class Formats {
 
   /// Validates a DNS subdomain whose labels may contain underscores.
   public static List<String> underscoredSubdomain(String name) {
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     if (NameRules.bytes(name) > LONGEST_SUBDOMAIN) {
-      faults.add("must be no more than " + LONGEST_SUBDOMAIN + " characters");
+      errors.add("must be no more than " + LONGEST_SUBDOMAIN + " characters");
     }
     if (!UNDERSCORED_PATTERN.matcher(name).matches()) {
-      faults.add(
+      errors.add(
           "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_',"
               + " '-' or '.', and must start and end with an alphanumeric character (e.g."
               + " 'example.com', regex used for validation is '"
               + UNDERSCORED_SUBDOMAIN
               + "')");
     }
-    return faults;
+    return errors;
   }
 
   /// Validates a domain with a path, such as `acme.io/foo`.
-  public static void checkDomainPrefixedPath(ValidatedField part) {
-    if (!part.requireNonEmpty()) {
+  public static void checkDomainPrefixedPath(ValidatedField field) {
+    if (!field.requireNonEmpty()) {
       return;
     }
-    String text = part.text();
+    String text = field.text();
     int slash = text.indexOf('/');
     if (slash <= 0 || slash == text.length() - 1) {
-      part.reportInvalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
+      field.reportInvalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
       return;
     }
     String host = text.substring(0, slash);
-    for (String fault : NameRules.dnsSubdomain(host)) {
-      part.reportInvalid(fault, FieldError.quote(host));
+    for (String error : NameRules.dnsSubdomain(host)) {
+      field.reportInvalid(error, FieldError.quote(host));
     }
     String path = text.substring(slash + 1);
     if (!HTTP_PATH_PATTERN.matcher(path).matches()) {
-      part.reportInvalid(
+      field.reportInvalid(
           "Invalid path (regex used for validation is '" + HTTP_PATH + "')",
           FieldError.quote(path));
     }

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation;
 
 import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.metadata.NameRule;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
+import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -16,8 +16,8 @@ public final class MetadataRules {
   /// Validates the metadata of a new object before its other fields, after its name has been
   /// generated. Returns no errors for kinds whose metadata only [#checkLast] validates.
   public static List<FieldError> validateCreate(ResourceDefinition definition, ObjectValue object) {
-    NameRule rule = NameRule.of(definition.address().qualifiedResource());
-    return rule == NameRule.CHECKED_LAST
+    ObjectNameRule rule = ObjectNameRule.of(definition.address().qualifiedResource());
+    return rule == ObjectNameRule.CHECKED_LAST
         ? List.of()
         : ObjectMetaRules.errorsOnCreate(rule, definition.namespaced(), object);
   }
@@ -26,9 +26,10 @@ public final class MetadataRules {
   /// in a path. Returns no errors for kinds whose names [#validateCreate] has already checked by a
   /// rule that implies this.
   public static List<FieldError> checkLast(ResourceDefinition definition, ObjectValue object) {
-    return switch (NameRule.of(definition.address().qualifiedResource())) {
+    return switch (ObjectNameRule.of(definition.address().qualifiedResource())) {
       case CHECKED_LAST, BY_KIND_RULES, DECLARED_SUBDOMAIN ->
-          ObjectMetaRules.errorsOnCreate(NameRule.PATH_SEGMENT, definition.namespaced(), object);
+          ObjectMetaRules.errorsOnCreate(
+              ObjectNameRule.PATH_SEGMENT, definition.namespaced(), object);
       case DNS_SUBDOMAIN, DNS_LABEL, DNS_1035_LABEL, PATH_SEGMENT -> List.of();
     };
   }

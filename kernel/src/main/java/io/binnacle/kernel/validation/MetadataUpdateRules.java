@@ -4,8 +4,8 @@ import static io.binnacle.kernel.validation.MetadataUpdateRules.Check.AS_CHANGED
 import static io.binnacle.kernel.validation.MetadataUpdateRules.Check.AS_NEW;
 
 import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.metadata.NameRule;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
+import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ public final class MetadataUpdateRules {
     List<FieldError> errors =
         new ArrayList<>(
             ObjectMetaRules.errorsOnCreate(
-                NameRule.PATH_SEGMENT, definition.namespaced(), object, common));
+                ObjectNameRule.PATH_SEGMENT, definition.namespaced(), object, common));
     List<FieldError> changeErrors = ObjectMetaRules.errorsOnUpdate(object, old, common);
     errors.addAll(changeErrors);
     List<FieldError> finalizers = FinalizerRules.check(definition, object);
@@ -129,7 +129,7 @@ public final class MetadataUpdateRules {
           check == AS_CHANGED
               ? changeErrors
               : ObjectMetaRules.errorsOnCreate(
-                  NameRule.of(resource), definition.namespaced(), object, common));
+                  ObjectNameRule.of(resource), definition.namespaced(), object, common));
       errors.addAll(finalizers);
       if (insertBetween && check == AS_NEW) {
         errors.addAll(kindErrors);

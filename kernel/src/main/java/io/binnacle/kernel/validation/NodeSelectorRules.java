@@ -9,7 +9,7 @@ public final class NodeSelectorRules {
   private NodeSelectorRules() {}
 
   public static void check(ValidatedField selector) {
-    check(selector, false);
+    check(selector, /* allowAnyLabelValue= */ false);
   }
 
   /// @param allowAnyLabelValue whether to accept values that are invalid as label values, since the
@@ -63,10 +63,10 @@ public final class NodeSelectorRules {
       reportInvalid(key, "not a valid field selector key");
       return;
     }
-    values.forEach(value -> value.reportFaults(NameRules.dnsSubdomain(value.text())));
+    values.forEach(value -> value.reportErrors(NameRules.dnsSubdomain(value.text())));
   }
 
-  private static void reportInvalid(ValidatedField part, String detail) {
-    part.reportInvalid(detail, FieldError.quote(part.text()));
+  private static void reportInvalid(ValidatedField field, String detail) {
+    field.reportInvalid(detail, FieldError.quote(field.text()));
   }
 }

@@ -12,13 +12,13 @@ public final class PortRules {
   /// Validates a port number; an absent port is treated as 0.
   public static void checkNumber(ValidatedField port) {
     long number = port.integer().orElse(0);
-    Formats.portNumber(number).forEach(fault -> port.reportInvalid(fault, Long.toString(number)));
+    Formats.portNumber(number).forEach(error -> port.reportInvalid(error, Long.toString(number)));
   }
 
   /// Validates a port number or name; an absent port is treated as 0.
   public static void checkNumberOrName(ValidatedField port) {
     if (isName(port)) {
-      port.reportFaults(Formats.portName(port.text()));
+      port.reportErrors(Formats.portName(port.text()));
     } else {
       checkNumber(port);
     }

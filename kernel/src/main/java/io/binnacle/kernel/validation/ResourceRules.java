@@ -55,12 +55,12 @@ public final class ResourceRules {
   ///
   /// @return whether it is valid
   public static boolean checkName(ValidatedField entry, String name) {
-    List<String> faults = NameRules.labelKey(name);
-    if (faults.isEmpty() && !name.contains("/") && !isStandard(name)) {
-      faults = List.of("must be a standard resource type or fully qualified");
+    List<String> errors = NameRules.labelKey(name);
+    if (errors.isEmpty() && !name.contains("/") && !isStandard(name)) {
+      errors = List.of("must be a standard resource type or fully qualified");
     }
-    faults.forEach(fault -> entry.reportInvalid(fault, ValidatedField.jsonText(name)));
-    return faults.isEmpty();
+    errors.forEach(error -> entry.reportInvalid(error, ValidatedField.jsonText(name)));
+    return errors.isEmpty();
   }
 
   /// Validates the key of an entry as the name of a container's resource.

@@ -12,7 +12,7 @@ public final class SelectorRules {
 
   /// Validates a selector, if there is one.
   public static void check(ValidatedField selector) {
-    check(selector, false);
+    check(selector, /* allowAnyLabelValue= */ false);
   }
 
   /// @param allowAnyLabelValue whether to accept values that are invalid as label values, since the
@@ -34,12 +34,12 @@ public final class SelectorRules {
     checkKeyAndValues(expression, allowAnyLabelValue);
   }
 
-  /// Whether the operator is one of those that label selectors and node selectors have in common.
+  /// Whether the operator is a set operator, which both label selectors and node selectors have.
   static boolean hasSetOperator(ValidatedField expression) {
     return expression.field("operator").isOneOf("In", "NotIn", "Exists", "DoesNotExist");
   }
 
-  /// Checks that there are values exactly if the operator, one of the common ones, needs them.
+  /// Checks that there are values if the set operator needs them, and none if it does not.
   static void checkValueCount(ValidatedField expression) {
     ValidatedField values = expression.field("values");
     if (expression.field("operator").isOneOf("In", "NotIn")) {
@@ -58,27 +58,27 @@ public final class SelectorRules {
 
   /// Validates the key of a label.
   public static void checkKey(ValidatedField key) {
-    for (String fault : NameRules.labelKey(key.text())) {
-      reportInvalid(key, fault);
+    for (String error : NameRules.labelKey(key.text())) {
+      reportInvalid(key, error);
     }
   }
 
   /// Validates strings as label values.
   public static void checkValues(ValidatedField values) {
     for (ValidatedField value : values.items()) {
-      value.reportFaults(NameRules.labelValue(value.text()));
+      value.reportErrors(NameRules.labelValue(value.text()));
     }
   }
 
   /// Validates a map of labels; errors are reported on the map, not on the entry.
   public static void checkLabels(ValidatedField labels) {
     for (String key : labels.keys()) {
-      for (String fault : NameRules.labelKey(key)) {
-        labels.reportInvalid(fault, FieldError.quote(key));
+      for (String error : NameRules.labelKey(key)) {
+        labels.reportInvalid(error, FieldError.quote(key));
       }
       String value = labels.entry(key).text();
-      for (String fault : NameRules.labelValue(value)) {
-        labels.reportInvalid(fault, FieldError.quote(value));
+      for (String error : NameRules.labelValue(value)) {
+        labels.reportInvalid(error, FieldError.quote(value));
       }
     }
   }
@@ -118,7 +118,7 @@ public final class SelectorRules {
     return selector.isPresent() && LabelSelector.of(selector.object()).matches(labels.object());
   }
 
-  private static void reportInvalid(ValidatedField part, String detail) {
-    part.reportInvalid(detail, FieldError.quote(part.text()));
+  private static void reportInvalid(ValidatedField field, String detail) {
+    field.reportInvalid(detail, FieldError.quote(field.text()));
   }
 }

@@ -103,11 +103,11 @@ public final class SharedVolumeSourceRules {
   public static void checkStorageOsNames(ValidatedField source) {
     ValidatedField name = source.field("volumeName");
     if (name.requireNonEmpty()) {
-      name.reportFaults(NameRules.dnsLabel(name.text()));
+      name.reportErrors(NameRules.dnsLabel(name.text()));
     }
     ValidatedField namespace = source.field("volumeNamespace");
     if (!namespace.isEmpty()) {
-      namespace.reportFaults(NameRules.dnsLabel(namespace.text()));
+      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
     }
   }
 }

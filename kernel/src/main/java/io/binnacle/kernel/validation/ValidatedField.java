@@ -31,30 +31,48 @@ public final class ValidatedField {
   public static final String NO_VALUE = "\"\"";
 
   private final FieldErrorList errors;
-  private final String path;
+  private final FieldPath path;
   private final Optional<Value> value;
   private final Optional<Value> shown;
 
+  /// Whether messages print the value that is validated, which is usual and saves a second search
+  /// for each member.
+  private final boolean shownAsIs;
+
+  private ValidatedField(FieldErrorList errors, FieldPath path, Optional<Value> value) {
+    this(errors, path, value, value, /* shownAsIs= */ true);
+  }
+
   private ValidatedField(
-      FieldErrorList errors, String path, Optional<Value> value, Optional<Value> shown) {
+      FieldErrorList errors, FieldPath path, Optional<Value> value, Optional<Value> shown) {
+    this(errors, path, value, shown, /* shownAsIs= */ false);
+  }
+
+  private ValidatedField(
+      FieldErrorList errors,
+      FieldPath path,
+      Optional<Value> value,
+      Optional<Value> shown,
+      boolean shownAsIs) {
     this.errors = errors;
     this.path = path;
     this.value = value;
     this.shown = shown;
+    this.shownAsIs = shownAsIs;
   }
 
   /// The root of an object.
   ///
   /// @param errors collects the errors
   public static ValidatedField root(ObjectValue object, List<FieldError> errors) {
-    return root(object, object, errors);
+    return new ValidatedField(new FieldErrorList(errors), FieldPath.ROOT, Optional.of(object));
   }
 
   /// The root of an object that error messages print differently.
   public static ValidatedField root(
       ObjectValue object, ObjectValue shown, List<FieldError> errors) {
     return new ValidatedField(
-        new FieldErrorList(errors), "", Optional.of(object), Optional.of(shown));
+        new FieldErrorList(errors), FieldPath.ROOT, Optional.of(object), Optional.of(shown));
   }
 
   /// An object whose errors are dropped, e.g. the stored one that the new one is compared with.
@@ -67,28 +85,39 @@ public final class ValidatedField {
     ValidatedField part = this;
     for (String name : names) {
       part =
-          new ValidatedField(
-              errors,
-              part.path.isEmpty() ? name : part.path + "." + name,
+          part.with(
+              part.path.field(name),
               member(part.value, name),
-              member(part.shown, name));
+              part.shownAsIs ? Optional.empty() : member(part.shown, name));
     }
     return part;
   }
 
+  /// Returns a part of this value.
+  ///
+  /// @param shownPart ignored if messages print the part itself
+  private ValidatedField with(FieldPath partPath, Optional<Value> part, Optional<Value> shownPart) {
+    return shownAsIs
+        ? new ValidatedField(errors, partPath, part)
+        : new ValidatedField(errors, partPath, part, shownPart);
+  }
+
   private static Optional<Value> member(Optional<Value> whole, String name) {
-    return whole
-        .flatMap(v -> v instanceof ObjectValue o ? o.get(name) : Optional.empty())
-        .filter(v -> !(v instanceof NullValue));
+    if (whole.isEmpty() || !(whole.get() instanceof ObjectValue object)) {
+      return Optional.empty();
+    }
+    Optional<Value> member = object.get(name);
+    return member.isPresent() && member.get() instanceof NullValue ? Optional.empty() : member;
   }
 
   /// The value that a map has for a key.
   public ValidatedField entry(String key) {
-    return new ValidatedField(
-        errors,
-        path + "[" + key + "]",
-        value.flatMap(v -> v instanceof ObjectValue o ? o.get(key) : Optional.empty()),
-        shown.flatMap(v -> v instanceof ObjectValue o ? o.get(key) : Optional.empty()));
+    return with(
+        path.entry(key), entryOf(value, key), shownAsIs ? Optional.empty() : entryOf(shown, key));
+  }
+
+  private static Optional<Value> entryOf(Optional<Value> map, String key) {
+    return map.flatMap(v -> v instanceof ObjectValue o ? o.get(key) : Optional.empty());
   }
 
   /// The items of a list; none when the list is absent.
@@ -99,9 +128,7 @@ public final class ValidatedField {
       for (int i = 0; i < list.size(); i++) {
         Value item = list.get(i);
         Value shownItem = all.size() == list.size() ? all.get(i) : item;
-        items.add(
-            new ValidatedField(
-                errors, path + "[" + i + "]", Optional.of(item), Optional.of(shownItem)));
+        items.add(with(path.item(i), Optional.of(item), Optional.of(shownItem)));
       }
     }
     return items;
@@ -125,22 +152,22 @@ public final class ValidatedField {
 
   /// This field with its errors collected in another list.
   public ValidatedField collectingErrorsIn(List<FieldError> errors) {
-    return new ValidatedField(new FieldErrorList(errors), path, value, shown);
+    return new ValidatedField(new FieldErrorList(errors), path, value, shown, shownAsIs);
   }
 
   /// This value with another path, on which its errors are reported: upstream does not always
   /// report an error on the path of the field.
   public ValidatedField withPath(String otherPath) {
-    return new ValidatedField(errors, otherPath, value, shown);
+    return new ValidatedField(errors, FieldPath.of(otherPath), value, shown, shownAsIs);
   }
 
   /// This field with another value.
   public ValidatedField withValue(Value newValue) {
-    return new ValidatedField(errors, path, Optional.of(newValue), Optional.of(newValue));
+    return new ValidatedField(errors, path, Optional.of(newValue));
   }
 
   public String path() {
-    return path;
+    return path.toString();
   }
 
   public Optional<Value> value() {
@@ -251,8 +278,8 @@ public final class ValidatedField {
     return found.isEmpty();
   }
 
-  public void report(FieldError fault) {
-    errors.add(fault);
+  public void report(FieldError error) {
+    errors.add(error);
   }
 
   public void reportRequired() {
@@ -260,7 +287,7 @@ public final class ValidatedField {
   }
 
   public void reportRequired(String detail) {
-    report(FieldError.required(path, detail));
+    report(FieldError.required(path(), detail));
   }
 
   /// Checks that the field is not empty, as [#requireNonEmpty(String)] does, without a detail.
@@ -291,57 +318,57 @@ public final class ValidatedField {
   /// @param shown the value that the message prints, if [#goText] is not what upstream prints: for
   ///   an absent string, for example, Go often prints an empty one
   public void reportInvalid(String detail, String shown) {
-    report(FieldError.invalid(path, shown, detail));
+    report(FieldError.invalid(path(), shown, detail));
   }
 
   /// Reports the value as invalid, once for each message; not at all if there are none.
-  public void reportFaults(Collection<String> messages) {
+  public void reportErrors(Collection<String> messages) {
     messages.forEach(this::reportInvalid);
   }
 
   public void reportForbidden(String detail) {
-    report(FieldError.forbidden(path, detail));
+    report(FieldError.forbidden(path(), detail));
   }
 
   public void reportDuplicate() {
     if (errors.hasRoom()) {
-      report(FieldError.duplicate(path, goText()));
+      report(FieldError.duplicate(path(), goText()));
     }
   }
 
   public void reportNotFound() {
     if (errors.hasRoom()) {
-      report(FieldError.notFound(path, goText()));
+      report(FieldError.notFound(path(), goText()));
     }
   }
 
   public void reportTooLong(int most) {
-    report(FieldError.tooLong(path, most));
+    report(FieldError.tooLong(path(), most));
   }
 
   public void reportTooMany(int most) {
-    report(FieldError.tooMany(path, size(), most));
+    report(FieldError.tooMany(path(), size(), most));
   }
 
   /// Reports a value that is not one of the supported ones. A string is printed like an enum.
   public void reportNotSupported(List<String> supported) {
     if (errors.hasRoom()) {
       boolean text = value.orElse(NullValue.NULL) instanceof TextValue;
-      report(FieldError.notSupported(path, text ? jsonText() : goText(), supported));
+      report(FieldError.notSupported(path(), text ? jsonText() : goText(), supported));
     }
   }
 
   /// Checks that an enum has one of the supported values, which the message lists in this order.
   public void requireOneOf(List<String> supported) {
     if (!supported.contains(text())) {
-      report(FieldError.notSupported(path, jsonText(), supported));
+      report(FieldError.notSupported(path(), jsonText(), supported));
     }
   }
 
   /// Does the same as [#requireOneOf], but prints the value as Go prints a `string`.
   public void requireOneOfStrings(List<String> supported) {
     if (!supported.contains(text())) {
-      report(FieldError.notSupported(path, FieldError.quote(text()), supported));
+      report(FieldError.notSupported(path(), FieldError.quote(text()), supported));
     }
   }
 

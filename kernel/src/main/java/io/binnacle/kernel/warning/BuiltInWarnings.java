@@ -20,16 +20,39 @@ public final class BuiltInWarnings {
     kinds.put("pods", new PodKindWarnings());
     // The arguments: whether pod names derive from the object's name, whether an update checks the
     // old template, and the path of the template's parent.
-    kinds.put("podtemplates", new WorkloadWarnings(false, false, List.of()));
-    kinds.put("replicationcontrollers", new WorkloadWarnings(true, true, List.of("spec")));
-    kinds.put("replicasets.apps", new WorkloadWarnings(true, false, List.of("spec")));
-    kinds.put("deployments.apps", new WorkloadWarnings(true, false, List.of("spec")));
-    kinds.put("daemonsets.apps", new WorkloadWarnings(false, false, List.of("spec")));
-    kinds.put("statefulsets.apps", new WorkloadWarnings(false, false, List.of("spec")));
-    kinds.put("jobs.batch", new WorkloadWarnings(true, false, List.of("spec")));
+    kinds.put(
+        "podtemplates",
+        new WorkloadWarnings(/* namesPods= */ false, /* checksOldTemplate= */ false, List.of()));
+    kinds.put(
+        "replicationcontrollers",
+        new WorkloadWarnings(
+            /* namesPods= */ true, /* checksOldTemplate= */ true, List.of("spec")));
+    kinds.put(
+        "replicasets.apps",
+        new WorkloadWarnings(
+            /* namesPods= */ true, /* checksOldTemplate= */ false, List.of("spec")));
+    kinds.put(
+        "deployments.apps",
+        new WorkloadWarnings(
+            /* namesPods= */ true, /* checksOldTemplate= */ false, List.of("spec")));
+    kinds.put(
+        "daemonsets.apps",
+        new WorkloadWarnings(
+            /* namesPods= */ false, /* checksOldTemplate= */ false, List.of("spec")));
+    kinds.put(
+        "statefulsets.apps",
+        new WorkloadWarnings(
+            /* namesPods= */ false, /* checksOldTemplate= */ false, List.of("spec")));
+    kinds.put(
+        "jobs.batch",
+        new WorkloadWarnings(
+            /* namesPods= */ true, /* checksOldTemplate= */ false, List.of("spec")));
     kinds.put(
         "cronjobs.batch",
-        new WorkloadWarnings(true, false, List.of("spec", "jobTemplate", "spec")));
+        new WorkloadWarnings(
+            /* namesPods= */ true,
+            /* checksOldTemplate= */ false,
+            List.of("spec", "jobTemplate", "spec")));
     kinds.put("services", new ServiceWarnings());
     kinds.putAll(MiscellaneousWarnings.kinds());
     return Map.copyOf(kinds);

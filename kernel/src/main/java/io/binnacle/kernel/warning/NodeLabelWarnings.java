@@ -43,8 +43,8 @@ final class NodeLabelWarnings {
     for (ValidatedField expression : term.field("matchExpressions").items()) {
       checkKey(expression, warnings);
       for (ValidatedField value : expression.field("values").items()) {
-        for (String fault : NameRules.labelValue(value.text())) {
-          warnings.add(value.path() + ": " + value.text() + " is invalid, " + fault);
+        for (String error : NameRules.labelValue(value.text())) {
+          warnings.add(value.path() + ": " + value.text() + " is invalid, " + error);
         }
       }
     }

@@ -26,41 +26,41 @@ final class PodWarnings {
   }
 
   private static Map<String, String> annotationWarnings() {
-    Map<String, String> all = new LinkedHashMap<>();
-    all.put(
+    Map<String, String> deprecations = new LinkedHashMap<>();
+    deprecations.put(
         "scheduler.alpha.kubernetes.io/critical-pod",
         "non-functional in v1.16+; use the \"priorityClassName\" field instead");
-    all.put(
+    deprecations.put(
         "security.alpha.kubernetes.io/sysctls",
         "non-functional in v1.11+; use the \"sysctls\" field instead");
-    all.put(
+    deprecations.put(
         "security.alpha.kubernetes.io/unsafe-sysctls",
         "non-functional in v1.11+; use the \"sysctls\" field instead");
-    return all;
+    return deprecations;
   }
 
   /// Returns why each volume source is deprecated, in the order of the warnings.
   private static Map<String, String> volumeWarnings() {
-    Map<String, String> all = new LinkedHashMap<>();
-    all.put("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+");
-    all.put("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+");
-    all.put("scaleIO", "deprecated in v1.16, non-functional in v1.22+");
-    all.put("flocker", "deprecated in v1.22, non-functional in v1.25+");
-    all.put("storageos", "deprecated in v1.22, non-functional in v1.25+");
-    all.put("quobyte", "deprecated in v1.22, non-functional in v1.25+");
-    all.put("glusterfs", "deprecated in v1.25, non-functional in v1.26+");
-    all.put("ephemeral", ""); // Not deprecated: only its claim template is checked.
-    all.put("cephfs", "deprecated in v1.28, non-functional in v1.31+");
-    all.put("rbd", "deprecated in v1.28, non-functional in v1.31+");
-    return all;
+    Map<String, String> deprecations = new LinkedHashMap<>();
+    deprecations.put("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+");
+    deprecations.put("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+");
+    deprecations.put("scaleIO", "deprecated in v1.16, non-functional in v1.22+");
+    deprecations.put("flocker", "deprecated in v1.22, non-functional in v1.25+");
+    deprecations.put("storageos", "deprecated in v1.22, non-functional in v1.25+");
+    deprecations.put("quobyte", "deprecated in v1.22, non-functional in v1.25+");
+    deprecations.put("glusterfs", "deprecated in v1.25, non-functional in v1.26+");
+    deprecations.put("ephemeral", ""); // Not deprecated: only its claim template is checked.
+    deprecations.put("cephfs", "deprecated in v1.28, non-functional in v1.31+");
+    deprecations.put("rbd", "deprecated in v1.28, non-functional in v1.31+");
+    return deprecations;
   }
 
   static void checkPod(ValidatedField pod, List<String> warnings) {
-    new PodWarnings(pod, false, warnings).check();
+    new PodWarnings(pod, /* isTemplate= */ false, warnings).check();
   }
 
   static void checkTemplate(ValidatedField template, List<String> warnings) {
-    new PodWarnings(template, true, warnings).check();
+    new PodWarnings(template, /* isTemplate= */ true, warnings).check();
   }
 
   private void check() {
@@ -92,10 +92,11 @@ final class PodWarnings {
       ContainerWarnings.check(container, warnings);
     }
     PortWarnings.check(containers, warnings);
-    ValidatedField grace = spec.field("terminationGracePeriodSeconds");
-    if (grace.integer().orElse(0) < 0) {
+    ValidatedField gracePeriod = spec.field("terminationGracePeriodSeconds");
+    if (gracePeriod.integer().orElse(0) < 0) {
       warnings.add(
-          grace.path() + ": must be >= 0; negative values are invalid and will be treated as 1");
+          gracePeriod.path()
+              + ": must be >= 0; negative values are invalid and will be treated as 1");
     }
     for (String kind : List.of("podAffinity", "podAntiAffinity")) {
       checkAffinity(spec.field("affinity", kind));

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Warns of files in a volume whose paths conflict. Pure.
+/// Warns of files with conflicting paths in the same volume. Pure.
 final class VolumePathConflictWarnings {
   /// After this many warnings no further files are checked: the client receives only about 4096
   /// characters of warnings.
@@ -31,7 +31,7 @@ final class VolumePathConflictWarnings {
   /// A tree of the paths in a volume. It finds the paths that conflict with a new one. Confined to
   /// one thread.
   private static final class PathTree {
-    private final List<VolumeFile> all = new ArrayList<>();
+    private final List<VolumeFile> addedFiles = new ArrayList<>();
     private final Folder root = new Folder();
 
     private static final class Folder {
@@ -51,11 +51,11 @@ final class VolumePathConflictWarnings {
           folder = folder.subfolders.computeIfAbsent(step, _ -> new Folder());
         }
         addAllWithin(folder, others);
-        folder.files.add(all.size());
+        folder.files.add(addedFiles.size());
       }
-      all.add(file);
+      addedFiles.add(file);
       Collections.sort(others);
-      return others.stream().map(all::get).toList();
+      return others.stream().map(addedFiles::get).toList();
     }
 
     private static void addAllWithin(Folder folder, List<Integer> found) {

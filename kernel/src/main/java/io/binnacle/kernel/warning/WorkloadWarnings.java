@@ -20,13 +20,13 @@ record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, List<Strin
   ///
   /// @param where the use of the name, as the warning prints it, such as `the Pod's hostname`
   static void checkName(ValidatedField object, String where, List<String> warnings) {
-    List<String> faults = NameRules.dnsLabel(object.field("metadata", "name").text());
-    if (!faults.isEmpty()) {
+    List<String> errors = NameRules.dnsLabel(object.field("metadata", "name").text());
+    if (!errors.isEmpty()) {
       warnings.add(
           "metadata.name: this is used in "
               + where
               + ", which can result in surprising behavior; a DNS label is recommended: ["
-              + String.join(" ", faults)
+              + String.join(" ", errors)
               + "]");
     }
   }
@@ -50,6 +50,7 @@ record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, List<Strin
     }
     ValidatedField schedule = object.field("spec", "schedule");
     if (schedule.text().contains("TZ")) {
+      // "spec.spec" is upstream's mistake.
       warnings.add(
           "cannot use TZ or CRON_TZ in spec.spec.schedule, use timeZone instead, see"
               + " https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more"

@@ -11,7 +11,7 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/// One ConversionReview: makes the request, and reads the webhook's response.
+/// Creates the request of a ConversionReview, and reads the webhook's response to it.
 ///
 /// @param version the version of `apiextensions.k8s.io`: `v1` or `v1beta1`
 /// @param uid identifies the request, and is repeated in the response

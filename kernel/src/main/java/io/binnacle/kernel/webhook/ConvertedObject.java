@@ -12,13 +12,14 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
-/// An object that a webhook was asked to convert, with the value that the webhook returned.
+/// An object that a webhook has to convert, with the value that the webhook returned.
 ///
-/// @param apiVersion the group and version that was asked for
+/// @param apiVersion the requested group and version
 record ConvertedObject(ObjectValue original, Value returned, String apiVersion) {
   private static final String METADATA = "metadata";
 
-  /// How the errors about a returned object begin. Upstream has another beginning for each fault.
+  /// The beginnings of the error messages about a returned object. Upstream has a different one for
+  /// each kind of error.
   ///
   /// @param malformed for a value that is no object
   /// @param wrongType for an object of the wrong version or kind
@@ -26,7 +27,7 @@ record ConvertedObject(ObjectValue original, Value returned, String apiVersion) 
   /// @param badMetadata for an object with invalid labels or annotations
   record ErrorPrefixes(String malformed, String wrongType, String different, String badMetadata) {
 
-    /// Returns the prefixes for an object that is converted alone.
+    /// Returns the prefixes for the only object of a request.
     static ErrorPrefixes ofSingle(String webhook) {
       return new ErrorPrefixes(
           "",
@@ -49,7 +50,7 @@ record ConvertedObject(ObjectValue original, Value returned, String apiVersion) 
   /// Validates the returned object, and returns it with the original's metadata: of the metadata, a
   /// webhook can change only labels and annotations.
   ///
-  /// @throws WebhookException if the value is not the same object in the version that was asked for
+  /// @throws WebhookException if the value is not the same object in the requested version
   ObjectValue validate(ErrorPrefixes errors) throws WebhookException {
     ObjectValue object = decode(errors.malformed());
     checkType(object, errors.wrongType());
@@ -169,8 +170,8 @@ record ConvertedObject(ObjectValue original, Value returned, String apiVersion) 
       // Upstream's errors say `annotation` here instead of `annotations`.
       List<FieldError> errors =
           field.equals("labels")
-              ? ObjectMetaRules.labels(texts)
-              : ObjectMetaRules.annotations("annotation", texts);
+              ? ObjectMetaRules.labelErrors(texts)
+              : ObjectMetaRules.annotationErrors("annotation", texts);
       if (!errors.isEmpty()) {
         throw new WebhookException(prefix + FieldError.aggregate(errors));
       }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Makes the converters of CustomResourceDefinitions. Thread-safe.
+/// Creates the converters of CustomResourceDefinitions. Thread-safe.
 public final class CustomResourceConverterFactory {
   private final WebhookClient webhooks;
 
@@ -17,8 +17,8 @@ public final class CustomResourceConverterFactory {
     this.webhooks = webhooks;
   }
 
-  /// Makes the converter that a definition asks for by `spec.conversion`.
-  public CustomResourceConverter of(ObjectValue definition) {
+  /// Creates the converter that `spec.conversion` of a definition specifies.
+  public CustomResourceConverter create(ObjectValue definition) {
     String group = definition.text("spec", "group").orElse("");
     Set<String> versions =
         definition.items("spec", "versions").stream()
@@ -50,7 +50,7 @@ public final class CustomResourceConverterFactory {
         : object.with("apiVersion", Value.of(apiVersion));
   }
 
-  /// Refuses versions that the definition does not have, or has no longer.
+  /// Throws an exception if the definition does not have one of the versions, or no longer has it.
   private static void checkVersions(
       List<ObjectValue> objects, String apiVersion, Set<String> versions) {
     if (!versions.contains(apiVersion)) {

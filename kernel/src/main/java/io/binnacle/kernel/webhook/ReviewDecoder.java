@@ -23,14 +23,14 @@ final class ReviewDecoder {
   private static final int MAX_MESSAGE_BYTES = 2048;
   private static final String STATUS = "Status";
 
-  /// The versions in which kube-apiserver knows reviews.
+  /// The versions of reviews that kube-apiserver supports.
   private static final Set<String> VERSIONS = Set.of("v1", "v1beta1");
 
   private ReviewDecoder() {}
 
   /// Returns the review in a response. It may lack `apiVersion` and `kind`.
   ///
-  /// @param sent the review that was sent, which has the type that is expected
+  /// @param sent the review that was sent; the response must have the same type
   static ObjectValue decode(CompleteResponse response, ObjectValue sent) throws WebhookException {
     if (response.status() < 200 || response.status() > 206) {
       throw failure(response);

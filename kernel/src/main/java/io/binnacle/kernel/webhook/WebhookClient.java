@@ -6,6 +6,7 @@ import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.outbound.CompleteResponse;
 import io.binnacle.kernel.outbound.OutboundException;
 import io.binnacle.kernel.outbound.PersistentClient;
+import io.binnacle.kernel.outbound.TlsParameters;
 import io.binnacle.kernel.tls.ClientTls;
 import io.binnacle.kernel.webhook.WebhookClientConfig.Server;
 import io.binnacle.kernel.webhook.WebhookClientConfig.Service;
@@ -29,17 +30,17 @@ import javax.net.ssl.SSLSocketFactory;
 public final class WebhookClient {
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
 
-  /// How often a request is repeated when the webhook asks for it by `Retry-After`, as in
-  /// client-go.
+  /// How often a request is repeated if the webhook responds with `Retry-After`, as in client-go.
   private static final int MAX_RETRIES = 10;
 
-  /// A response may be this many times as long as its request: both contain about the same objects.
-  private static final int MAX_GROWTH = 10;
+  /// A response may be this many times as long as its request, since both contain about the same
+  /// objects.
+  private static final int MAX_RESPONSE_FACTOR = 10;
 
-  /// A response may exceed that by this many bytes: the size of the largest object.
-  private static final long ADDITIONAL_BYTES = 3 << 20;
+  /// The number of bytes by which a response may be even longer: the size of the largest object.
+  private static final long ADDITIONAL_RESPONSE_BYTES = 3 << 20;
 
-  private static final int MAX_SERVERS = 200;
+  private static final int MAX_CLIENTS = 200;
   private static final List<Header> HEADERS =
       List.of(
           new Header("User-Agent", "kube-apiserver-admission"),
@@ -49,18 +50,18 @@ public final class WebhookClient {
   private final ServiceResolver services;
   private final WebhookUsers users;
 
-  /// The servers that were called last.
-  private final Map<Server, KnownServer> servers =
+  /// The clients of the most recently called servers.
+  private final Map<Server, ServerClient> clients =
       Collections.synchronizedMap(
           new LinkedHashMap<>(16, 0.75f, true) {
             @Override
-            protected boolean removeEldestEntry(Map.Entry<Server, KnownServer> eldest) {
-              return size() > MAX_SERVERS;
+            protected boolean removeEldestEntry(Map.Entry<Server, ServerClient> eldest) {
+              return size() > MAX_CLIENTS;
             }
           });
 
-  /// A server of webhooks, with the connections to it.
-  private record KnownServer(PersistentClient client, WebhookUser user) {}
+  /// The connections to a server of webhooks, and the credentials for it.
+  private record ServerClient(PersistentClient client, WebhookUser user) {}
 
   /// A webhook that can be called.
   ///
@@ -81,7 +82,7 @@ public final class WebhookClient {
   /// Sends a review, such as a ConversionReview, and returns the review in the response.
   ///
   /// @param clientConfig the `clientConfig` of the webhook's configuration
-  /// @param deadline when to give up; it is at most 30 seconds from now
+  /// @param deadline when to give up; at the latest, the call ends after 30 seconds
   public ObjectValue call(ObjectValue clientConfig, ObjectValue review, Deadline deadline)
       throws WebhookException {
     return call(endpoint(clientConfig), review, deadline);
@@ -92,7 +93,7 @@ public final class WebhookClient {
   /// @throws WebhookException if the configuration cannot be used
   Endpoint endpoint(ObjectValue clientConfig) throws WebhookException {
     WebhookClientConfig config = WebhookClientConfig.of(clientConfig);
-    KnownServer server = known(config.server());
+    ServerClient server = clientFor(config.server());
     return new Endpoint(server.client(), server.user(), config.path());
   }
 
@@ -109,20 +110,31 @@ public final class WebhookClient {
     return ReviewDecoder.decode(response, review);
   }
 
-  private KnownServer known(Server server) throws WebhookException {
-    KnownServer known = servers.get(server);
-    if (known != null) {
-      return known;
+  /// Sends a document for which the webhook returns nothing that matters.
+  ///
+  /// @throws WebhookException unless the webhook accepts it with a status of 2xx
+  static void post(Endpoint webhook, byte[] document, Deadline deadline) throws WebhookException {
+    CompleteResponse response = send(webhook, webhook.path(), document, deadline);
+    if (response.status() / 100 != 2) {
+      throw new WebhookException(
+          "the webhook responded with status " + response.status(), response.status());
+    }
+  }
+
+  private ServerClient clientFor(Server server) throws WebhookException {
+    ServerClient existing = clients.get(server);
+    if (existing != null) {
+      return existing;
     }
     WebhookUser user = users.find(server.hostAndPort());
     PersistentClient client =
         new PersistentClient(
             server.authority(),
-            server.host(),
-            socketFactory(server.caBundle(), user),
+            Optional.of(
+                TlsParameters.verifyingName(socketFactory(server.caBundle(), user), server.host())),
             () -> address(server));
-    KnownServer created = new KnownServer(client, user);
-    servers.put(server, created);
+    ServerClient created = new ServerClient(client, user);
+    clients.put(server, created);
     return created;
   }
 
@@ -133,14 +145,13 @@ public final class WebhookClient {
         : InetSocketAddress.createUnresolved(server.host(), server.port());
   }
 
-  private static SSLSocketFactory socketFactory(String caBundle, WebhookUser user)
-      throws WebhookException {
+  static SSLSocketFactory socketFactory(String caBundle, WebhookUser user) throws WebhookException {
     boolean blank =
         new String(Base64.getMimeDecoder().decode(caBundle), StandardCharsets.ISO_8859_1).isBlank();
     if (!blank) {
-      Optional<String> fault = CaBundleCheck.fault(caBundle);
-      if (fault.isPresent()) {
-        throw new WebhookException(fault.get());
+      Optional<String> error = CaBundleCheck.error(caBundle);
+      if (error.isPresent()) {
+        throw new WebhookException(error.get());
       }
     }
     try {
@@ -156,7 +167,7 @@ public final class WebhookClient {
   private static CompleteResponse send(
       Endpoint webhook, String target, byte[] review, Deadline deadline) throws WebhookException {
     List<Header> headers = headers(webhook.user());
-    long maxResponseBytes = ADDITIONAL_BYTES + (long) MAX_GROWTH * review.length;
+    long maxResponseBytes = ADDITIONAL_RESPONSE_BYTES + (long) MAX_RESPONSE_FACTOR * review.length;
     for (int retries = 0; ; retries++) {
       CompleteResponse response;
       try {
@@ -182,8 +193,8 @@ public final class WebhookClient {
     return headers;
   }
 
-  /// Returns how long an overloaded or failing webhook asks to wait before the request is repeated;
-  /// empty if it does not ask for that.
+  /// Returns the pause before the next attempt that an overloaded or failing webhook requests;
+  /// empty if it requests none.
   private static Optional<Duration> retryAfter(CompleteResponse response) {
     return response.status() == 429 || response.status() >= 500
         ? response

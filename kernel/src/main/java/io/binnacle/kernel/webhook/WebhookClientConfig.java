@@ -12,9 +12,10 @@ import java.util.Optional;
 /// @param path the path of its URL, escaped
 record WebhookClientConfig(Server server, String path) {
   private static final int HTTPS = 443;
-  private static final int LARGEST_PORT = 65_535;
+  private static final int HTTP = 80;
+  private static final int MAX_PORT = 65_535;
 
-  /// The server of a webhook; several webhooks can have the same.
+  /// The server of a webhook. Several webhooks can be on the same server.
   ///
   /// @param authority host and port as in URLs
   /// @param host the name or IP address that the server's certificate must be for
@@ -64,9 +65,9 @@ record WebhookClientConfig(Server server, String path) {
   private static int port(GoUrl url) throws WebhookException {
     String port = url.port();
     if (port.isEmpty()) {
-      return HTTPS;
+      return url.scheme().equals("http") ? HTTP : HTTPS;
     }
-    if (port.length() > 5 || Integer.parseInt(port) > LARGEST_PORT) {
+    if (port.length() > 5 || Integer.parseInt(port) > MAX_PORT) {
       throw new WebhookException("dial tcp: address " + port + ": invalid port");
     }
     return Integer.parseInt(port);

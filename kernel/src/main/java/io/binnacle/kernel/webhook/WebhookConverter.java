@@ -14,8 +14,8 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Converts custom resources by a webhook, with the errors of upstream's `webhookConverter`. They
-/// differ between a single object and a list. Thread-safe.
+/// Converts custom resources by a webhook, with the errors of upstream's `webhookConverter`. The
+/// errors for a single object differ from those for a list. Thread-safe.
 final class WebhookConverter implements CustomResourceConverter {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookConverter.class);
 
@@ -23,7 +23,7 @@ final class WebhookConverter implements CustomResourceConverter {
   private final ObjectValue clientConfig;
   private final Optional<String> reviewVersion;
 
-  /// @param clientConfig tells where the webhook is
+  /// @param clientConfig the `clientConfig` of the webhook, which has its address
   /// @param reviewVersions the versions of ConversionReview that the webhook accepts, the preferred
   ///   one first
   WebhookConverter(WebhookClient webhooks, ObjectValue clientConfig, List<String> reviewVersions) {
@@ -39,7 +39,8 @@ final class WebhookConverter implements CustomResourceConverter {
     try {
       return callWebhook(objects, apiVersion, deadline);
     } catch (WebhookException e) {
-      // Without a cause: requests that fail with one are logged as faults of the server.
+      // The exception has no cause, because requests that fail with a cause are logged as errors of
+      // the server.
       LOG.atDebug().setCause(e).log("a conversion webhook failed");
       throw new ApiException(Status.failure(500, "", e.message()));
     }

@@ -3,7 +3,8 @@ package io.binnacle.kernel.webhook;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 
-/// A webhook could not be called, or its response cannot be used. The message is upstream's.
+/// Thrown when a webhook cannot be called or its response cannot be used, with the error message of
+/// upstream.
 public final class WebhookException extends SpiException {
   private static final long serialVersionUID = 1;
   private static final int SERVICE_UNAVAILABLE = 503;

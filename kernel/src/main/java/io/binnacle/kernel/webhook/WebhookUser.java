@@ -19,7 +19,7 @@ record WebhookUser(
     Optional<String> authorization,
     Optional<Path> tokenFile,
     Optional<ClientTls.Credentials> certificate) {
-  /// The server is nobody to a webhook.
+  /// Calls webhooks without credentials.
   static final WebhookUser ANONYMOUS =
       new WebhookUser(Optional.empty(), Optional.empty(), Optional.empty());
 

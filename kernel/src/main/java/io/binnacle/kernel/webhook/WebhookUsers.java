@@ -16,31 +16,43 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/// The users of a kubeconfig file, each named after the webhooks that get its credentials.
-/// Thread-safe.
+/// The credentials for webhooks, from a kubeconfig file. The name of each user in the file is the
+/// address of the webhooks that it is for. Thread-safe.
 public final class WebhookUsers {
   private static final String HTTPS_PORT = ":443";
   private static final String ANY = "*";
 
   private final Map<String, WebhookUser> byName;
-  private final String usual;
+  private final String defaultUser;
 
-  /// @param usual the name of the user for webhooks that no other is for; it may not exist
-  private WebhookUsers(Map<String, WebhookUser> byName, String usual) {
+  /// @param defaultUser the name of the user for all other webhooks; may be missing in `byName`
+  private WebhookUsers(Map<String, WebhookUser> byName, String defaultUser) {
     this.byName = byName;
-    this.usual = usual;
+    this.defaultUser = defaultUser;
   }
 
-  /// Without a kubeconfig, the server calls all webhooks as nobody.
+  /// Returns no credentials for any webhook.
   public static WebhookUsers none() {
     return new WebhookUsers(Map.of(), "");
   }
 
-  /// Reads a kubeconfig file with the certificates that it names.
+  /// Reads a kubeconfig file, and the certificates that it refers to.
   ///
-  /// @throws SpiException that tells the file and what is wrong with it
+  /// @throws SpiException that names the file and what is wrong with it
   public static WebhookUsers read(Path kubeconfig) throws SpiException {
+    return read(kubeconfig, _ -> true);
+  }
+
+  /// Reads the credentials of one user in a kubeconfig file. Other users in the file may have
+  /// fields that this server does not support.
+  static WebhookUser readUser(Path kubeconfig, String name) throws SpiException {
+    return read(kubeconfig, name::equals).byName.getOrDefault(name, WebhookUser.ANONYMOUS);
+  }
+
+  private static WebhookUsers read(Path kubeconfig, Predicate<String> isWanted)
+      throws SpiException {
     ObjectValue content;
     try {
       content =
@@ -60,13 +72,14 @@ public final class WebhookUsers {
     for (Value item : content.items("users")) {
       if (item instanceof ObjectValue entry) {
         String name = entry.text("name").orElse("");
-        users.put(
-            name,
-            new Entry(kubeconfig, name, entry.object("user").orElse(ObjectValue.empty())).user());
+        if (isWanted.test(name)) {
+          ObjectValue user = entry.object("user").orElse(ObjectValue.empty());
+          users.put(name, new Entry(kubeconfig, name, user).user());
+        }
       }
     }
     String context = content.text("current-context").orElse("");
-    String usual =
+    String defaultUser =
         content.items("contexts").stream()
             .filter(ObjectValue.class::isInstance)
             .map(ObjectValue.class::cast)
@@ -74,27 +87,27 @@ public final class WebhookUsers {
             .findFirst()
             .flatMap(entry -> entry.text("context", "user"))
             .orElse("");
-    return new WebhookUsers(Map.copyOf(users), usual);
+    return new WebhookUsers(Map.copyOf(users), defaultUser);
   }
 
-  /// Returns the user for a webhook, as kube-apiserver finds it: named `host:port`, or `*` and the
-  /// end of that after a dot; for port 443 also without the port; then `*`; then the user of the
-  /// current context.
+  /// Returns the credentials for a webhook by the rules of kube-apiserver. Takes the first of these
+  /// users that exists: `host:port`; a wildcard such as `*.example.com:443`; for port 443, the same
+  /// two without the port; `*`; the user of the current context.
   ///
   /// @param target host and port of the webhook
   WebhookUser find(String target) {
-    return named(target)
+    return findByAddress(target)
         .or(
             () ->
                 target.endsWith(HTTPS_PORT)
-                    ? named(target.substring(0, target.length() - HTTPS_PORT.length()))
+                    ? findByAddress(target.substring(0, target.length() - HTTPS_PORT.length()))
                     : Optional.empty())
         .or(() -> Optional.ofNullable(byName.get(ANY)))
-        .or(() -> Optional.ofNullable(byName.get(usual)))
+        .or(() -> Optional.ofNullable(byName.get(defaultUser)))
         .orElse(WebhookUser.ANONYMOUS);
   }
 
-  private Optional<WebhookUser> named(String target) {
+  private Optional<WebhookUser> findByAddress(String target) {
     WebhookUser exact = byName.get(target);
     if (exact != null) {
       return Optional.of(exact);
@@ -112,9 +125,9 @@ public final class WebhookUsers {
     return SpiException.misconfigured(kubeconfig + ": " + why);
   }
 
-  /// A user as the file has it.
+  /// An entry of `users` in the file.
   private record Entry(Path kubeconfig, String name, ObjectValue content) {
-    /// What client-go can do and this server cannot.
+    /// Fields that client-go supports and this server does not.
     private static final List<String> UNSUPPORTED = List.of("exec", "auth-provider", "as");
 
     WebhookUser user() throws SpiException {
@@ -152,7 +165,8 @@ public final class WebhookUsers {
       return Optional.of(credentials);
     }
 
-    /// Returns what stands in `FIELD-data` in base64, or else in the file that `FIELD` names.
+    /// Returns the PEM text in the field `FIELD-data`, decoded from base64, or else that in the
+    /// file that `FIELD` names.
     private Optional<String> pem(String field) throws SpiException {
       Optional<String> data = text(field + "-data");
       Optional<Path> file = text(field).map(kubeconfig::resolveSibling);

@@ -49,7 +49,7 @@ final class PropertyScanner {
       }
       cursor.skip();
     } else {
-      handle = scanHandle(false);
+      handle = scanHandle(/* directive= */ false);
       if (handle.length() > 1 && handle.endsWith("!")) {
         suffix = scanUri();
       } else {
@@ -193,7 +193,7 @@ final class PropertyScanner {
 
   private Token scanTagDirective(int line) throws YamlSyntaxException {
     skipBlanks();
-    String handle = scanHandle(true);
+    String handle = scanHandle(/* directive= */ true);
     if (!Characters.isBlank(cursor.here())) {
       throw cursor.syntaxError("did not find expected whitespace");
     }

@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Splits a YAML text into tokens. Only the colon after a scalar tells that it is a key. Until then
-/// tokens are queued, so that the tokens that begin a mapping or a key can be inserted before it.
+/// Splits a YAML text into tokens. A scalar is a key if a colon follows it. Until that is known,
+/// tokens are queued, so that the tokens that begin a mapping or a key can be inserted before the
+/// scalar.
 ///
 /// An instance scans one text, in one thread.
 final class Scanner {
@@ -37,9 +38,9 @@ final class Scanner {
       this.column = cursor.column();
     }
 
-    /// No key has begun yet in this context.
+    /// Returns the state of a context in which no key has begun yet.
     static PossibleKey none(int token, Cursor cursor) {
-      return new PossibleKey(false, false, token, cursor);
+      return new PossibleKey(/* possible= */ false, /* required= */ false, token, cursor);
     }
   }
 
@@ -121,7 +122,8 @@ final class Scanner {
       boolean required = flowLevel == 0 && indent == cursor.column();
       discardPossibleKey();
       int token = consumedCount + queuedTokens.size();
-      possibleKeys.set(possibleKeys.size() - 1, new PossibleKey(true, required, token, cursor));
+      possibleKeys.set(
+          possibleKeys.size() - 1, new PossibleKey(/* possible= */ true, required, token, cursor));
       keyIndexByToken.put(token, possibleKeys.size() - 1);
     }
   }

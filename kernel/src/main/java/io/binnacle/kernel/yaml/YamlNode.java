@@ -15,7 +15,7 @@ public sealed interface YamlNode {
   /// @param line the line, counted from 0
   record Scalar(String tag, String text, boolean implicit, int line) implements YamlNode {
     static Scalar empty(int line) {
-      return new Scalar("", "", true, line);
+      return new Scalar("", "", /* implicit= */ true, line);
     }
   }
 

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.RuleSet;
+import io.binnacle.spi.authorization.SelectorRequirements;
+import io.binnacle.spi.authorization.SelectorRequirements.Operator;
+import io.binnacle.spi.authorization.SelectorRequirements.Requirement;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -118,6 +122,39 @@ class AccessReviewsTest {
   }
 
   @Test
+  void selectorsAreAskedAboutAsFarAsTheyCanBeRead() {
+    ObjectValue review =
+        json(
+            "{'spec':{'resourceAttributes':{'verb':'list','resource':'pods',"
+                + "'fieldSelector':{'requirements':["
+                + "{'key':'spec.nodeName','operator':'In','values':['n']},"
+                + "{'key':'metadata.name','operator':'Exists'}]},"
+                + "'labelSelector':{'rawSelector':'a in (b,c),d>1,!e'}}}}");
+    assertThat(status(reviews().answerSelfSubjectAccessReview(USER, review)))
+        .isEqualTo(
+            json(
+                "{'allowed':true,'reason':'because','evaluationError':"
+                    + "'spec.resourceAttributes.fieldSelector partially ignored due to parse"
+                    + " error'}"));
+    assertThat(asked)
+        .containsExactly(
+            new AccessRequest.ResourceAccess(
+                USER,
+                "list",
+                "",
+                "*",
+                "pods",
+                "",
+                "",
+                "",
+                new SelectorRequirements(
+                    List.of(new Requirement("spec.nodeName", Operator.IN, List.of("n"))),
+                    List.of(
+                        new Requirement("a", Operator.IN, List.of("b", "c")),
+                        new Requirement("e", Operator.DOES_NOT_EXIST, List.of())))));
+  }
+
+  @Test
   void aDenialIsToldApartFromNoOpinion() {
     ObjectValue review = json("{'spec':{'nonResourceAttributes':{'verb':'get','path':'/x'}}}");
     assertThat(status(reviews(new Decision.Deny("no")).answerSelfSubjectAccessReview(USER, review)))
@@ -206,15 +243,21 @@ class AccessReviewsTest {
     assertThat(
             status(
                 reviews()
-                    .answerTokenReview(json("{'spec':{'token':'good','audiences':['here']}}"))))
+                    .answerTokenReview(
+                        json("{'spec':{'token':'good','audiences':['here']}}"),
+                        new RequestNotes())))
         .isEqualTo(
             json(
                 "{'authenticated':true,'user':{'username':'u','uid':'7',"
                     + "'groups':['g','system:authenticated'],'extra':{'k':['v']}},"
                     + "'audiences':['here']}"));
-    assertThat(status(reviews().answerTokenReview(json("{'spec':{'token':'bad'}}"))))
+    assertThat(
+            status(
+                reviews().answerTokenReview(json("{'spec':{'token':'bad'}}"), new RequestNotes())))
         .isEqualTo(json("{'user':{},'error':'invalid bearer token'}"));
-    assertThat(failure(() -> reviews().answerTokenReview(json("{'spec':{}}"))).message())
+    assertThat(
+            failure(() -> reviews().answerTokenReview(json("{'spec':{}}"), new RequestNotes()))
+                .message())
         .isEqualTo("token is required for TokenReview in authentication");
   }
 }

@@ -9,11 +9,13 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
+import io.binnacle.spi.authentication.AuthorizationHeader;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
@@ -25,6 +27,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,7 +68,7 @@ class AuthenticationChainTest {
   private static UserInfo authenticate(
       Map<String, List<String>> headers, Authenticator... authenticators) {
     return new AuthenticationChain(TestClientCertificates.none(), List.of(authenticators))
-        .authenticate(request(headers));
+        .authenticate(request(headers), new RequestNotes());
   }
 
   private static Status refusal(
@@ -151,18 +154,22 @@ class AuthenticationChainTest {
     Map<String, List<String>> token = Map.of("Authorization", List.of("Bearer good"));
     Map<String, List<String>> badToken = Map.of("Authorization", List.of("Bearer bad"));
 
-    assertThat(chain.authenticate(request(token, clients.good())).name())
+    assertThat(chain.authenticate(request(token, clients.good()), new RequestNotes()).name())
         .isEqualTo("by-certificate");
-    assertThat(chain.authenticate(request(badToken, clients.good())).name())
+    assertThat(chain.authenticate(request(badToken, clients.good()), new RequestNotes()).name())
         .isEqualTo("by-certificate");
-    assertThat(chain.authenticate(request(token, clients.foreign())).name()).isEqualTo("by-token");
+    assertThat(chain.authenticate(request(token, clients.foreign()), new RequestNotes()).name())
+        .isEqualTo("by-token");
     for (Map<String, List<String>> headers : List.of(badToken, Map.<String, List<String>>of())) {
       RawRequest request = request(headers, clients.foreign());
       assertThat(
-              catchThrowableOfType(ApiException.class, () -> chain.authenticate(request)).status())
+              catchThrowableOfType(
+                      ApiException.class, () -> chain.authenticate(request, new RequestNotes()))
+                  .status())
           .isEqualTo(Status.failure(401, "Unauthorized", "Unauthorized"));
     }
-    assertThat(chain.authenticate(request(Map.of())).name()).isEqualTo("system:anonymous");
+    assertThat(chain.authenticate(request(Map.of()), new RequestNotes()).name())
+        .isEqualTo("system:anonymous");
     assertThat(seen).containsExactly(1, 1, 0, 0, 0, 0);
   }
 
@@ -209,5 +216,55 @@ class AuthenticationChainTest {
                 Map.of(
                     "Sec-WebSocket-Protocol", List.of("base64url.bearer.authorization.k8s.io.!!"))))
         .isEmpty();
+  }
+
+  @Test
+  void authenticatorsOfOtherSchemesSeeTheHeader() {
+    List<Optional<AuthorizationHeader>> seen = new ArrayList<>();
+    Authenticator looking =
+        credentials -> {
+          seen.add(credentials.authorization());
+          return new AuthenticationResult.Authenticated(UserInfo.of("u"));
+        };
+    for (String header : List.of("Basic  YTpi ", "Negotiate", " ")) {
+      authenticate(Map.of("Authorization", List.of(header)), looking);
+    }
+    assertThat(seen)
+        .containsExactly(
+            Optional.of(new AuthorizationHeader("Basic", "YTpi")),
+            Optional.of(new AuthorizationHeader("Negotiate", "")),
+            Optional.empty());
+  }
+
+  @Test
+  void headersThatIdentifyTheClientGoNoFurther() {
+    Authenticator proxied =
+        new Authenticator() {
+          @Override
+          public AuthenticationResult authenticate(Credentials credentials) {
+            return AuthenticationResult.noOpinion();
+          }
+
+          @Override
+          public Set<String> credentialHeaders() {
+            return Set.of("x-user", "x-extra-*");
+          }
+        };
+    RawRequest request =
+        request(
+            Map.of(
+                "Authorization", List.of("Bearer t"),
+                "X-Remote-User", List.of("admin"),
+                "X-Remote-Extra-A", List.of("b"),
+                "X-User", List.of("admin"),
+                "X-Extra-Scope", List.of("all"),
+                "Accept", List.of("*/*")));
+
+    assertThat(
+            new AuthenticationChain(TestClientCertificates.none(), List.of(proxied))
+                .withoutCredentials(request)
+                .headers()
+                .byName())
+        .containsOnlyKeys("accept");
   }
 }

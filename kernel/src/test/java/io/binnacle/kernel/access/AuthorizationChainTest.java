@@ -12,6 +12,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.authorization.EvaluationException;
 import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
@@ -59,6 +60,28 @@ class AuthorizationChainTest {
         .isSameAs(unserved);
     assertThat(decide(reading, answering(ALLOW))).isEqualTo(ALLOW);
     assertThat(decide(reading, answering(DENY))).isEqualTo(DENY);
+  }
+
+  @Test
+  void whatCannotBeEvaluatedFailsUnlessAnotherAllowsIt() {
+    Authorizer open = failingWith(false);
+    Authorizer closed = failingWith(true);
+    assertThat(decide(open, answering(ALLOW))).isEqualTo(ALLOW);
+    assertThat(decide(open, answering(DENY))).isEqualTo(DENY);
+    for (AuthorizationChain chain :
+        List.of(
+            new AuthorizationChain(List.of(open, answering(Decision.noOpinion()))),
+            new AuthorizationChain(List.of(closed, answering(ALLOW))))) {
+      Status failure = catchThrowableOfType(ApiException.class, () -> chain.require(GET)).status();
+      assertThat(failure.code()).isEqualTo(500);
+      assertThat(failure.message()).isEqualTo("no answer");
+    }
+  }
+
+  private static Authorizer failingWith(boolean isDenial) {
+    return request -> {
+      throw new EvaluationException("no answer", isDenial, new IllegalStateException());
+    };
   }
 
   @Test
@@ -135,7 +158,7 @@ class AuthorizationChainTest {
             .rulesFor(USER, "ns");
     assertThat(some.resourceRules()).containsExactly(rule);
     assertThat(some.complete()).isFalse();
-    assertThat(some.reason()).isEqualTo("down, this authorizer cannot list its rules");
+    assertThat(some.reason()).isEqualTo("[down, this authorizer cannot list its rules]");
   }
 
   /// As in kube-apiserver: what nobody bound is not listed, or it would be listed twice.

@@ -128,7 +128,7 @@ class EscalationCheckTest {
             () ->
                 write(
                     "rolebindings", "{roleRef: {apiGroup: " + GROUP + ", kind: Role, name: gone}}"))
-        .hasMessage("roles.rbac.authorization.k8s.io \"gone\" not found");
+        .hasMessage("rolebindings.rbac.authorization.k8s.io \"gone\" not found");
   }
 
   @Test

@@ -3,8 +3,10 @@ package io.binnacle.kernel.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
@@ -29,8 +31,10 @@ class ImpersonationTest {
 
   private static UserInfo impersonate(
       FakeAuthorizer authorizer, UserInfo user, Map<String, List<String>> headers) {
-    return new Impersonation(new AuthorizationChain(List.of(authorizer)))
-        .impersonate(asked(user), new Headers(headers));
+    try (Metrics metrics = new Metrics()) {
+      return new Impersonation(new AuthorizationChain(List.of(authorizer)), metrics.access())
+          .impersonate(asked(user), new Headers(headers), AuditTrail.NONE);
+    }
   }
 
   private static Status refusal(FakeAuthorizer authorizer, Map<String, List<String>> headers) {
@@ -138,6 +142,21 @@ class ImpersonationTest {
         new FakeAuthorizer("impersonate - users - bob", "impersonate - groups - system:masters");
     assertThat(impersonate(old, as("bob", "Group", "system:masters")).groups())
         .containsExactly("system:masters", "system:authenticated");
+  }
+
+  /// By `%46` a client can write a key with a capital, which nobody is allowed by mistake.
+  @Test
+  void anExtraKeyWithCapitalsIsRefusedInTheConstrainedWay() {
+    Status status =
+        refusal(
+            new FakeAuthorizer(
+                "impersonate-on:user-info:get - pods ns p",
+                "impersonate:user-info authentication.k8s.io users - bob",
+                "impersonate:user-info authentication.k8s.io userextras/acme.io/Foo - v"),
+            as("bob", "Extra-acme.io%2f%46oo", "v"));
+    assertThat(status.code()).isEqualTo(403);
+    assertThat(status.message())
+        .endsWith("impersonating a non-lowercase key in extra is not allowed: \"acme.io/Foo\"");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionPlugin;
@@ -36,7 +37,7 @@ class AdmissionChainTest {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final Metrics METRICS = new Metrics();
   private static final CachedObjectReader OBJECTS =
-      new CachedObjectReader(ResourceCatalog::builtIn);
+      new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system());
   private static final Status NO = Status.failure(403, "Forbidden", "no");
 
   private final List<String> asked = new ArrayList<>();
@@ -114,7 +115,7 @@ class AdmissionChainTest {
   private static AdmissionChain chain(List<OrderedPlugin> plugins) {
     return new AdmissionChain(
         plugins,
-        new AdmissionObjectConverter(ResourceCatalog::builtIn, OBJECTS),
+        new AdmissionObjectConverter(ResourceCatalog::builtIn, OBJECTS::get, OBJECTS::get),
         METRICS.admission());
   }
 

@@ -13,6 +13,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.ObjectKey;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AggregationProxyTest {
   private static final String API = "/apis/toys.example.com/v1";
 
-  private final ApiServiceInformer apiServices = new ApiServiceInformer();
+  private final ApiServiceInformer apiServices = new ApiServiceInformer(ServerTime.system());
   private final ObjectReader.Observer observer = apiServices.observer();
   @TempDir private Path directory;
   private TestApiServer server;
@@ -122,7 +123,7 @@ class AggregationProxyTest {
   private static String text(Response response) throws InterruptedException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     switch (response) {
-      case Response.Content content -> content.chunks().forEach(text::writeBytes);
+      case Response.Content content -> text.writeBytes(content.body().toArray());
       case Response.Proxied proxied -> {
         for (var next = proxied.body().next(); !next.isEmpty(); next = proxied.body().next()) {
           next.forEach(text::writeBytes);

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.aggregation.TestApiServer.Connection;
 import io.binnacle.kernel.aggregation.TestApiServer.Received;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.namespace.RemoteObjects.Remaining;
+import io.binnacle.kernel.namespace.RemoteObjectDeleter.Remaining;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -35,7 +36,7 @@ class NamespaceCleanerTest {
   private static final String TOYS = "/apis/toys.example.com/v1/namespaces/ns/toys";
   private static final UserInfo USER = UserInfo.of("controller");
 
-  private final ApiServiceInformer apiServices = new ApiServiceInformer();
+  private final ApiServiceInformer apiServices = new ApiServiceInformer(ServerTime.system());
   private final ObjectReader.Observer observer = apiServices.observer();
   private final RemoteApiCatalog catalog = new RemoteApiCatalog(apiServices);
   private final Set<String> toys = new ConcurrentSkipListSet<>(List.of("a", "b"));

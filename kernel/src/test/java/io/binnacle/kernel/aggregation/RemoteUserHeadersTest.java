@@ -20,7 +20,7 @@ class RemoteUserHeadersTest {
                 "x-remote-group", List.of("system:masters"),
                 "X-Remote-Extra-Scopes", List.of("all"),
                 "Accept", List.of("a/b")));
-    assertThat(RemoteUserHeaders.without(sent).byName())
+    assertThat(RemoteUserHeaders.removeFrom(sent).byName())
         .containsOnly(Map.entry("accept", List.of("a/b")));
   }
 

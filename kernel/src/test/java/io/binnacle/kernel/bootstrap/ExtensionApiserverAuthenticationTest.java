@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +18,7 @@ class ExtensionApiserverAuthenticationTest {
       "-----BEGIN CERTIFICATE-----\nfront proxy\n-----END CERTIFICATE-----\n";
 
   private final ExtensionApiserverAuthentication trust =
-      new ExtensionApiserverAuthentication(OURS, FRONT_PROXY);
+      new ExtensionApiserverAuthentication(List.of(OURS), FRONT_PROXY);
   private final ObjectValue wanted = trust.bootstrapObjects().getFirst();
 
   private ObjectValue stored(String believed) {

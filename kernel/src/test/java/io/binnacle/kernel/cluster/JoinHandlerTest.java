@@ -114,7 +114,7 @@ class JoinHandlerTest {
   void aGoodTokenGetsTheClusterItsMembersAndTheSharedFiles() throws Exception {
     Response.Content answer =
         (Response.Content) handler.answer(join(GOOD, "b", "127.0.0.1:2381")).orElseThrow();
-    ObjectValue told = (ObjectValue) JsonReader.read(answer.chunks().getFirst());
+    ObjectValue told = (ObjectValue) JsonReader.read(answer.body().toArray());
     assertThat(told.text("cluster")).contains("the-cluster");
     assertThat(told.object("members").orElseThrow())
         .isEqualTo(ObjectValue.of("a", Value.of("127.0.0.1:2380")));

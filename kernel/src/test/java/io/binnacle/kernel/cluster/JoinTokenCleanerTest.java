@@ -6,6 +6,7 @@ import io.binnacle.kernel.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.time.ServerTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -36,7 +37,8 @@ class JoinTokenCleanerTest {
               }),
           secrets,
           () -> leads,
-          Clock.fixed(NOW, ZoneOffset.UTC));
+          Clock.fixed(NOW, ZoneOffset.UTC),
+          ServerTime.system());
 
   private Response answer(RawRequest request) {
     sent.add(

@@ -22,6 +22,6 @@ class GoFloatTest {
     "-0.0, -0",
   })
   void floatsArePrintedAsByGo(double number, String text) {
-    assertThat(GoFloat.text(number)).isEqualTo(text);
+    assertThat(GoFloat.format(number)).isEqualTo(text);
   }
 }

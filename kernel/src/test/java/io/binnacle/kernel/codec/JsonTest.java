@@ -63,7 +63,7 @@ class JsonTest {
 
   record Malformed(String json, String message) {}
 
-  static Stream<Malformed> faultsAreWordedAsGoWordsThem() {
+  static Stream<Malformed> errorsAreWordedAsGoWordsThem() {
     return Stream.of(
         new Malformed("x", "invalid character 'x' looking for beginning of value"),
         new Malformed("{} x", "invalid character 'x' after top-level value"),
@@ -89,7 +89,7 @@ class JsonTest {
 
   @ParameterizedTest
   @MethodSource
-  void faultsAreWordedAsGoWordsThem(Malformed malformed) {
+  void errorsAreWordedAsGoWordsThem(Malformed malformed) {
     assertThatThrownBy(() -> read(malformed.json())).hasMessage(malformed.message());
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.kernel.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NestingDepthTest {
@@ -29,5 +30,9 @@ class NestingDepthTest {
     assertThat(deep("a:\n" + "- ".repeat(201) + "1\n")).isTrue();
     assertThat(deep("a: " + "[".repeat(201))).isTrue();
     assertThat(deep("a:\n- b\n".repeat(1000))).isFalse();
+    for (String text : List.of("'\"'", "']'", "b\"", "b \"", "1 # \"\n")) {
+      assertThat(deep("{\"a\": %s, \"b\": %s".formatted(text, "[".repeat(201)))).isTrue();
+      assertThat(deep("{a: %s, b: %s".formatted(text, "[".repeat(201)))).isTrue();
+    }
   }
 }

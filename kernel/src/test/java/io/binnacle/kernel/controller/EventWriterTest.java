@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.controller.EventRecorder.Occurrence;
 import io.binnacle.kernel.name.NameRules;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class EventWriterTest {
   private final WrittenObjects client = new WrittenObjects();
-  private final EventWriter writer = new EventWriter(Clock.systemUTC());
+  private final EventWriter writer = new EventWriter(ServerTime.system());
   private Thread thread;
 
   @BeforeEach

@@ -141,7 +141,7 @@ class SharedInformerTest {
   void writesAreAwaited() throws Exception {
     assertThat(informer.awaitRevision(5, 0)).isFalse();
     Thread writer = Thread.ofVirtual().start(() -> report("a", 5, "red"));
-    assertThat(informer.awaitRevision(5, TimeUnit.SECONDS.toNanos(10))).isTrue();
+    assertThat(informer.awaitRevision(5, TimeUnit.SECONDS.toNanos(60))).isTrue();
     writer.join();
     assertThat(informer.awaitDeletion(key("a"), "uid", 0)).as("another uid").isTrue();
     informer.changed(key("a"), ObjectValue.empty().withAt(Value.of("uid"), "metadata", "uid"));

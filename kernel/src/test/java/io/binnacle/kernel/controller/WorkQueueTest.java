@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,7 +21,8 @@ class WorkQueueTest {
   private static final ObjectKey B = new ObjectKey("default", "b");
 
   private final Metrics metrics = new Metrics();
-  private final WorkQueue queue = new WorkQueue(metrics.workQueues().recorder("test"));
+  private final WorkQueue queue =
+      new WorkQueue(metrics.workQueues().recorder("test"), ServerTime.system());
 
   @AfterEach
   void close() {
@@ -52,7 +57,7 @@ class WorkQueueTest {
   @Test
   void delayedKeysComeInTheOrderOfTheirTimes() throws Exception {
     queue.addAfter(A, Duration.ofDays(365_000_000));
-    queue.addAfter(A, Duration.ofMillis(30));
+    queue.addAfter(A, Duration.ofMillis(500));
     queue.addAfter(B, Duration.ofMillis(10));
     assertThat(queue.take()).isEqualTo(B);
     assertThat(queue.take()).isEqualTo(A);
@@ -60,6 +65,34 @@ class WorkQueueTest {
     queue.addAfter(A, Duration.ofHours(1));
     queue.add(A);
     assertThat(queue.take()).as("a change does not wait for the delay").isEqualTo(A);
+  }
+
+  /// Only one of the workers waits for delayed keys. None must be forgotten for that.
+  @Test
+  void everyDelayedKeyFindsAWorkerInTime() throws Exception {
+    int keys = 200;
+    BlockingQueue<ObjectKey> taken = new LinkedBlockingQueue<>();
+    for (int worker = 0; worker < 5; worker++) {
+      Thread.startVirtualThread(
+          () -> {
+            try {
+              while (true) {
+                ObjectKey key = queue.take();
+                taken.add(key);
+                queue.finish(key);
+              }
+            } catch (InterruptedException closed) {
+              // The test has ended.
+            }
+          });
+    }
+    queue.addAfter(A, Duration.ofHours(1));
+    for (int i = keys; i > 0; i--) {
+      queue.addAfter(new ObjectKey("", "k" + i), Duration.ofMillis(i));
+    }
+    for (int i = 0; i < keys; i++) {
+      assertThat(taken.poll(10, TimeUnit.SECONDS)).isNotNull();
+    }
   }
 
   @Test

@@ -64,11 +64,11 @@ class PemChecksTest {
     KeyPair own = keys(algorithm);
     KeyPair other = keys(algorithm);
 
-    assertThat(KeyPairCheck.fault(certificate(own), key(own, pkcs8))).isEmpty();
-    assertThat(KeyPairCheck.fault(certificate(own), key(other, pkcs8)))
+    assertThat(KeyPairCheck.error(certificate(own), key(own, pkcs8))).isEmpty();
+    assertThat(KeyPairCheck.error(certificate(own), key(other, pkcs8)))
         .contains("tls: private key does not match public key");
     KeyPair stranger = keys(algorithm.equals("RSA") ? "EC" : "RSA");
-    assertThat(KeyPairCheck.fault(certificate(own), key(stranger, pkcs8)))
+    assertThat(KeyPairCheck.error(certificate(own), key(stranger, pkcs8)))
         .contains("tls: private key type does not match public key type");
   }
 
@@ -89,8 +89,8 @@ class PemChecksTest {
       delimiter = '|',
       value = {
         " | | failed to find any PEM data in certificate input",
-        "EC PRIVATE KEY | | failed to find certificate PEM data in certificate input, but did find a"
-            + " private key; PEM inputs may have been switched",
+        "EC PRIVATE KEY | | failed to find certificate PEM data in certificate input, but did find"
+            + " a private key; PEM inputs may have been switched",
         "A B | | failed to find \"CERTIFICATE\" PEM block in certificate input after skipping PEM"
             + " blocks of the following types: [A B]",
         "CERTIFICATE | | failed to find any PEM data in key input",
@@ -103,7 +103,7 @@ class PemChecksTest {
       @org.jspecify.annotations.Nullable String certificate,
       @org.jspecify.annotations.Nullable String key,
       String why) {
-    assertThat(KeyPairCheck.fault(block(certificate), block(key))).contains("tls: " + why);
+    assertThat(KeyPairCheck.error(block(certificate), block(key))).contains("tls: " + why);
   }
 
   private static byte[] block(@org.jspecify.annotations.Nullable String type) {
@@ -119,11 +119,11 @@ class PemChecksTest {
     byte[] request =
         pem(new JcaPKCS10CertificationRequestBuilder(NAME, keys.getPublic()).build(signer(keys)));
 
-    assertThat(CertificateRequestCheck.fault(request)).isEmpty();
-    assertThat(CertificateRequestCheck.fault(certificate(keys)))
+    assertThat(CertificateRequestCheck.error(request)).isEmpty();
+    assertThat(CertificateRequestCheck.error(certificate(keys)))
         .contains("PEM block type must be CERTIFICATE REQUEST");
-    assertThat(CertificateRequestCheck.fault(new byte[0]))
+    assertThat(CertificateRequestCheck.error(new byte[0]))
         .contains("PEM block type must be CERTIFICATE REQUEST");
-    assertThat(CertificateRequestCheck.fault(block("CERTIFICATE REQUEST"))).isPresent();
+    assertThat(CertificateRequestCheck.error(block("CERTIFICATE REQUEST"))).isPresent();
   }
 }

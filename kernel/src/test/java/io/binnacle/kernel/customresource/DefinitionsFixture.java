@@ -6,6 +6,7 @@ import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.server.VirtualThreadScope;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.webhook.CustomResourceConverterFactory;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.kernel.webhook.WebhookClient;
@@ -24,17 +25,18 @@ import java.util.function.BooleanSupplier;
 final class DefinitionsFixture implements AutoCloseable {
   static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   final EngineFixture engine = new EngineFixture();
   final ObjectStore store = engine.store;
-  final CachedObjectReader objects = new CachedObjectReader(engine.catalog);
+  final CachedObjectReader objects = new CachedObjectReader(engine.catalog, ServerTime.system());
   final ServedDefinitions served =
       new ServedDefinitions(
           engine.catalog,
           store,
           new CustomResourceConverterFactory(
-              new WebhookClient(new EndpointServiceResolver(objects, new Random(7)))));
+              new WebhookClient(new EndpointServiceResolver(objects, new Random(7)))),
+          ServerTime.system());
   volatile boolean leads = true;
   private final List<Thread> threads = new ArrayList<>();
 
@@ -67,8 +69,8 @@ final class DefinitionsFixture implements AutoCloseable {
                 store,
                 engine.operations,
                 () -> leads,
-                new VirtualThreadScope(),
-                Clock.systemUTC())
+                new VirtualThreadScope(ServerTime.system()),
+                ServerTime.system())
             ::run);
     return this;
   }

@@ -178,6 +178,20 @@ class InstanceDeletionControllerTest {
     await(() -> status("GET " + DEFINITIONS + "/others.example.com") == 404);
   }
 
+  /// Clients that restore a status may leave the conditions out.
+  @Test
+  void aDefinitionWithoutConditionsGoes() {
+    define("v1");
+    assertThat(
+            fixture
+                .engine
+                .patch(DEFINITION + "/status", "{\"status\":{\"conditions\":null}}")
+                .code())
+        .isEqualTo(200);
+    fixture.engine.send("DELETE " + DEFINITION);
+    await(() -> status("GET " + DEFINITION) == 404);
+  }
+
   @Test
   void onlyTheLeaderDeletes() {
     define("v1");

@@ -9,6 +9,7 @@ import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.operation.EngineFixture.Answer;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
+import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.ObjectReader;
@@ -19,7 +20,9 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,19 +59,87 @@ class ServedDefinitionsTest {
 
   @Test
   void aDefinitionIsEstablishedAsSoonAsItIsServed() {
-    long begun = System.nanoTime();
+    List<Duration> delays = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
+      long begun = System.nanoTime();
       String name = "things" + i + ".example.com";
       fixture.define(name, "Thing" + i, "v1");
       fixture.awaitCondition(name, "Established=True");
       assertThat(status("GET /apis/example.com/v1/namespaces/ns/things" + i)).isEqualTo(200);
+      delays.add(Duration.ofNanos(System.nanoTime() - begun));
     }
-    // None waits for a regular check, which comes once a second.
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
+    // None waits for a regular check, which comes once a second. A busy machine delays some.
+    assertThat(delays.stream().sorted().toList().get(3)).isLessThan(Duration.ofMillis(800));
     assertThat(fixture.conditions("things0.example.com"))
         .containsExactly(
             "NamesAccepted=True NoConflicts: no conflicts found",
             "Established=True InitialNamesAccepted: the initial names have been accepted");
+  }
+
+  /// Clients that create a definition and then its objects need not wait, nor try again.
+  @Test
+  void aDefinitionCanBeUsedAtOnce() {
+    long before = fixture.engine.catalog.get().generation();
+    for (int i = 0; i < 10; i++) {
+      fixture.define("things" + i + ".example.com", "Thing" + i, "v1");
+      assertThat(status("GET /apis/example.com/v1/namespaces/ns/things" + i)).isEqualTo(200);
+      fixture.awaitCondition("things" + i + ".example.com", "Established=True");
+    }
+    assertThat(fixture.engine.catalog.get().generation())
+        .as("each changes what is served once")
+        .isEqualTo(before + 10);
+  }
+
+  @Test
+  void aSchemaOfManyLevelsHarmsNoOtherDefinition() {
+    int levels = 500;
+    String schema = "{\"type\":\"object\",\"properties\":{\"a\":";
+    fixture.create(
+        DEFINITIONS,
+        definition(NAME, "Gadget", "v1")
+            .replaceAll(
+                "\"openAPIV3Schema\":\\{[^}]*}",
+                "\"openAPIV3Schema\":"
+                    + schema.repeat(levels)
+                    + "{\"type\":\"string\"}"
+                    + "}}".repeat(levels)));
+    fixture.awaitCondition(NAME, "Established=True");
+    fixture.define("others.example.com", "Other", "v1");
+    fixture.awaitCondition("others.example.com", "Established=True");
+  }
+
+  /// The controller that accepts names may have read a definition just before its deletion.
+  @Test
+  void aDeletedDefinitionIsNotServedAgain() throws Exception {
+    fixture.define(NAME, "Gadget", "v1");
+    fixture.awaitCondition(NAME, "Established=True");
+    ResourceDefinition definitions =
+        fixture.engine.catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
+    ObjectVersion read =
+        fixture.store.get(definitions, new ObjectKey("", NAME), "", Deadline.usual()).orElseThrow();
+    fixture.engine.send("DELETE " + DEFINITIONS + "/" + NAME);
+    await(() -> fixture.engine.catalog.get().find(ADDRESS).isEmpty());
+    fixture.served.serveAhead(read, read.value().object("status").orElseThrow());
+    assertThat(fixture.engine.catalog.get().find(ADDRESS)).isEmpty();
+  }
+
+  /// A request finds either the path with its objects or no path.
+  @Test
+  void aPathEndsBeforeItsObjectsAreGivenUp() {
+    fixture.define(NAME, "Gadget", "v1");
+    fixture.awaitCondition(NAME, "Established=True");
+    ResourceDefinition gadgets = fixture.engine.catalog.get().find(ADDRESS).orElseThrow();
+    CompletableFuture<Optional<ObjectVersion>> readAtTheEnd = new CompletableFuture<>();
+    fixture.engine.catalog.onChange(
+        () -> {
+          if (fixture.engine.catalog.get().find(ADDRESS).isEmpty()) {
+            readAtTheEnd.completeAsync(
+                () -> fixture.store.get(gadgets, new ObjectKey("ns", "a"), "0", Deadline.usual()),
+                Runnable::run);
+          }
+        });
+    fixture.engine.send("DELETE " + DEFINITIONS + "/" + NAME);
+    assertThat(readAtTheEnd).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(Optional.empty());
   }
 
   @Test

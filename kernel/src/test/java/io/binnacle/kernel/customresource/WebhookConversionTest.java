@@ -33,7 +33,7 @@ class WebhookConversionTest {
   void aDryRunFailsWhenTheWebhookDoes() throws Exception {
     DefinitionVersions versions =
         new DefinitionVersions(
-            DEFINITION,
+            CachedDefinition.of(DEFINITION),
             (objects, apiVersion, _) -> {
               if (objects.getFirst().text("apiVersion").orElseThrow().equals(apiVersion)) {
                 return objects;

@@ -8,6 +8,7 @@ import io.binnacle.kernel.strategy.BuiltInStrategies;
 import io.binnacle.kernel.strategy.DisabledFields;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.TestClusterLookups;
+import io.binnacle.kernel.strategy.TestWriteContext;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -26,7 +27,7 @@ final class WrittenKinds {
 
   private final ResourceCatalog catalog = ResourceCatalog.builtIn();
   private final BuiltInDefaults defaults = new BuiltInDefaults();
-  private final BuiltInStrategies strategies = new BuiltInStrategies(ServiceAddressRules::faults);
+  private final BuiltInStrategies strategies = new BuiltInStrategies(ServiceAddressRules::errors);
 
   ObjectValue created(ObjectValue sent) throws IllTypedException {
     ObjectValue object =
@@ -58,7 +59,7 @@ final class WrittenKinds {
 
   private static WriteContext context(ObjectValue object) {
     String name = object.text("metadata", "name").orElse("");
-    return new WriteContext(
+    return TestWriteContext.of(
         UserInfo.of("admin"),
         new ObjectKey("default", name),
         NOW,

@@ -104,15 +104,12 @@ class DocumentNegotiationTest {
     Response answer = openApi.answer(request(method, path, accept)).orElseThrow();
     assertThat(answer.status()).isEqualTo(code);
     if (code == 406) {
-      assertThat(((Response.Content) answer).length()).isZero();
+      assertThat(((Response.Content) answer).body().length()).isZero();
     }
   }
 
   private static String body(Response answer) {
-    return ((Response.Content) answer)
-        .chunks().stream()
-            .map(chunk -> new String(chunk, StandardCharsets.UTF_8))
-            .collect(Collectors.joining());
+    return new String(((Response.Content) answer).body().toArray(), StandardCharsets.UTF_8);
   }
 
   /// Clients that move stored objects compare these hashes with what kube-apiserver told.
@@ -153,7 +150,7 @@ class DocumentNegotiationTest {
     String tag = headers(openApi("/openapi/v3/version", Map.of(), "")).getOrDefault("ETag", "");
     String hash = tag.replace("\"", "");
     String address = "/openapi/v3/version?hash=" + hash;
-    assertThat(new String(((Response.Content) index).chunks().getFirst(), StandardCharsets.UTF_8))
+    assertThat(new String(((Response.Content) index).body().toArray(), StandardCharsets.UTF_8))
         .contains("\"version\":{\"serverRelativeURL\":\"" + address + "\"}");
 
     Response kept = openApi("/openapi/v3/version", Map.of(), "hash=" + hash);
@@ -216,7 +213,7 @@ class DocumentNegotiationTest {
   void noDocumentIsAnEmptyAnswer(String path) {
     Response answer = openApi(path, Map.of(), "");
     assertThat(answer.status()).isEqualTo(404);
-    assertThat(((Response.Content) answer).length()).isZero();
+    assertThat(((Response.Content) answer).body().length()).isZero();
   }
 
   @ParameterizedTest

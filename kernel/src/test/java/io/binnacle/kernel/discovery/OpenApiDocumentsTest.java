@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OpenApiDocumentsTest {
   private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
   private static final OpenApiDocuments DOCUMENTS = new OpenApiDocuments(CATALOG);
-  private static final ObjectValue VERSION_2 = DOCUMENTS.version2();
+  private static final ObjectValue VERSION_2 = DOCUMENTS.openApi2();
 
   static Stream<String> names() {
     return DOCUMENTS.names().stream();
@@ -31,7 +31,7 @@ class OpenApiDocumentsTest {
   @ParameterizedTest
   @MethodSource("names")
   void everyReferenceOfVersion3IsKept(String name) {
-    ObjectValue document = DOCUMENTS.version3(name);
+    ObjectValue document = DOCUMENTS.openApi3(name);
     Set<String> known = new HashSet<>();
     document
         .object("components", "schemas")
@@ -125,7 +125,7 @@ class OpenApiDocumentsTest {
     String container = "io.k8s.api.core.v1.Container";
     ObjectValue resources =
         DOCUMENTS
-            .version3("api/v1")
+            .openApi3("api/v1")
             .object("components", "schemas", container, "properties", "resources")
             .orElseThrow();
     assertThat(resources.get("default")).contains(ObjectValue.empty());
@@ -140,7 +140,7 @@ class OpenApiDocumentsTest {
   @Test
   void closedSetsOfValuesAndUnionsAreTold() {
     ObjectValue schemas =
-        DOCUMENTS.version3("api/v1").object("components", "schemas").orElseThrow();
+        DOCUMENTS.openApi3("api/v1").object("components", "schemas").orElseThrow();
     ObjectValue policy =
         schemas.object("io.k8s.api.core.v1.PodSpec", "properties", "restartPolicy").orElseThrow();
     assertThat(policy.items("enum"))

@@ -88,8 +88,8 @@ class RemoteApisTest {
 
   @Test
   void definitionsOfOneNameAndOtherContentsAreKeptApart() {
-    OpenApi2Merge merge =
-        new OpenApi2Merge(
+    OpenApi2Merger merge =
+        new OpenApi2Merger(
             json(
                 "{'Same':{'type':'string','x-kubernetes-group-version-kind':[1]},"
                     + "'Other':{'type':'string'},'Other_v2':{'type':'integer'}}"),

@@ -6,6 +6,8 @@ import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.request.RequestNotes;
+import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.kernel.tls.HandClock;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.spi.authentication.AuthenticationResult;
@@ -42,6 +44,11 @@ class ClientCertificateTest {
           credentials.verifiedChain().isEmpty()
               ? AuthenticationResult.noOpinion()
               : new AuthenticationResult.Authenticated(UserInfo.of("known"));
+  private static final Authenticator BY_TOKEN =
+      credentials ->
+          credentials.bearerToken().isEmpty()
+              ? AuthenticationResult.noOpinion()
+              : new AuthenticationResult.Authenticated(UserInfo.of("bearer"));
   private static final Duration TWO_YEARS = Duration.ofDays(730);
 
   @TempDir Path directory;
@@ -54,7 +61,9 @@ class ClientCertificateTest {
   void trust() throws Exception {
     Pki pki = Pki.open(directory.resolve("own"), List.of(), Clock.systemUTC());
     authentication =
-        new AuthenticationChain(pki.clientCertificates(clock, _ -> {}), List.of(BY_CERTIFICATE));
+        new AuthenticationChain(
+            new ClientCertificates(() -> List.of(pki.clientAuthority()), clock, _ -> {}),
+            List.of(BY_CERTIFICATE, BY_TOKEN));
   }
 
   private ServedFixture serve() throws Exception {
@@ -63,7 +72,7 @@ class ClientCertificateTest {
 
   private Response answer(RawRequest request) {
     try {
-      return ServedFixture.text(authentication.authenticate(request).name());
+      return ServedFixture.text(authentication.authenticate(request, new RequestNotes()).name());
     } catch (ApiException e) {
       byte[] message = e.status().message().getBytes(StandardCharsets.UTF_8);
       return new Response.Content(e.status().code(), "text/plain", message);
@@ -132,6 +141,11 @@ class ClientCertificateTest {
           foreign.send(served.request("/").build(), BodyHandlers.ofString());
       assertThat(response.statusCode()).isEqualTo(401);
       assertThat(response.body()).isEqualTo("Unauthorized");
+      HttpResponse<String> withToken =
+          foreign.send(
+              served.request("/").header("Authorization", "Bearer good").build(),
+              BodyHandlers.ofString());
+      assertThat(withToken.body()).as("a token beside it").isEqualTo("bearer");
     }
   }
 }

@@ -99,7 +99,7 @@ class EarlyResponseTest {
         client.setSoTimeout(200);
         assertThatThrownBy(client.getInputStream()::read)
             .isInstanceOf(SocketTimeoutException.class);
-        client.setSoTimeout(30_000);
+        client.setSoTimeout(60_000);
         send(client, body);
         assertThat(answer(client)).startsWith("HTTP/1.1 200 ").endsWith(ANSWER);
       }

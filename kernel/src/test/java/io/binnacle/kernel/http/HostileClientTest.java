@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -40,9 +41,25 @@ class HostileClientTest {
   }
 
   private static Response answer(RawRequest request) {
-    return request.path().equals("/large")
-        ? new Response.Content(200, "text/plain", new byte[LARGE])
-        : ServedFixture.text("served");
+    return switch (request.path()) {
+      case "/large" -> new Response.Content(200, "text/plain", new byte[LARGE]);
+      case "/unauthenticated" ->
+          ServedFixture.text("last").withHeaders(List.of(Response.END_HTTP2_CONNECTION));
+      default -> ServedFixture.text("served");
+    };
+  }
+
+  @Test
+  void whoIsNotAuthenticatedKeepsNoConnection() throws Exception {
+    try (Http2Socket client = new Http2Socket(served.socket())) {
+      client.get(1, "/unauthenticated");
+      boolean answered = false;
+      Http2Socket.Frame frame = client.read();
+      while (frame.type() != Http2Socket.GO_AWAY || !answered) {
+        answered = answered || frame.text().equals("last");
+        frame = client.read();
+      }
+    }
   }
 
   @AfterEach
@@ -120,7 +137,7 @@ class HostileClientTest {
 
   /// Whether the server hangs up before the client has sent for a while.
   private static boolean ends(Http2Socket client, Flood flood) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     int number = 0;
     try {
       while (System.nanoTime() < end) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.SpiException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -272,8 +273,8 @@ class HttpServerTest {
                       new HttpSettings(
                           "127.0.0.1",
                           port,
-                          pki.servingKeyStore(),
-                          pki.clientTrustStore(),
+                          ServingCertificates.of(pki.readServing()),
+                          () -> List.of(pki.clientAuthority()),
                           LARGEST_BODY,
                           HttpTimeouts.defaults()),
                       request -> text("never")))

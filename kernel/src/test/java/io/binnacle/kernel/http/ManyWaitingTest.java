@@ -42,6 +42,9 @@ class ManyWaitingTest {
 
   private static final byte[] LARGE = new byte[8 << 20];
 
+  /// As much as a client may send of a body before it is read.
+  private static final int UNREAD = 256 << 10;
+
   /// What is encrypted for nobody costs time.
   private static final int SMALL_WINDOW = 4 << 10;
 
@@ -189,6 +192,25 @@ class ManyWaitingTest {
       }
     }
     othersAreServed(MANY);
+  }
+
+  /// Bodies that nobody reads once filled the window of the whole connection.
+  @Test
+  void uploadsThatNobodyReadsBesideOneOnTheSameConnection() throws Exception {
+    begin();
+    byte[] piece = new byte[16 << 10];
+    try (Http2Socket client = new Http2Socket(served.socket(tls))) {
+      int unread = 21;
+      for (int stream = 1; stream < unread; stream += 2) {
+        client.post(stream, "/store");
+        for (int sent = 0; sent < UNREAD; sent += piece.length) {
+          client.write(Http2Socket.DATA, 0, stream, piece);
+        }
+      }
+      client.post(unread, "/");
+      client.write(Http2Socket.DATA, Http2Socket.END_STREAM, unread, piece);
+      assertThat(client.readData(unread).text()).isEqualTo(Integer.toString(piece.length));
+    }
   }
 
   private static void begin() {

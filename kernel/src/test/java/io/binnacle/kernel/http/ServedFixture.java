@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.tls.ServingCertificates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +51,12 @@ final class ServedFixture implements AutoCloseable {
     server =
         HttpServer.start(
             new HttpSettings(
-                "127.0.0.1", 0, pki.servingKeyStore(), pki.clientTrustStore(), largestBody, times),
+                "127.0.0.1",
+                0,
+                ServingCertificates.of(pki.readServing()),
+                () -> List.of(pki.clientAuthority()),
+                largestBody,
+                times),
             handler);
   }
 
@@ -66,7 +72,7 @@ final class ServedFixture implements AutoCloseable {
     return HttpClient.newBuilder()
         .version(version)
         .sslContext(tls)
-        .connectTimeout(Duration.ofSeconds(10))
+        .connectTimeout(Duration.ofSeconds(60))
         .build();
   }
 
@@ -76,7 +82,7 @@ final class ServedFixture implements AutoCloseable {
 
   HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create("https://localhost:" + port() + path))
-        .timeout(Duration.ofSeconds(10));
+        .timeout(Duration.ofSeconds(60));
   }
 
   /// A connection for what no client library sends.
@@ -87,7 +93,7 @@ final class ServedFixture implements AutoCloseable {
   /// A further connection of a client, which resumes its session where it can.
   SSLSocket socket(SSLContext client) throws Exception {
     SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", port());
-    socket.setSoTimeout(30_000);
+    socket.setSoTimeout(60_000);
     return socket;
   }
 
@@ -97,7 +103,7 @@ final class ServedFixture implements AutoCloseable {
     line.setReceiveBufferSize(window);
     line.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port()));
     Socket socket = client.getSocketFactory().createSocket(line, "127.0.0.1", port(), true);
-    socket.setSoTimeout(30_000);
+    socket.setSoTimeout(60_000);
     return socket;
   }
 

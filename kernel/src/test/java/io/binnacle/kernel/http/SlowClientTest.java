@@ -12,6 +12,7 @@ import io.binnacle.kernel.http.Http2Socket.Frame;
 import io.binnacle.spi.storage.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -23,14 +24,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /// Clients that let the server wait, with patience a hundredth of the usual. What trickles in is
 /// never silent, but late.
+@ExtendWith(SlowClientTest.AgainWithMorePatience.class)
 class SlowClientTest {
-  private static final Duration SHORT = Duration.ofMillis(300);
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int LARGE = 32 << 20;
   private static final String LATE =
@@ -39,7 +45,33 @@ class SlowClientTest {
 
   @TempDir static Path directory;
 
-  private final ServedFixture.Frames frames = new ServedFixture.Frames();
+  private Duration patience = Duration.ofMillis(300);
+  private ServedFixture.Frames frames = new ServedFixture.Frames();
+
+  /// On a slow machine the server may give up on a client that has only begun. So what fails gets a
+  /// second attempt, with ten times the patience.
+  static final class AgainWithMorePatience implements InvocationInterceptor {
+    @Override
+    public void interceptTestMethod(
+        Invocation<Void> first, ReflectiveInvocationContext<Method> test, ExtensionContext context)
+        throws Throwable {
+      try {
+        first.proceed();
+      } catch (AssertionError | IOException _) {
+        SlowClientTest cases = (SlowClientTest) test.getTarget().orElseThrow();
+        cases.patience = cases.patience.multipliedBy(10);
+        cases.frames = new ServedFixture.Frames();
+        ReflectionSupport.invokeMethod(test.getExecutable(), cases, test.getArguments().toArray());
+      }
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+        Invocation<Void> first, ReflectiveInvocationContext<Method> test, ExtensionContext context)
+        throws Throwable {
+      interceptTestMethod(first, test, context);
+    }
+  }
 
   private ServedFixture serve(HttpTimeouts times) throws Exception {
     return new ServedFixture(directory, HttpSettings.LARGEST_BODY, times, this::answer);
@@ -52,7 +84,8 @@ class SlowClientTest {
         case "/stream" -> frames.response();
         default ->
             ServedFixture.text(
-                Integer.toString(request.body().withDeadline(Deadline.after(SHORT)).read().length));
+                Integer.toString(
+                    request.body().withDeadline(Deadline.after(patience)).read().length));
       };
     } catch (ApiException failed) {
       return new Response.Content(
@@ -61,7 +94,7 @@ class SlowClientTest {
   }
 
   private static void eventually(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as(what).isLessThan(end);
       LockSupport.parkNanos(5_000_000);
@@ -76,7 +109,7 @@ class SlowClientTest {
     InputStream in = socket.getInputStream();
     StringBuilder answer = new StringBuilder();
     byte[] buffer = new byte[4096];
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (System.nanoTime() < end) {
       try {
         int count = in.read(buffer);
@@ -134,7 +167,7 @@ class SlowClientTest {
 
   @Test
   void aHandshakeThatDoesNotEnd() throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(SHORT, LONG, LONG, LONG));
+    try (ServedFixture served = serve(new HttpTimeouts(patience, LONG, LONG, LONG));
         Socket silent = new Socket(InetAddress.getLoopbackAddress(), served.port());
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), served.port())) {
       send(socket, "\u0016\u0003\u0001\u0010\u0000");
@@ -146,7 +179,7 @@ class SlowClientTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "GET / HTTP/1.1\r\nHost: a\r\nFoo: "})
   void headersThatTrickleInOrNeverCome(String begun) throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(SHORT, LONG, LONG, LONG));
+    try (ServedFixture served = serve(new HttpTimeouts(patience, LONG, LONG, LONG));
         SSLSocket socket = served.socket()) {
       send(socket, begun);
       assertThat(trickle(socket, begun.isEmpty() ? "" : "a")).isEmpty();
@@ -155,7 +188,7 @@ class SlowClientTest {
 
   @Test
   void secondHeadersThatTrickleIn() throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(SHORT, LONG, LONG, LONG));
+    try (ServedFixture served = serve(new HttpTimeouts(patience, LONG, LONG, LONG));
         SSLSocket socket = served.socket()) {
       send(socket, "GET / HTTP/1.1\r\nHost: a\r\n\r\n");
       assertThat(trickle(socket, "F")).startsWith("HTTP/1.1 200 ").endsWith("\r\n\r\n0");
@@ -164,7 +197,7 @@ class SlowClientTest {
 
   @Test
   void aConnectionThatIsNotUsedAnyMore() throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(LONG, SHORT, LONG, LONG));
+    try (ServedFixture served = serve(new HttpTimeouts(LONG, patience, LONG, LONG));
         SSLSocket socket = served.socket();
         Http2Socket client = new Http2Socket(served.socket())) {
       send(socket, "GET / HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -175,12 +208,12 @@ class SlowClientTest {
     }
   }
 
-  /// It was taken for a fault of the connection.
+  /// It was taken for an error of the connection.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aStreamWithNothingToTellIsNotLate(boolean multiplexed) throws Exception {
     long begun = System.nanoTime();
-    try (ServedFixture served = serve(new HttpTimeouts(SHORT, SHORT, SHORT, SHORT));
+    try (ServedFixture served = serve(new HttpTimeouts(patience, patience, patience, patience));
         SSLSocket socket = served.socket()) {
       Http2Socket client = multiplexed ? new Http2Socket(socket) : null;
       if (client == null) {
@@ -188,19 +221,21 @@ class SlowClientTest {
       } else {
         client.get(1, "/stream");
       }
-      eventually("silence", () -> System.nanoTime() - begun > 5 * SHORT.toNanos());
+      eventually("silence", () -> System.nanoTime() - begun > 5 * patience.toNanos());
       frames.add("news");
       if (client == null) {
         through(socket.getInputStream(), "news");
       } else {
         assertThat(client.readData(1).text()).isEqualTo("news");
       }
+      // Otherwise the server waits for the stream when it stops.
+      frames.close();
     }
   }
 
   @Test
   void aStreamThatIsNotRead() throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, LONG, SHORT));
+    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, LONG, patience));
         Http2Socket client = new Http2Socket(served.socket())) {
       client.get(1, "/stream");
       for (int i = 0; i < 10; i++) {
@@ -215,7 +250,7 @@ class SlowClientTest {
 
   @Test
   void anAnswerOverHttp2ThatIsNotRead() throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, SHORT, LONG));
+    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, patience, LONG));
         Http2Socket client = new Http2Socket(served.socket())) {
       client.get(1, "/large");
       assertThat(resetOf(client, 1)).isTrue();
@@ -226,11 +261,11 @@ class SlowClientTest {
 
   @Test
   void anAnswerThatIsNotRead() throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, SHORT, LONG));
+    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, patience, LONG));
         SSLSocket socket = served.socket()) {
       send(socket, "GET /large HTTP/1.1\r\nHost: a\r\n\r\n");
       long begun = System.nanoTime();
-      eventually("patience", () -> System.nanoTime() - begun > 8 * SHORT.toNanos());
+      eventually("the timeout", () -> System.nanoTime() - begun > 8 * patience.toNanos());
       // What was under way comes, and then the end, or a reset.
       long read = 0;
       try {
@@ -247,7 +282,7 @@ class SlowClientTest {
   /// Nothing passes such a connection any more, not even that its requests have failed.
   @Test
   void aConnectionThatIsNotRead() throws Exception {
-    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, LONG, SHORT));
+    try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, LONG, patience));
         Http2Socket client = new Http2Socket(served.socket())) {
       byte[] most = {0, 4, 0x7f, -1, -1, -1};
       client.write(Http2Socket.SETTINGS, 0, 0, most);

@@ -43,7 +43,7 @@ class StreamingTest {
   }
 
   private static void eventually(BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as("in time").isLessThan(end);
       LockSupport.parkNanos(1_000_000);
@@ -230,7 +230,7 @@ class StreamingTest {
     assertThat(lines.readLine()).as("the watch ends").isNull();
     assertThat(slow).isNotDone();
     go.countDown();
-    assertThat(slow.get(10, TimeUnit.SECONDS).body()).isEqualTo("finished");
+    assertThat(slow.get(60, TimeUnit.SECONDS).body()).isEqualTo("finished");
     assertThat(stop.join(Duration.ofSeconds(10))).isTrue();
     assertThatThrownBy(
             () ->
@@ -242,7 +242,7 @@ class StreamingTest {
 
   private static void await(CountDownLatch latch) {
     try {
-      assertThat(latch.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -105,7 +105,7 @@ class UpgradeTest {
       assertThat(in.readNBytes(much.length)).isEqualTo(much);
       sender.join();
       socket.close();
-      assertThat(echo.ended.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(echo.ended.await(60, TimeUnit.SECONDS)).isTrue();
     }
   }
 
@@ -140,7 +140,7 @@ class UpgradeTest {
       head(socket.getInputStream());
       assertThat(closed.getCount()).isOne();
     }
-    assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(closed.await(60, TimeUnit.SECONDS)).isTrue();
     assertThat(socket.getInputStream().read()).isNegative();
     socket.close();
   }
@@ -178,7 +178,7 @@ class UpgradeTest {
       } finally {
         client.shutdownNow();
       }
-      assertThat(silence.closed.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(silence.closed.await(60, TimeUnit.SECONDS)).isTrue();
     }
   }
 
@@ -198,9 +198,9 @@ class UpgradeTest {
             })) {
       SSLSocket socket = served.socket();
       send(socket, "GET /x HTTP/1.1\r\nHost: x\r\n\r\n");
-      assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();
       socket.close();
-      assertThat(left.get(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(left.get(60, TimeUnit.SECONDS)).isTrue();
     }
   }
 

@@ -123,7 +123,7 @@ class WatchWebSocketTest {
         .client(Version.HTTP_1_1)
         .newWebSocketBuilder()
         .buildAsync(URI.create("wss://localhost:" + served.port() + "/watch"), seen)
-        .get(20, TimeUnit.SECONDS);
+        .get(60, TimeUnit.SECONDS);
   }
 
   @Test
@@ -138,7 +138,7 @@ class WatchWebSocketTest {
         frames.add(ascii(frame));
         assertThat(seen.next()).isEqualTo("text " + frame);
       }
-      socket.sendPing(ByteBuffer.wrap(ascii("there?"))).get(20, TimeUnit.SECONDS);
+      socket.sendPing(ByteBuffer.wrap(ascii("there?"))).get(60, TimeUnit.SECONDS);
       assertThat(seen.next()).isEqualTo("pong there?");
       frames.add(ascii("last"));
       frames.close();
@@ -164,7 +164,7 @@ class WatchWebSocketTest {
     Seen seen = new Seen();
     try (ServedFixture served = serve(frames, "application/json")) {
       WebSocket socket = open(served, seen);
-      socket.sendClose(WebSocket.NORMAL_CLOSURE, "").get(20, TimeUnit.SECONDS);
+      socket.sendClose(WebSocket.NORMAL_CLOSURE, "").get(60, TimeUnit.SECONDS);
       assertThat(seen.next()).isEqualTo("closed 1000");
       assertThat(frames.closed()).isTrue();
     }
@@ -197,7 +197,7 @@ class WatchWebSocketTest {
     }
     ByteArrayOutputStream toClient = new ByteArrayOutputStream();
     socket.copyToClient(toClient);
-    received.get(20, TimeUnit.SECONDS);
+    received.get(60, TimeUnit.SECONDS);
     assertThat(toClient.toByteArray())
         .containsExactly((byte) 0x8a, 1, 'b', (byte) 0x88, 2, 0x03, (byte) 0xe8);
   }

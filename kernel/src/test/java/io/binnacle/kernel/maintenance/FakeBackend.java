@@ -29,6 +29,9 @@ final class FakeBackend implements StorageBackend, Maintenance {
   volatile Optional<StorageException> failure = Optional.empty();
   int defragmented;
 
+  /// Whether it has no quotas.
+  boolean unsupported;
+
   FakeBackend() {
     sound.start();
   }
@@ -117,6 +120,9 @@ final class FakeBackend implements StorageBackend, Maintenance {
   @Override
   public void quota(long bytes) throws StorageException {
     check();
+    if (unsupported) {
+      throw new StorageException(StorageException.Code.UNSUPPORTED, "no quotas");
+    }
     sound.maintenance().quota(bytes);
   }
 }

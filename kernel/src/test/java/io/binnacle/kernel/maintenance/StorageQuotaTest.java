@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,22 +17,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The quota, and the figures that tell of it.
 class StorageQuotaTest {
+  private static final long RESERVE = 1 << 20;
+
   private final FakeBackend storage = new FakeBackend();
+  private final StorageQuota quota = quota(1000);
+  private final Store store = new QuotaBackend(storage, quota, System::nanoTime).store();
+
+  private StorageQuota quota(long bytes) {
+    return new StorageQuota(storage, new QuotaSetting.Fixed(bytes));
+  }
 
   private void commit(Change change) throws StorageException {
-    storage.store().commit(new Commit(List.of(), List.of(change), Deadline.usual()));
+    store.commit(new Commit(List.of(), List.of(change), Deadline.usual()));
   }
 
   private void put(String key) throws StorageException {
-    commit(new Change.Put(Bytes.utf8(key), Bytes.wrap(new byte[600]), 0));
+    commit(new Change.Put(Bytes.utf8(key), Bytes.utf8("{\"a\":\"" + "x".repeat(592) + "\"}"), 0));
   }
 
   @Test
   void beyondItOnlyDeletionsAreTaken() throws Exception {
-    StorageQuota quota = new StorageQuota(storage, 1000);
     quota.applyAndCheck();
     put("/a");
     put("/b");
@@ -45,28 +56,46 @@ class StorageQuotaTest {
 
   @Test
   void aStoreWithoutALeaderIsToldLater() throws Exception {
-    StorageQuota quota = new StorageQuota(storage, 1000);
     storage.failure =
         Optional.of(new StorageException(StorageException.Code.NO_LEADER, "no leader"));
     quota.applyAndCheck();
     storage.failure = Optional.empty();
     quota.applyAndCheck();
-    assertThat(storage.status().quotaBytes()).isEqualTo(1000);
+    assertThat(quota.bytes()).isEqualTo(1000);
+    assertThat(storage.status().quotaBytes()).isEqualTo(1000 + RESERVE);
   }
 
   @Test
   void startingWithoutAQuotaTakesAnEarlierOneAway() throws Exception {
     storage.quota(5);
-    new StorageQuota(storage, 0).applyAndCheck();
+    quota(0).applyAndCheck();
     assertThat(storage.status().quotaBytes()).isZero();
+  }
+
+  /// @param heap the size of the heap in MiB
+  /// @param data what the store holds when the server starts, in MiB
+  @ParameterizedTest
+  @CsvSource({"512, 0, 533", "1024, 50, 1173", "8192, 0, 10133", "80, 0, 16", "1024, 1000, 1250"})
+  void byDefaultItFitsTheHeapAndWhatIsThereAlready(long heap, long data, long expected) {
+    long bytes = new QuotaSetting.FitsHeap(heap << 20).bytes(data << 20);
+    assertThat(bytes >> 20).isEqualTo(expected);
+  }
+
+  @Test
+  void aStoreWithoutQuotasStartsWithTheDefaultAlone() throws Exception {
+    storage.unsupported = true;
+    StorageQuota byDefault = new StorageQuota(storage, new QuotaSetting.FitsHeap(1 << 30));
+    byDefault.applyAndCheck();
+    assertThat(byDefault.bytes()).isPositive();
+    assertThatThrownBy(quota::applyAndCheck).isInstanceOf(StorageException.class);
   }
 
   @Test
   void theFiguresTellOfIt() throws Exception {
     AtomicLong time = new AtomicLong();
     try (Metrics metrics = new Metrics()) {
-      StoreMetrics.register(storage, metrics.meters("storage"), time::get);
-      storage.quota(1000);
+      StoreMetrics.register(storage, quota, metrics.meters("storage"), Meters.none(), time::get);
+      quota.applyAndCheck();
       put("/a");
       assertThat(scraped(metrics))
           .contains("binnacle_storage_quota_reached 0.0")
@@ -90,7 +119,7 @@ class StorageQuotaTest {
   void oneCollectionAsksTheStoreOnce() {
     AtomicLong time = new AtomicLong();
     try (Metrics metrics = new Metrics()) {
-      StoreMetrics.register(storage, metrics.meters("storage"), time::get);
+      StoreMetrics.register(storage, quota, metrics.meters("storage"), Meters.none(), time::get);
       scraped(metrics);
       assertThat(storage.statusAsked).hasValue(1);
     }
@@ -99,7 +128,8 @@ class StorageQuotaTest {
   @Test
   void aStoreThatDoesNotAnswerHasNoFigures() {
     try (Metrics metrics = new Metrics()) {
-      StoreMetrics.register(storage, metrics.meters("storage"), System::nanoTime);
+      StoreMetrics.register(
+          storage, quota, metrics.meters("storage"), Meters.none(), System::nanoTime);
       storage.failure = Optional.of(new StorageException(StorageException.Code.CLOSED, "closed"));
       assertThat(scraped(metrics))
           .contains("binnacle_storage_revision NaN")

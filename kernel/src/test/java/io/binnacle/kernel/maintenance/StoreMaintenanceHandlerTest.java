@@ -40,11 +40,14 @@ class StoreMaintenanceHandlerTest {
   private static final Clock CLOCK =
       Clock.fixed(Instant.ofEpochSecond(1_700_000_000), ZoneOffset.UTC);
 
+  private static final long QUOTA = 1000;
+
   private final FakeBackend storage = new FakeBackend();
   private final FakeMembership membership = new FakeMembership();
+  private final StorageQuota quota = new StorageQuota(storage, new QuotaSetting.Fixed(QUOTA));
   private final PathHandler store =
       new StoreMaintenanceHandler(
-          storage, new StoreBackup(storage, IDENTITY, CLOCK, new Random(1)), IDENTITY);
+          storage, quota, new StoreBackup(storage, IDENTITY, CLOCK, new Random(1)), IDENTITY);
   private final PathHandler members = new MembershipHandler(storage);
 
   private static RawRequest request(String method, String path, String body) {
@@ -61,7 +64,7 @@ class StoreMaintenanceHandlerTest {
   private static ObjectValue object(Response response) {
     assertThat(response.status()).isEqualTo(200);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    ((Response.Content) response).chunks().forEach(all::writeBytes);
+    all.writeBytes(((Response.Content) response).body().toArray());
     return JsonReader.readStored(all.toByteArray());
   }
 
@@ -106,6 +109,7 @@ class StoreMaintenanceHandlerTest {
                 .put("address", "10.0.0.2:7001")
                 .put("appliedIndex", 11)
                 .put("lag", 1)
+                .put("reachable", true)
                 .build());
   }
 
@@ -186,7 +190,7 @@ class StoreMaintenanceHandlerTest {
   @Test
   void statusTellsTheNodeTheStoreAndItsMembers() throws Exception {
     storage.membership = Optional.of(membership);
-    storage.quota(1000);
+    quota.applyAndCheck();
     put("/registry/x", 2000);
     ObjectValue status = answer(store, "GET", "/binnacle/status");
     assertThat(status.text("node")).contains("n1");
@@ -243,6 +247,7 @@ class StoreMaintenanceHandlerTest {
     PathHandler memory =
         new StoreMaintenanceHandler(
             storage.sound,
+            quota,
             new StoreBackup(storage.sound, IDENTITY, CLOCK, new Random(1)),
             IDENTITY);
     refused(

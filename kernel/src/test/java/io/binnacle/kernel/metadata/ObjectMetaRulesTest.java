@@ -23,7 +23,7 @@ class ObjectMetaRulesTest {
         object(
             "{'name':'Bad!','namespace':'n','labels':{'a/b/c':'x'},'annotations':{'-bad':'y'},"
                 + "'finalizers':['-x']}");
-    assertThat(ObjectMetaRules.errorsOnCreate(NameRule.DNS_SUBDOMAIN, true, object))
+    assertThat(ObjectMetaRules.errorsOnCreate(ObjectNameRule.DNS_SUBDOMAIN, true, object))
         .extracting(FieldError::toString)
         .containsExactly(
             "metadata.name: Invalid value: \"Bad!\": a lowercase RFC 1123 subdomain must consist of"
@@ -39,7 +39,7 @@ class ObjectMetaRulesTest {
 
   @Test
   void whatMustBeThereIsAskedFor() {
-    assertThat(ObjectMetaRules.errorsOnCreate(NameRule.DNS_SUBDOMAIN, true, object("{}")))
+    assertThat(ObjectMetaRules.errorsOnCreate(ObjectNameRule.DNS_SUBDOMAIN, true, object("{}")))
         .extracting(FieldError::toString)
         .containsExactly(
             "metadata.name: Required value: name or generateName is required",
@@ -56,8 +56,8 @@ class ObjectMetaRulesTest {
     "PATH_SEGMENT,..,1",
     "DNS_SUBDOMAIN,a.b,0"
   })
-  void nameRules(NameRule rule, String name, int faults) {
-    assertThat(rule.faults(name)).hasSize(faults);
+  void nameRules(ObjectNameRule rule, String name, int errors) {
+    assertThat(rule.errors(name)).hasSize(errors);
   }
 
   @Test

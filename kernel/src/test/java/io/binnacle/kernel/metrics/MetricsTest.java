@@ -2,7 +2,6 @@ package io.binnacle.kernel.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.metrics.Metrics.RequestLabels;
 import io.binnacle.spi.Meters;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -48,14 +47,15 @@ class MetricsTest {
   }
 
   private static RequestLabels labels(int code) {
-    return new RequestLabels("GET", "apps", "v1", "deployments", "status", "resource", code, "");
+    return new RequestLabels(
+        "GET", "apps", "v1", "deployments", "status", "resource", "apiserver", code, "");
   }
 
   @Test
   void requestsAreCountedUnderUpstreamsNamesAndLabels() {
-    metrics.recordRequest(labels(200), Duration.ofMillis(30));
-    metrics.recordRequest(labels(200), Duration.ofMillis(70));
-    metrics.recordRequest(labels(404), Duration.ofSeconds(90));
+    metrics.requests().record(labels(200), Duration.ofMillis(30), Duration.ZERO);
+    metrics.requests().record(labels(200), Duration.ofMillis(70), Duration.ZERO);
+    metrics.requests().record(labels(404), Duration.ofSeconds(90), Duration.ZERO);
     String[] labels = {
       "verb=\"GET\"",
       "group=\"apps\"",

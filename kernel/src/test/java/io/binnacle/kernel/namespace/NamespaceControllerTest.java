@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.kernel.server.VirtualThreadScope;
-import java.time.Clock;
+import io.binnacle.kernel.time.ServerTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Servers that share a store, of which one at a time empties namespaces.
 class NamespaceControllerTest {
-  private static final Duration WITHIN = Duration.ofSeconds(20);
+  private static final Duration WITHIN = Duration.ofSeconds(60);
   private static final String NAMESPACE = "/api/v1/namespaces/ns";
   private static final String HELD =
       """
@@ -93,10 +93,10 @@ class NamespaceControllerTest {
               }
               return engine.operations.dispatch(request);
             },
-            RemoteObjects.NONE,
+            RemoteObjectDeleter.NONE,
             () -> leader.get().equals(server),
-            new VirtualThreadScope(),
-            Clock.systemUTC());
+            new VirtualThreadScope(ServerTime.system()),
+            ServerTime.system());
     Thread thread =
         Thread.ofVirtual()
             .start(

@@ -8,6 +8,7 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.server.VirtualThreadScope;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -40,7 +41,7 @@ class NamespacedResourcesDeleterTest {
       "NamespaceFinalizersRemaining=False ContentHasNoFinalizers:"
           + " All content-preserving finalizers finished";
 
-  private RemoteObjects remoteObjects = RemoteObjects.NONE;
+  private RemoteObjectDeleter remoteObjects = RemoteObjectDeleter.NONE;
   private EngineFixture engine;
 
   @BeforeEach
@@ -92,13 +93,14 @@ class NamespacedResourcesDeleterTest {
   @Test
   void theObjectsOfOtherServersGoAfterThePodsAndKeepTheNamespace() throws Exception {
     GroupVersionResource toys = new GroupVersionResource("example.com", "v1", "toys");
-    List<RemoteObjects.Remaining> attempts =
+    List<RemoteObjectDeleter.Remaining> attempts =
         new ArrayList<>(
             List.of(
-                new RemoteObjects.Remaining(
+                new RemoteObjectDeleter.Remaining(
                     Map.of(toys, List.of(ObjectValue.empty())), List.of("refused"), List.of()),
-                new RemoteObjects.Remaining(Map.of(), List.of(), List.of("a.com/v1", "b.com/v2")),
-                RemoteObjects.NONE.delete("", UserInfo.of(""))));
+                new RemoteObjectDeleter.Remaining(
+                    Map.of(), List.of(), List.of("a.com/v1", "b.com/v2")),
+                RemoteObjectDeleter.NONE.delete("", UserInfo.of(""))));
     remoteObjects = (_, _) -> attempts.removeFirst();
     send("POST " + NAMESPACE + "/pods", POD.formatted("\"example.com/hold\"", ""));
     String uid = deleteNamespace();
@@ -342,7 +344,7 @@ class NamespacedResourcesDeleterTest {
         engine.store,
         operations,
         remoteObjects,
-        new VirtualThreadScope(),
+        new VirtualThreadScope(ServerTime.system()),
         clock);
   }
 

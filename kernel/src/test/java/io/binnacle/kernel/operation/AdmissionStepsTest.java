@@ -129,11 +129,11 @@ class AdmissionStepsTest {
     "80%2C, '\"\": invalid syntax'",
     "65536, '\"65536\": value out of range'"
   })
-  void portsMustBeNumbers(String ports, String fault) {
+  void portsMustBeNumbers(String ports, String error) {
     EngineFixture.Answer answer = engine.send("GET " + PODS + "/p/portforward?ports=" + ports);
 
     assertThat(answer.code()).isEqualTo(400);
     assertThat(answer.text("message"))
-        .isEqualTo("cannot convert to []int32: strconv.ParseUint: parsing " + fault);
+        .isEqualTo("cannot convert to []int32: strconv.ParseUint: parsing " + error);
   }
 }

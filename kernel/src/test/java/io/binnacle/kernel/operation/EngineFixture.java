@@ -10,11 +10,13 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
+import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.outbound.OutboundClient;
 import io.binnacle.kernel.outbound.Proxy;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.strategy.IpFamily;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.TestBackendTls;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -58,7 +60,7 @@ public final class EngineFixture implements AutoCloseable {
     backend.start();
     List<StoredResource> resources = new ArrayList<>(ResourceDispatcherFactory.internalResources());
     CATALOG.allServed().stream().map(StoredResource::of).forEach(resources::add);
-    store = new ObjectStore(backend, resources);
+    store = new ObjectStore(backend, resources, new StorageMetrics(), ServerTime.system());
     store.start();
     operations =
         ResourceDispatcherFactory.of(
@@ -84,7 +86,7 @@ public final class EngineFixture implements AutoCloseable {
   /// Serves custom resources.
   public void serve(List<? extends ServedResource> customResources) throws Exception {
     store.serve(customResources.stream().map(StoredResource::of).toList());
-    catalog.serve(customResources);
+    catalog.replaceCustomResources(customResources);
   }
 
   /// What came back.
@@ -192,7 +194,7 @@ public final class EngineFixture implements AutoCloseable {
 
   private static byte[] bytes(Response response) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    ((Response.Content) response).chunks().forEach(all::writeBytes);
+    all.writeBytes(((Response.Content) response).body().toArray());
     return all.size() == 0 ? JsonWriter.write(ObjectValue.empty()) : all.toByteArray();
   }
 

@@ -3,12 +3,12 @@ package io.binnacle.kernel.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.namespace.NamespaceController;
-import io.binnacle.kernel.namespace.RemoteObjects;
+import io.binnacle.kernel.namespace.RemoteObjectDeleter;
 import io.binnacle.kernel.operation.EngineFixture.Answer;
 import io.binnacle.kernel.server.VirtualThreadScope;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -517,10 +517,10 @@ class ResourceDispatcherFactoryTest {
             () -> EngineFixture.CATALOG,
             engine.store,
             engine.operations,
-            RemoteObjects.NONE,
+            RemoteObjectDeleter.NONE,
             () -> true,
-            new VirtualThreadScope(),
-            Clock.systemUTC());
+            new VirtualThreadScope(ServerTime.system()),
+            ServerTime.system());
     Thread worker =
         Thread.ofVirtual()
             .start(

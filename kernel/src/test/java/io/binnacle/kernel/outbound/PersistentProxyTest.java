@@ -195,7 +195,7 @@ class PersistentProxyTest {
     Optional<Deadline> deadline = Optional.of(Deadline.after(Duration.ofSeconds(1)));
     assertThatThrownBy(() -> proxy.forward(request("GET", ""), List.of(), there(), deadline))
         .hasMessage("context deadline exceeded");
-    assertThat(left.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(left.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
@@ -211,7 +211,7 @@ class PersistentProxyTest {
         proxy.forward(request("GET", ""), List.of(), there(), Optional.empty());
     assertThat(response.body().next()).hasSize(1);
     leaving.forEach(Runnable::run);
-    assertThat(left.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(left.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   private static boolean awaitEnd(Connection client) {

@@ -160,6 +160,8 @@ class ProxyTest {
     headers.put("Authorization", List.of("Bearer secret"));
     headers.put("Impersonate-User", List.of("somebody"));
     headers.put("Impersonate-Extra-Scopes", List.of("secret"));
+    headers.put("X-Remote-User", List.of("secret"));
+    headers.put("X-Remote-Extra-Scopes", List.of("secret"));
     headers.put(
         "Sec-WebSocket-Protocol",
         List.of("base64url.bearer.authorization.k8s.io.c2VjcmV0, v4.channel.k8s.io"));
@@ -169,9 +171,10 @@ class ProxyTest {
     headers.put("X-Kept", List.of("one", "two"));
     Response response = proxy.forward(get(headers), there(), "/x");
     assertThat(response.status()).isEqualTo(204);
-    assertThat(asked.get(10, TimeUnit.SECONDS))
+    assertThat(asked.get(60, TimeUnit.SECONDS))
         .startsWith("GET /x HTTP/1.1\r\nHost: api.example:6443\r\n")
-        .doesNotContainIgnoringCase("secret", "c2Vjc", "impersonate", "authorization", "hop")
+        .doesNotContainIgnoringCase(
+            "secret", "c2Vjc", "impersonate", "x-remote", "authorization", "hop")
         .contains(
             "Sec-Websocket-Protocol: v4.channel.k8s.io\r\n",
             "X-Kept: one\r\nX-Kept: two\r\n",
@@ -198,10 +201,10 @@ class ProxyTest {
         proxy.forward(
             request("POST", "/x", Map.of(), new byte[100_000], new Leaver()), there(), "/x");
     assertThat(body(response)).isEqualTo("ok");
-    assertThat(asked.get(10, TimeUnit.SECONDS))
+    assertThat(asked.get(60, TimeUnit.SECONDS))
         .contains("Transfer-Encoding: chunked\r\n\r\n1\r\n")
         .doesNotContain("Content-Length");
-    assertThat(hungUp.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(hungUp.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
@@ -271,7 +274,7 @@ class ProxyTest {
     answer("HTTP/1.1 101 Switching Protocols\r\nUpgrade: echo\r\n\r\nfirst", true);
     Response.Upgrade switched = (Response.Upgrade) proxy.tunnel(get(LEAVING), there(), "/x", "a=b");
     assertThat(switched.headers()).containsExactly(new Header("Upgrade", "echo"));
-    assertThat(asked.get(10, TimeUnit.SECONDS))
+    assertThat(asked.get(60, TimeUnit.SECONDS))
         .startsWith("GET /x?a=b HTTP/1.1\r\n")
         .contains("Connection: Upgrade\r\n", "Upgrade: echo\r\n");
     ByteArrayOutputStream toClient = new ByteArrayOutputStream();
@@ -284,7 +287,7 @@ class ProxyTest {
     answer("HTTP/1.1 101 Switching Protocols\r\nUpgrade: echo\r\n\r\n", false);
     ByteTunnel tunnel = ((Response.Upgrade) proxy.tunnel(get(LEAVING), there(), "/x", "")).tunnel();
     tunnel.close();
-    assertThat(hungUp.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(hungUp.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
@@ -294,7 +297,7 @@ class ProxyTest {
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.status().code()).isEqualTo(500))
         .hasMessage("invalid upgrade response: status code 200");
-    assertThat(hungUp.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(hungUp.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
@@ -313,7 +316,7 @@ class ProxyTest {
     assertThatThrownBy(
             () -> proxy.forward(request("GET", "/x", Map.of(), new byte[0], client), there(), "/x"))
         .isInstanceOf(ApiException.class);
-    assertThat(hungUp.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(hungUp.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   private void leaveOnceAsked(Leaver client) {
@@ -326,7 +329,7 @@ class ProxyTest {
     answer("", false);
     assertThatThrownBy(() -> proxy.get(get(Map.of()), there(), "/x", "", Duration.ofMillis(200)))
         .hasMessage("net/http: timeout awaiting response headers");
-    assertThat(hungUp.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(hungUp.get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @ParameterizedTest

@@ -135,6 +135,16 @@ class PatchTest {
   }
 
   @Test
+  void aJsonPatchHasTenThousandOperationsAtMost() {
+    String operation = "{'op':'add','path':'/a','value':1}";
+    assertThatThrownBy(
+            () -> JsonPatch.of(json("[" + (operation + ",").repeat(10_000) + operation + "]")))
+        .hasMessage(
+            "Request entity too large: The allowed maximum operations in a JSON patch is 10000, got"
+                + " 10001");
+  }
+
+  @Test
   void aJsonPatchIsAListOfObjects() {
     assertThatThrownBy(() -> JsonPatch.of(json("{}")))
         .hasMessage(

@@ -114,50 +114,51 @@ class ConfigBinderTest {
     assertThat(ConfigBinder.bind(Small.class, section, "")).isEqualTo(new Small("l", 5));
   }
 
-  record Fault(ObjectValue section, String message) {}
+  record InvalidSection(ObjectValue section, String message) {}
 
-  static List<Fault> faults() {
+  static List<InvalidSection> invalidSections() {
     return List.of(
-        new Fault(ObjectValue.empty(), "storage.x.name: is required"),
-        new Fault(
+        new InvalidSection(ObjectValue.empty(), "storage.x.name: is required"),
+        new InvalidSection(
             named().with("retrys", Value.of(1)),
             "storage.x.retrys: unknown key; did you mean \"retries\"?"),
-        new Fault(
+        new InvalidSection(
             named().with("mdoe", Value.of("safe")),
             "storage.x.mdoe: unknown key; did you mean \"mode\"?"),
-        new Fault(
+        new InvalidSection(
             named().with("sync-interval", Value.of("fast")),
-            "storage.x.sync-interval: must be a duration such as 500ms, 10s or 1h30m, not \"fast\""),
-        new Fault(
+            "storage.x.sync-interval: must be a duration such as 500ms, 10s or 1h30m, not"
+                + " \"fast\""),
+        new InvalidSection(
             named().with("retries", Value.of(5_000_000_000L)),
             "storage.x.retries: must be a whole number, not 5000000000"),
-        new Fault(
+        new InvalidSection(
             named().with("factor", Value.of("x")), "storage.x.factor: must be a number, not \"x\""),
-        new Fault(
+        new InvalidSection(
             named().with("strict", Value.of("maybe")),
             "storage.x.strict: must be true or false, not \"maybe\""),
-        new Fault(
+        new InvalidSection(
             named().with("mode", Value.of("slow")),
             "storage.x.mode: \"slow\" is not one of safe, very-fast"),
-        new Fault(
+        new InvalidSection(
             named().with("words", Value.of("a")), "storage.x.words: must be a list, not \"a\""),
-        new Fault(
+        new InvalidSection(
             named().with("nested", ListValue.of(ObjectValue.of("most-kys", Value.of(1)))),
             "storage.x.nested[0].most-kys: unknown key; did you mean \"most-keys\"?"),
-        new Fault(
+        new InvalidSection(
             named().with("limits", ObjectValue.of("most-keys", Value.of(-1))),
             "storage.x.limits: most-keys must not be negative"),
-        new Fault(
+        new InvalidSection(
             named().with("weights", ObjectValue.of("w", NumberValue.of(1.5))),
             "storage.x.weights.w: must be a whole number, not 1.5"));
   }
 
   @ParameterizedTest
-  @MethodSource("faults")
-  void faultsNameTheFullPathOfTheKey(Fault fault) {
-    assertThatThrownBy(() -> ConfigBinder.bind(Everything.class, fault.section(), "storage.x"))
+  @MethodSource("invalidSections")
+  void errorsNameTheFullPathOfTheKey(InvalidSection invalid) {
+    assertThatThrownBy(() -> ConfigBinder.bind(Everything.class, invalid.section(), "storage.x"))
         .isInstanceOf(ConfigurationException.class)
-        .hasMessage(fault.message());
+        .hasMessage(invalid.message());
   }
 
   @Test

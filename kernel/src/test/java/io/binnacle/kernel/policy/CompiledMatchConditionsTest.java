@@ -8,7 +8,6 @@ import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.admission.RequestScope;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -88,7 +87,7 @@ class CompiledMatchConditionsTest {
     new AdmissionChain(
             List.of(new AdmissionChain.OrderedPlugin("caller", 1, caller)),
             new AdmissionObjectConverter(
-                ResourceCatalog::builtIn, new CachedObjectReader(ResourceCatalog::builtIn)),
+                ResourceCatalog::builtIn, (_, _) -> Optional.empty(), (_, _) -> Optional.empty()),
             new Metrics().admission())
         .validate(request, new RequestScope(_ -> {}, (_, _) -> {}, Deadline.usual()));
     return caller.result();

@@ -58,7 +58,7 @@ class MutatingPoliciesTest {
     AdmissionChain chain =
         new AdmissionChain(
             List.of(new AdmissionChain.OrderedPlugin("policies", 1, plugin)),
-            new AdmissionObjectConverter(ResourceCatalog::builtIn, context),
+            new AdmissionObjectConverter(ResourceCatalog::builtIn, context::get, context::get),
             new Metrics().admission());
     AdmissionRequest creation =
         new AdmissionRequest(

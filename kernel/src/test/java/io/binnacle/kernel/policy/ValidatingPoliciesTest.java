@@ -50,7 +50,7 @@ class ValidatingPoliciesTest {
     chain =
         new AdmissionChain(
             List.of(new AdmissionChain.OrderedPlugin("policies", 1, plugin)),
-            new AdmissionObjectConverter(() -> RESOURCES, context),
+            new AdmissionObjectConverter(() -> RESOURCES, context::get, context::get),
             metrics.admission());
   }
 

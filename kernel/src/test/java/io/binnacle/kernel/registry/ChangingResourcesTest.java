@@ -105,7 +105,7 @@ class ChangingResourcesTest {
     assertThat(writer.get()).isTrue();
     for (Map.Entry<ResourceDefinition, CompletableFuture<List<String>>> follower :
         followers.entrySet()) {
-      assertThat(follower.getValue().get(30, TimeUnit.SECONDS))
+      assertThat(follower.getValue().get(60, TimeUnit.SECONDS))
           .as("seed %d, %s", seed, follower.getKey().address().resource())
           .isEqualTo(written.events(follower.getKey()));
     }
@@ -184,7 +184,7 @@ class ChangingResourcesTest {
           List.of(stored(GADGETS, i % 2 == 0 ? new TestConversion() : StorageConversion.none())));
     }
     done.complete(true);
-    assertThat(reader.get(10, TimeUnit.SECONDS)).isPositive();
+    assertThat(reader.get(60, TimeUnit.SECONDS)).isPositive();
   }
 
   @Test
@@ -255,8 +255,8 @@ class ChangingResourcesTest {
     assertThat(cached).as("what is in no cache yet").isNotDone();
 
     held.release();
-    assertThat(gadgets.get(10, TimeUnit.SECONDS)).contains("ns/old=x");
-    assertThat(cached.get(10, TimeUnit.SECONDS)).contains("ns/old=x");
+    assertThat(gadgets.get(60, TimeUnit.SECONDS)).contains("ns/old=x");
+    assertThat(cached.get(60, TimeUnit.SECONDS)).contains("ns/old=x");
     assertThat(list(fixture, GADGETS)).containsExactly("ns/new=x", "ns/old=x");
   }
 

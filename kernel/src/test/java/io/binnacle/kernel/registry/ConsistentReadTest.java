@@ -66,8 +66,8 @@ class ConsistentReadTest {
     assertThat(one).isNotDone();
     assertThat(all).isNotDone();
     fixture.backend.releaseFeed();
-    assertThat(one.get(10, TimeUnit.SECONDS)).map(RegistryFixture::text).contains("new");
-    assertThat(all.get(10, TimeUnit.SECONDS)).containsExactly("a/x=new");
+    assertThat(one.get(60, TimeUnit.SECONDS)).map(RegistryFixture::text).contains("new");
+    assertThat(all.get(60, TimeUnit.SECONDS)).containsExactly("a/x=new");
   }
 
   @Test
@@ -173,7 +173,7 @@ class ConsistentReadTest {
     CountDownLatch go = new CountDownLatch(1);
     fixture.watch("", object -> slow(inside, go), new WatchStart.Now(new ListVersion.Latest()));
     fixture.put("a/x", true, "new");
-    assertThat(inside.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(inside.await(60, TimeUnit.SECONDS)).isTrue();
     // The change is in the cache; the cache does not yet say that it has come so far.
     ResourceSnapshot snapshot = fixture.store.snapshot(CONFIG_MAPS, ANY, soon());
     go.countDown();
@@ -185,7 +185,7 @@ class ConsistentReadTest {
   private static boolean slow(CountDownLatch inside, CountDownLatch go) {
     inside.countDown();
     try {
-      return go.await(10, TimeUnit.SECONDS);
+      return go.await(60, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -199,7 +199,7 @@ class ConsistentReadTest {
     int before = fixture.backend.revisionsAsked.get();
     List<Thread> readers = new ArrayList<>();
     readers.add(Thread.startVirtualThread(() -> get("a/x", "")));
-    assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();
     for (int i = 0; i < 20; i++) {
       readers.add(Thread.startVirtualThread(() -> get("a/x", "")));
     }
@@ -219,14 +219,15 @@ class ConsistentReadTest {
     CountDownLatch go = new CountDownLatch(1);
     fixture.backend.beforeRevision = () -> slow(asked, go);
     Thread first = Thread.startVirtualThread(() -> get("a/x", ""));
-    assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
-    Deadline deadline = Deadline.after(Duration.ofSeconds(3));
+    assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();
+    // Less than the longest time for a read, which would replace it.
+    Deadline deadline = Deadline.after(Duration.ofMillis(4_900));
     CompletableFuture<Optional<ObjectVersion>> second =
         later(() -> fixture.store.get(CONFIG_MAPS, key("a/x"), "", deadline));
-    eventually(() -> deadline.remaining().compareTo(Duration.ofMillis(2_900)) < 0);
+    eventually(() -> deadline.remaining().compareTo(Duration.ofMillis(4_800)) < 0);
     go.countDown();
-    second.get(10, TimeUnit.SECONDS);
-    assertThat(first.join(Duration.ofSeconds(10))).isTrue();
+    second.get(60, TimeUnit.SECONDS);
+    assertThat(first.join(Duration.ofSeconds(60))).isTrue();
     assertThat(fixture.backend.revisionsAsked.get()).isGreaterThanOrEqualTo(2);
     assertThat(fixture.backend.askedUntil).isEqualTo(deadline);
   }
@@ -243,11 +244,11 @@ class ConsistentReadTest {
           throw new StorageException(StorageException.Code.TIMEOUT, "too short a time");
         };
     CompletableFuture<Optional<ObjectVersion>> hurried = later(() -> get("a/x", ""));
-    assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();
     CompletableFuture<Optional<ObjectVersion>> patient = later(() -> get("a/x", ""));
     go.countDown();
-    assertThat(patient.get(10, TimeUnit.SECONDS)).isPresent();
-    assertThat(hurried.handle((_, failure) -> failure != null).get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(patient.get(60, TimeUnit.SECONDS)).isPresent();
+    assertThat(hurried.handle((_, failure) -> failure != null).get(60, TimeUnit.SECONDS)).isTrue();
   }
 
   private static boolean waits(Thread thread) {

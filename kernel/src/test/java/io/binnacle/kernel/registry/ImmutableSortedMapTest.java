@@ -27,10 +27,10 @@ class ImmutableSortedMapTest {
     for (int step = 0; step < STEPS; step++) {
       String key = key(random);
       if (random.nextInt(5) < 3) {
-        map = map.with(key, step);
+        map = map.with(StorageKeys.parse(key), step);
         model.put(key, step);
       } else {
-        map = map.without(key);
+        map = map.without(StorageKeys.parse(key));
         model.remove(key);
       }
       assertThat(map.size()).as("seed %d", seed).isEqualTo(model.size());
@@ -45,28 +45,34 @@ class ImmutableSortedMapTest {
   }
 
   private static String key(Random random) {
-    return "ns-" + random.nextInt(4) + "/" + random.nextInt(KEYS);
+    return namespace(random) + "/" + random.nextInt(KEYS);
+  }
+
+  /// Some begin with others, and `-` comes before the slash, which ends a namespace in the store.
+  private static String namespace(Random random) {
+    return List.of("ns", "ns-1", "ns-2", "ns-11", "ns1").get(random.nextInt(5));
   }
 
   private static void same(Kept kept, Random random, long seed) {
-    assertThat(kept.map().range("", ""))
+    assertThat(kept.map().range("", StorageKeys.parse("")))
         .as("seed %d", seed)
         .containsExactlyElementsOf(kept.model().values());
     for (int i = 0; i < 20; i++) {
       String key = key(random);
-      assertThat(kept.map().get(key))
+      assertThat(kept.map().get(StorageKeys.parse(key)))
           .as("get %s, seed %d", key, seed)
           .isEqualTo(Optional.ofNullable(kept.model().get(key)));
-      assertThat(kept.map().rank(key))
+      assertThat(kept.map().rank(StorageKeys.parse(key)))
           .as("rank %s, seed %d", key, seed)
           .isEqualTo(kept.model().headMap(key).size());
-      String prefix = "ns-" + random.nextInt(5) + "/";
+      String namespace = namespace(random);
+      String prefix = namespace + "/";
       List<Integer> expected =
           kept.model().tailMap(key, true).entrySet().stream()
               .filter(entry -> entry.getKey().startsWith(prefix))
               .map(Map.Entry::getValue)
               .toList();
-      assertThat(kept.map().range(prefix, key))
+      assertThat(kept.map().range(namespace, StorageKeys.parse(key)))
           .as("range of %s from %s, seed %d", prefix, key, seed)
           .containsExactlyElementsOf(
               prefix.compareTo(key) > 0 && !key.startsWith(prefix)
@@ -80,8 +86,9 @@ class ImmutableSortedMapTest {
 
   @Test
   void withoutAnAbsentKeyIsTheSameMap() {
-    ImmutableSortedMap<Integer> map = ImmutableSortedMap.<Integer>empty().with("a", 1);
-    assertThat(map.without("b")).isSameAs(map);
+    ImmutableSortedMap<Integer> map =
+        ImmutableSortedMap.<Integer>empty().with(StorageKeys.parse("a"), 1);
+    assertThat(map.without(StorageKeys.parse("b"))).isSameAs(map);
   }
 
   /// A tree that is not balanced would be as deep as it has keys.
@@ -89,12 +96,12 @@ class ImmutableSortedMapTest {
   void keysInOrderDoNotMakeItDeep() {
     ImmutableSortedMap<Integer> map = ImmutableSortedMap.empty();
     for (int i = 0; i < 60_000; i++) {
-      map = map.with("%08d".formatted(i), i);
+      map = map.with(StorageKeys.parse("%08d".formatted(i)), i);
     }
     for (int i = 0; i < 60_000; i += 2) {
-      map = map.without("%08d".formatted(i));
+      map = map.without(StorageKeys.parse("%08d".formatted(i)));
     }
     assertThat(map.size()).isEqualTo(30_000);
-    assertThat(map.rank("00050000")).isEqualTo(25_000);
+    assertThat(map.rank(StorageKeys.parse("00050000"))).isEqualTo(25_000);
   }
 }

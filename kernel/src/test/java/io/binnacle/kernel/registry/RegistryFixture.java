@@ -3,9 +3,11 @@ package io.binnacle.kernel.registry;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
@@ -25,7 +27,11 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 /// An object store over a store that tests can interfere with, with config maps in it.
 final class RegistryFixture implements AutoCloseable {
   static final ResourceDefinition CONFIG_MAPS = resource("configmaps");
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /// At most this many changes are in memory. Watches from older revisions read the store's
+  /// history.
+  static final int RECENT_CHANGES = 100;
 
   final InterceptedBackend backend = new InterceptedBackend();
   final ObjectStore store;
@@ -47,7 +53,11 @@ final class RegistryFixture implements AutoCloseable {
   ObjectStore another() throws Exception {
     ObjectStore made =
         new ObjectStore(
-            backend, List.of(new StoredResource(CONFIG_MAPS, StorageConversion.none())));
+            backend,
+            List.of(new StoredResource(CONFIG_MAPS, StorageConversion.none())),
+            new RecentChanges(1_000L * RECENT_CHANGES),
+            new StorageMetrics(),
+            ServerTime.system());
     made.start();
     return made;
   }

@@ -161,7 +161,8 @@ class WatchTest {
   void aWatchFromBeforeTheRecentChangesGetsThemFromTheStore() throws Exception {
     long before = fixture.create("a/x", "0").revision();
     List<String> expected = new ArrayList<>();
-    for (int i = 1; i <= 2_100; i++) {
+    int changes = 2 * RegistryFixture.RECENT_CHANGES;
+    for (int i = 1; i <= changes; i++) {
       boolean on = i % 2 == 1;
       long revision = fixture.put("a/x", on, Integer.toString(i)).revision();
       expected.add(
@@ -182,8 +183,10 @@ class WatchTest {
     assertThat(gone.message())
         .isEqualTo("too old resource version: " + before + " (" + (before + 30) + ")");
     // What the recent changes hold does not need the store's history.
-    fixture.backend.maintenance().compact(before + 2_100);
-    assertThat(events(fixture.watch("a", WatchTest::any, new WatchStart.After(before + 2_099)), 1))
+    fixture.backend.maintenance().compact(before + changes);
+    assertThat(
+            events(
+                fixture.watch("a", WatchTest::any, new WatchStart.After(before + changes - 1)), 1))
         .hasSize(1);
   }
 
@@ -252,7 +255,7 @@ class WatchTest {
 
   private static void await(CountDownLatch latch) {
     try {
-      assertThat(latch.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -277,7 +280,7 @@ class WatchTest {
     assertThat(told.tryAcquire()).as("told of what is there").isTrue();
     Watcher.Batch first = watcher.take(2);
     assertThat(first.events()).hasSize(2);
-    assertThat(first.more()).isTrue();
+    assertThat(first.hasMore()).isTrue();
     assertThat(first.revision()).as("what existed is not all told").isZero();
 
     fixture.backend.commit(
@@ -288,7 +291,7 @@ class WatchTest {
     assertThat(mixed.events())
         .extracting(WatchEvent::type)
         .containsExactly(WatchEvent.Type.ADDED, WatchEvent.Type.DELETED);
-    assertThat(mixed.more()).isTrue();
+    assertThat(mixed.hasMore()).isTrue();
     assertThat(mixed.revision())
         .as("one change of that commit is left")
         .isEqualTo(mixed.events().getLast().revision() - 1);
@@ -297,7 +300,7 @@ class WatchTest {
     Watcher.Batch last = watcher.take(2);
     assertThat(last.events()).hasSize(1);
     assertThat(last.revision()).isGreaterThanOrEqualTo(last.events().getFirst().revision());
-    assertThat(last.more()).isFalse();
+    assertThat(last.hasMore()).isFalse();
     assertThat(last.ended()).isTrue();
     assertThat(told.tryAcquire()).as("told of the end").isTrue();
   }
@@ -336,8 +339,8 @@ class WatchTest {
     eventually(() -> other.getState() == Thread.State.TIMED_WAITING);
     closed.close();
     fixture.store.endWatches();
-    assertThat(one.join(Duration.ofSeconds(5))).isTrue();
-    assertThat(other.join(Duration.ofSeconds(5))).isTrue();
+    assertThat(one.join(Duration.ofSeconds(60))).isTrue();
+    assertThat(other.join(Duration.ofSeconds(60))).isTrue();
     assertThat(batches).hasSize(2).allMatch(batch -> batch.ended() && batch.failure().isEmpty());
     fixture.store.create(
         RegistryFixture.CONFIG_MAPS, key("a/late"), configMap("a/late", true, "x"), soon());

@@ -45,6 +45,21 @@ class CollectionAuthorizationTest {
     assertThat(resolve("GET", "/api/v1/pods", query).verbWord()).isEqualTo(verb);
   }
 
+  /// As upstream: a watch by its old path has none, and what is malformed limits nothing.
+  @ParameterizedTest
+  @CsvSource({
+    "GET, /api/v1/pods, fieldSelector=spec.nodeName%3Dn&labelSelector=a, 1, 1",
+    "DELETE, /api/v1/namespaces/x/pods, fieldSelector=a%3Db%2Cc!%3Dd, 2, 0",
+    "GET, /api/v1/watch/pods, fieldSelector=spec.nodeName%3Dn, 0, 0",
+    "GET, /api/v1/namespaces/x/pods/y, fieldSelector=spec.nodeName%3Dn, 0, 0",
+    "GET, /api/v1/pods, fieldSelector=nonsense&labelSelector=%3D%3D, 0, 0",
+  })
+  void selectorsAreAuthorizedToo(String method, String path, String query, int fields, int labels) {
+    ResourceInfo info = resolve(method, path, query);
+    assertThat(info.selectors().fields()).hasSize(fields);
+    assertThat(info.selectors().labels()).hasSize(labels);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "GET, fieldSelector=metadata.name%3Da, a",

@@ -6,12 +6,14 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.metrics.Metrics.RequestLabels;
+import io.binnacle.kernel.metrics.RequestLabels;
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestMetricLabelsTest {
   private final ResourceCatalog catalog = ResourceCatalog.builtIn();
@@ -35,7 +37,31 @@ class RequestMetricLabelsTest {
   void servedResourcesAreNamed() {
     assertThat(labels("GET", "/apis/apps/v1/namespaces/a/deployments/b/scale", 403))
         .isEqualTo(
-            new RequestLabels("GET", "apps", "v1", "deployments", "scale", "resource", 403, ""));
+            new RequestLabels(
+                "GET", "apps", "v1", "deployments", "scale", "resource", "apiserver", 403, ""));
+  }
+
+  /// The verbs as kube-apiserver 1.36 shows them.
+  @ParameterizedTest
+  @CsvSource({
+    "GET, /api/v1/pods, LIST, cluster, ''",
+    "GET, /api/v1/namespaces/a/pods, LIST, namespace, ''",
+    "HEAD, /api/v1/namespaces/a/pods/b, GET, resource, ''",
+    "POST, /api/v1/namespaces/a/pods, POST, resource, ''",
+    "PUT, /api/v1/namespaces/a/pods/b/status, PUT, resource, status",
+    "DELETE, /api/v1/namespaces/a/pods, DELETE, namespace, ''",
+    "GET, /api/v1/namespaces/a/pods/b/log, CONNECT, resource, log",
+    "POST, /api/v1/namespaces/a/pods/b/exec, CONNECT, resource, exec",
+    "GET, /readyz, GET, '', /readyz",
+    "GET, /apis, GET, '', apis",
+    "GET, /readyz/etcd, GET, '', ''",
+    "BREW, /version, other, '', /version",
+  })
+  void verbsAndScopesAreUpstreams(
+      String method, String path, String verb, String scope, String subresource) {
+    RequestLabels labels = labels(method, path, 200);
+    assertThat(List.of(labels.verb(), labels.scope(), labels.subresource()))
+        .containsExactly(verb, scope, subresource);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.ProxiedBody;
@@ -14,6 +15,9 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.flowcontrol.FlowControl;
+import io.binnacle.kernel.flowcontrol.MaxInFlightLimits;
+import io.binnacle.kernel.flowcontrol.RequestLimiter;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -21,8 +25,13 @@ import io.binnacle.kernel.operation.StatusRendering;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.request.AggregatedApiFinder.ApiServer;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.TestClientCertificates;
+import io.binnacle.kernel.trace.RequestTracer;
+import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
+import io.binnacle.spi.authentication.Authenticator;
+import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
@@ -39,6 +48,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,11 +67,13 @@ class RequestPipelineTest {
   private final List<OperationRequest> done = new ArrayList<>();
   private volatile boolean allowed = true;
   private OperationDispatcher operations = request -> ok();
+  private Consumer<AuthenticationContext> authenticated = context -> {};
 
   /// What was passed on to another server.
   private final List<AuthorizedCall> passedOn = new ArrayList<>();
 
   private Response fromElsewhere = ok();
+  private RequestLimiter limiter = new MaxInFlightLimits(400, 200);
 
   private final ApiServer elsewhere =
       call -> {
@@ -84,13 +97,7 @@ class RequestPipelineTest {
           return allowed ? new Decision.Allow("") : new Decision.NoOpinion("not today");
         };
     return new RequestPipeline(
-        new AuthenticationChain(
-            TestClientCertificates.none(),
-            List.of(
-                credentials ->
-                    credentials.bearerToken().filter("good"::equals).isPresent()
-                        ? new AuthenticationResult.Authenticated(ALICE)
-                        : AuthenticationResult.noOpinion())),
+        new AuthenticationChain(TestClientCertificates.none(), List.of(authenticator())),
         new AuthorizationChain(List.of(authorizer)),
         request -> {
           done.add(request);
@@ -103,7 +110,30 @@ class RequestPipelineTest {
         () -> CATALOG,
         metrics,
         new AuditIds(new SplittableRandom(1)),
-        STATUSES);
+        Optional.empty(),
+        STATUSES,
+        limiter,
+        RequestInterceptor.NONE,
+        RequestTracer.off(),
+        ServerTime.system());
+  }
+
+  private Authenticator authenticator() {
+    return new Authenticator() {
+      @Override
+      public AuthenticationResult authenticate(Credentials credentials) {
+        return credentials.bearerToken().filter("good"::equals).isPresent()
+            ? new AuthenticationResult.Authenticated(ALICE)
+            : AuthenticationResult.noOpinion();
+      }
+
+      @Override
+      public AuthenticationResult authenticate(
+          Credentials credentials, AuthenticationContext context) {
+        authenticated.accept(context);
+        return authenticate(credentials);
+      }
+    };
   }
 
   private static RawRequest request(String target, Map<String, List<String>> headers) {
@@ -128,7 +158,7 @@ class RequestPipelineTest {
 
   private static String text(Response response) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    ((Response.Content) response).chunks().forEach(all::writeBytes);
+    all.writeBytes(((Response.Content) response).body().toArray());
     return all.toString(StandardCharsets.UTF_8);
   }
 
@@ -184,8 +214,11 @@ class RequestPipelineTest {
         pipeline().handle(request("/api/v1/pods", Map.of("Authorization", List.of("Bearer bad"))));
     assertThat(response.status()).isEqualTo(401);
     assertThat(status(response).text("reason")).contains("Unauthorized");
+    assertThat(response.headers()).contains(Response.END_HTTP2_CONNECTION);
     assertThat(asked).isEmpty();
     assertThat(done).isEmpty();
+    assertThat(pipeline().handle(request("/healthz")).headers())
+        .doesNotContain(Response.END_HTTP2_CONNECTION);
   }
 
   @Test
@@ -232,7 +265,7 @@ class RequestPipelineTest {
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.contentType()).isEqualTo("text/plain; charset=utf-8");
     assertThat(header(response, "X-Content-Type-Options")).contains("nosniff");
-    assertThat(((Response.Content) response).chunks().getFirst())
+    assertThat(((Response.Content) response).body().toArray())
         .asString(StandardCharsets.UTF_8)
         .isEqualTo("404 page not found\n");
   }
@@ -358,6 +391,32 @@ class RequestPipelineTest {
         .contains(new Header("Cache-Control", "no-cache, private"));
   }
 
+  @Test
+  void authenticatorsAddWarnings() {
+    authenticated = context -> context.warn("an old token");
+    assertThat(pipeline().handle(request("/api/v1/pods")).headers())
+        .contains(new Header("Warning", "299 - \"an old token\""));
+  }
+
+  /// With the names and results of kube-apiserver.
+  @Test
+  void attemptsAreCounted() {
+    pipeline().handle(request("/api/v1/pods"));
+    pipeline().handle(request("/api/v1/pods", Map.of("authorization", List.of("Bearer bad"))));
+    pipeline().handle(request("/api/v1/pods", Map.of()));
+    allowed = false;
+    pipeline().handle(request("/api/v1/pods"));
+    assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8).lines())
+        .contains(
+            "authentication_attempts{result=\"error\"} 1",
+            "authentication_attempts{result=\"failure\"} 1",
+            "authentication_attempts{result=\"success\"} 2",
+            "authentication_duration_seconds_count{result=\"success\"} 2",
+            "authenticated_user_requests{username=\"other\"} 2",
+            "authorization_attempts_total{result=\"allowed\"} 1.0",
+            "authorization_attempts_total{result=\"no-opinion\"} 1.0");
+  }
+
   /// The server must be able to start whatever other servers do.
   @Test
   void theServersOwnRequestsAreNotPassedOn() {
@@ -389,7 +448,12 @@ class RequestPipelineTest {
             () -> CATALOG,
             metrics,
             new AuditIds(new java.util.Random(1)),
-            STATUSES);
+            Optional.empty(),
+            STATUSES,
+            new MaxInFlightLimits(400, 200),
+            RequestInterceptor.NONE,
+            RequestTracer.off(),
+            ServerTime.system());
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < 400; i++) {
       threads.add(Thread.startVirtualThread(() -> pipeline.handle(request("/api/v1/pods"))));
@@ -408,9 +472,57 @@ class RequestPipelineTest {
     assertThat(pipeline.handle(request("/api/v1/pods")).status()).isEqualTo(200);
   }
 
+  /// Returns a request whose client never has the whole response.
+  private static RawRequest unendingRequest(String target) {
+    RawRequest request = request(target);
+    return new RawRequest(
+        request.method(),
+        request.path(),
+        request.query(),
+        request.headers(),
+        request.body(),
+        request.remoteAddress(),
+        List.of(),
+        new ClientConnection() {
+          @Override
+          public String host() {
+            return "";
+          }
+
+          @Override
+          public void onDisconnect(Runnable action) {}
+
+          @Override
+          public void onResponseEnd(Runnable action) {}
+        });
+  }
+
+  @Test
+  void aWatchOfAnAggregatedApiKeepsNoSeat() {
+    limiter =
+        new FlowControl(
+            1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, metrics.flowControl());
+    RequestPipeline pipeline = pipeline();
+    assertThat(
+            Stream.of("?watch=true", "?watch=true", "", "")
+                .map(query -> unendingRequest("/apis/elsewhere/v1/things" + query))
+                .map(request -> pipeline.handle(request).status()))
+        .containsExactly(200, 200, 200, 429);
+  }
+
+  @Test
+  void controllersAreNotRefusedWithoutFairness() {
+    limiter = new MaxInFlightLimits(1, 1);
+    RequestPipeline pipeline = pipeline();
+    RawRequest request = unendingRequest("/api/v1/pods");
+    assertThat(pipeline.handle(request).status()).isEqualTo(200);
+    assertThat(pipeline.handle(request).status()).isEqualTo(429);
+    assertThat(pipeline.handleForController(ALICE, request).status()).isEqualTo(200);
+  }
+
   private static void await(CountDownLatch latch) {
     try {
-      assertThat(latch.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(latch.await(60, TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

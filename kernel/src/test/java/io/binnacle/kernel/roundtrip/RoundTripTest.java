@@ -12,8 +12,8 @@ import io.binnacle.kernel.codec.ProtobufReader;
 import io.binnacle.kernel.codec.ProtobufWriter;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.codec.YamlWriter;
+import io.binnacle.kernel.conversion.BuiltInConversions;
 import io.binnacle.kernel.conversion.Conversion;
-import io.binnacle.kernel.conversion.Conversions;
 import io.binnacle.kernel.defaults.BuiltInDefaults;
 import io.binnacle.kernel.patch.JsonPatch;
 import io.binnacle.kernel.patch.MergePatch;
@@ -126,7 +126,7 @@ class RoundTripTest {
   /// The older version of autoscalers gets annotations for what it has no fields for; those stay.
   private static void stored(ResourceDefinition resource, ObjectValue full)
       throws IllTypedException {
-    Optional<Conversion> conversion = Conversions.of(resource.address());
+    Optional<Conversion> conversion = BuiltInConversions.of(resource.address());
     if (conversion.isEmpty()) {
       assertThat(JsonReader.readStored(JsonWriter.write(full))).isEqualTo(full);
       return;

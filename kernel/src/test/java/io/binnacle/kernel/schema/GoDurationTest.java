@@ -24,6 +24,21 @@ class GoDurationTest {
 
   @ParameterizedTest
   @CsvSource({
+    "PT0S, 0s",
+    "PT0.000000012S, 12ns",
+    "PT0.0000015S, 1.5µs",
+    "PT0.512345678S, 512.345678ms",
+    "PT1S, 1s",
+    "PT1M, 1m0s",
+    "PT1H0M2.5S, 1h0m2.5s",
+    "PT20S, 20s"
+  })
+  void writesWhatGoWrites(Duration duration, String text) {
+    assertThat(GoDuration.format(duration)).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "'', invalid duration",
     "-, invalid duration",
     "x, invalid duration",

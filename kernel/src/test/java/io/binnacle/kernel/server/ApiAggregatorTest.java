@@ -262,7 +262,7 @@ class ApiAggregatorTest {
       assertThat(events.next()).isEqualTo("second");
       assertThat(watchEnded.getCount()).isEqualTo(1);
     }
-    assertThat(watchEnded.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(watchEnded.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

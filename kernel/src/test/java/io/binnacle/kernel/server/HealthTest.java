@@ -14,6 +14,8 @@ class HealthTest {
       List.of(
           "poststarthook/start-apiserver-admission-initializer",
           "poststarthook/generic-apiserver-start-informers",
+          "poststarthook/priority-and-fairness-config-consumer",
+          "poststarthook/priority-and-fairness-filter",
           "poststarthook/start-apiextensions-informers",
           "poststarthook/start-apiextensions-controllers",
           "poststarthook/crd-informer-synced",
@@ -89,10 +91,10 @@ class HealthTest {
     member.cutOff = true;
     try (Node node = new Node(member, scratch)) {
       String hook = "/poststarthook/bootstrap-controller";
-      assertThat(node.ask("/readyz" + hook).text())
+      assertThat(node.get("/readyz" + hook).text())
           .isEqualTo("internal server error: not finished\n");
-      assertThat(node.ask("/readyz/etcd").code()).isEqualTo(500);
-      assertThat(node.ask("/livez" + hook).text()).isEqualTo("ok");
+      assertThat(node.get("/readyz/etcd").code()).isEqualTo(500);
+      assertThat(node.get("/livez" + hook).text()).isEqualTo("ok");
       assertThat(node.ask("/livez").text()).isEqualTo("ok");
     }
   }

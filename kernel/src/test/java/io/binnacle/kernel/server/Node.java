@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -49,7 +50,7 @@ final class Node implements AutoCloseable {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .sslContext(trusting(directory.resolve("pki").resolve("ca.crt")))
-            .connectTimeout(Duration.ofSeconds(10))
+            .connectTimeout(Duration.ofSeconds(60))
             .build();
   }
 
@@ -77,7 +78,15 @@ final class Node implements AutoCloseable {
   }
 
   /// What came back.
-  record Answer(int code, String retryAfter, String text) {
+  record Answer(int code, HttpHeaders headers, String text) {
+    String header(String name) {
+      return headers.firstValue(name).orElse("");
+    }
+
+    String retryAfter() {
+      return header("Retry-After");
+    }
+
     ObjectValue body() {
       return JsonReader.readStored(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -142,10 +151,7 @@ final class Node implements AutoCloseable {
   private Answer answer(HttpRequest request) {
     try {
       HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
-      return new Answer(
-          response.statusCode(),
-          response.headers().firstValue("Retry-After").orElse(""),
-          response.body());
+      return new Answer(response.statusCode(), response.headers(), response.body());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

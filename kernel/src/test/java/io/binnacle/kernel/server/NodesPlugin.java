@@ -50,18 +50,23 @@ public final class NodesPlugin implements Plugin {
         "127.0.0.1",
         0,
         "",
+        List.of(),
         Optional.empty(),
         "10.96.0.0/16",
         new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
+        CertificateOptions.none(),
         KubeletOptions.defaults(),
         ExtensionChoice.of(ExtensionPoint.STORAGE, "shared", "test"),
         List.of(ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, "admins", "test")),
         List.of(),
+        Optional.empty(),
         Stream.of("mutating-admission-policy", "validating-admission-policy")
             .map(name -> ExtensionChoice.of(ExtensionPoint.ADMISSION, name, "test"))
             .toList(),
         controllers,
-        MaintenanceOptions.none());
+        FlowControlOptions.defaults(),
+        MaintenanceOptions.none(),
+        EncryptionOptions.NONE);
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {

@@ -161,7 +161,7 @@ final class StoreMember implements StorageBackend, Store, Membership {
 
   @Override
   public List<Member> members() {
-    return List.of();
+    return List.of(new Member(name, "127.0.0.1:1", Member.Role.FOLLOWER, 0, 0));
   }
 
   @Override

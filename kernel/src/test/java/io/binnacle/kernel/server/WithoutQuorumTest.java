@@ -41,7 +41,8 @@ class WithoutQuorumTest {
       assertThat(node.ask("/livez").code()).isEqualTo(200);
       assertThat(node.ask("/version").code()).isEqualTo(200);
       assertThat(node.ask("/readyz").code()).isEqualTo(500);
-      assertThat(node.ask("/readyz/quorum").text())
+      assertThat(node.ask("/readyz/quorum").code()).as("it tells the reason").isEqualTo(403);
+      assertThat(node.get("/readyz/quorum").text())
           .isEqualTo("internal server error: " + REASON + "\n");
       assertThat(node.ask("/readyz?verbose").text())
           .contains("[-]quorum failed: reason withheld\n", "[-]watch-cache failed");
@@ -91,7 +92,7 @@ class WithoutQuorumTest {
           }
         });
     node.close();
-    assertThat(ready.get(10, TimeUnit.SECONDS)).isFalse();
+    assertThat(ready.get(60, TimeUnit.SECONDS)).isFalse();
     assertThat(node.server.awaitStop()).isTrue();
   }
 

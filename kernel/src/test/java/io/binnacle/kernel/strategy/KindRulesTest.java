@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// What single kinds do beyond the tables.
 class KindRulesTest {
   private static final WriteContext CONTEXT =
-      new WriteContext(
+      TestWriteContext.of(
           UserInfo.of("u"),
           new ObjectKey("ns", "x"),
           Instant.EPOCH,
@@ -24,7 +24,7 @@ class KindRulesTest {
           TestClusterLookups.empty());
 
   private static Strategy strategy(String group, String resource) {
-    return new BuiltInStrategies(ServiceAddressRules::faults)
+    return new BuiltInStrategies(ServiceAddressRules::errors)
         .of(new GroupVersionResource(group, "v1", resource).qualifiedResource());
   }
 

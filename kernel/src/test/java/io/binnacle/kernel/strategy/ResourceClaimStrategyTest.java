@@ -121,7 +121,7 @@ class ResourceClaimStrategyTest {
   }
 
   private WriteContext as(String user, String node) {
-    return new WriteContext(
+    return TestWriteContext.of(
         new UserInfo(
             user, "", List.of(), Map.of("authentication.kubernetes.io/node-name", List.of(node))),
         new ObjectKey("ns", "c"),
@@ -131,7 +131,7 @@ class ResourceClaimStrategyTest {
   }
 
   private WriteContext in(String namespace) {
-    return new WriteContext(
+    return TestWriteContext.of(
         UserInfo.of("tester"), new ObjectKey(namespace, "c"), Instant.EPOCH, false, lookups);
   }
 

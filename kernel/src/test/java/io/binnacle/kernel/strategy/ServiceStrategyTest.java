@@ -29,7 +29,7 @@ class ServiceStrategyTest {
   private final List<ServiceIpRange> ranges =
       new ArrayList<>(List.of(ServiceIpRange.parse("10.96.0.0/28")));
   private final Strategy strategy =
-      new BuiltInStrategies(ServiceAddressRules::faults).of("services");
+      new BuiltInStrategies(ServiceAddressRules::errors).of("services");
   private final ClusterLookups single = cluster(IpFamily.IPV4);
 
   private ClusterLookups cluster(IpFamily... families) {
@@ -212,7 +212,7 @@ class ServiceStrategyTest {
   }
 
   private static WriteContext context(String name, boolean dryRun, ClusterLookups cluster) {
-    return new WriteContext(
+    return TestWriteContext.of(
         UserInfo.of("tester"), new ObjectKey("default", name), Instant.EPOCH, dryRun, cluster);
   }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class AuthorityDiscoveryTest {
   private static final String HOST = "127.0.0.1";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final CertificateAuthority authority = create("binnacle");
   private final CertificateAuthority stranger = create("binnacle");

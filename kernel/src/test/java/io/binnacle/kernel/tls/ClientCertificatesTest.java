@@ -30,7 +30,7 @@ class ClientCertificatesTest {
 
   private static Verdict verify(
       CertificateAndKey authority, Instant now, List<X509Certificate> shown) {
-    return new ClientCertificates(chain(authority), Clock.fixed(now, ZoneOffset.UTC), _ -> {})
+    return new ClientCertificates(() -> chain(authority), Clock.fixed(now, ZoneOffset.UTC), _ -> {})
         .verify(shown);
   }
 
@@ -178,7 +178,7 @@ class ClientCertificatesTest {
         chain(Wish.client("alice").valid(NOW.plusSeconds(10), end).signedBy(root));
     HandClock clock = new HandClock(NOW);
     List<Duration> left = new ArrayList<>();
-    ClientCertificates certificates = new ClientCertificates(chain(root), clock, left::add);
+    ClientCertificates certificates = new ClientCertificates(() -> chain(root), clock, left::add);
     assertThat(certificates.verify(shown)).isInstanceOf(Refused.class);
     clock.set(NOW.plusSeconds(10));
     Verdict verified = certificates.verify(shown);

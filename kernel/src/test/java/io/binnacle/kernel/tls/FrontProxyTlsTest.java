@@ -46,13 +46,12 @@ class FrontProxyTlsTest {
   void itIsRenewedAndReloadedWhileTheServerRuns() throws Exception {
     Pki.open(directory(), List.of(), clock);
     FrontProxyTls identity = FrontProxyTls.open(directory(), clock);
-    CertificateRotation rotation = new CertificateRotation(data, clock, () -> {});
-    rotation.alsoRotate(identity);
     ClientTls.Credentials first = identity.credentials();
-    rotation.rotate();
-    assertThat(identity.credentials()).isEqualTo(first);
+    assertThat(CertificateFiles.renew(data, clock, CertificateFiles.RENEW_BEFORE)).isEmpty();
     clock.set(NOW.plus(Duration.ofDays(340)));
-    rotation.rotate();
+    assertThat(CertificateFiles.renew(data, clock, CertificateFiles.RENEW_BEFORE))
+        .contains("front-proxy-client");
+    identity.reload();
     assertThat(identity.credentials()).isNotEqualTo(first);
     assertThat(certificate(directory(), "front-proxy-client").getNotAfter())
         .isAfter(Date.from(NOW.plus(Duration.ofDays(700))));

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.Entrance;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -124,7 +126,7 @@ class PeerTlsTest {
   /// Shakes hands, and passes a byte each way, since in TLS 1.3 a refused client learns of it only
   /// then.
   private String look(SSLSocket socket) throws IOException {
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout(60_000);
     try {
       socket.startHandshake();
       socket.getOutputStream().write(1);
@@ -230,6 +232,80 @@ class PeerTlsTest {
     assertThat(renewed.certificate().getSubjectAlternativeNames())
         .extracting(name -> String.valueOf(name.get(1)))
         .containsExactly("127.0.0.1");
+  }
+
+  /// What earlier releases wrote is kept, but for the certificate, which gets the member's id.
+  @Test
+  void theCertificateHasTheMembersId() throws Exception {
+    PeerTls other = joined("b", now);
+    String authority = Files.readString(directory.resolve("b").resolve("peer-ca.crt"));
+    assertThat(idSeenBy(member, other)).isEmpty();
+
+    other.setMemberId("b-1");
+    assertThat(idSeenBy(member, other)).contains("b-1");
+    assertThat(meet(member.tls(), other.tls())).isEqualTo(new Met("b by TLSv1.3", "a by TLSv1.3"));
+    Path file = directory.resolve("b").resolve("peer.crt");
+    String certificate = Files.readString(file);
+
+    // A restart keeps it, as does a renewal.
+    PeerTls again = open("b", "b", now);
+    again.setMemberId("b-1");
+    assertThat(Files.readString(file)).isEqualTo(certificate);
+    assertThat(PeerCertificateCheck.memberId(peers.renew(Pem.readCertificate(file)).certificate()))
+        .contains("b-1");
+
+    PeerTls renamed = open("b", "z", now);
+    renamed.setMemberId("b-1");
+    assertThat(idSeenBy(member, renamed)).contains("b-1");
+    assertThat(PeerCertificateCheck.memberName(Pem.readCertificate(file))).contains("z");
+    assertThat(Files.readString(directory.resolve("b").resolve("peer-ca.crt")))
+        .isEqualTo(authority);
+  }
+
+  /// Others would refuse a member that uses such a certificate.
+  @Test
+  void aCertificateCopiedFromAnotherMemberIsNotUsed() throws Exception {
+    PeerTls other = joined("b", now);
+    other.setMemberId("b-1");
+    member.setMemberId("a-1");
+    for (String name : List.of("peer.key", "peer.crt")) {
+      Files.copy(
+          directory.resolve("member").resolve(name),
+          directory.resolve("b").resolve(name),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    assertThatThrownBy(other::reload).hasMessageContaining("does not have the id of this member");
+    assertThat(idSeenBy(member, other)).contains("b-1");
+  }
+
+  private static Optional<String> idSeenBy(PeerTls server, PeerTls client) throws Exception {
+    try (SSLServerSocket listening =
+            (SSLServerSocket)
+                server
+                    .tls()
+                    .getServerSocketFactory()
+                    .createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        SSLSocket socket =
+            (SSLSocket)
+                client
+                    .tls()
+                    .getSocketFactory()
+                    .createSocket(InetAddress.getLoopbackAddress(), listening.getLocalPort())) {
+      listening.setNeedClientAuth(true);
+      Thread.startVirtualThread(
+          () -> {
+            try {
+              socket.startHandshake();
+            } catch (IOException e) {
+              // The other end reports it.
+            }
+          });
+      try (SSLSocket accepted = (SSLSocket) listening.accept()) {
+        accepted.startHandshake();
+        return server.peerMemberId(accepted.getSession());
+      }
+    }
   }
 
   @Test

@@ -10,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,6 +18,7 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -220,7 +219,6 @@ class PkiTest {
     "ca.key,private key",
     "apiserver.key,private key",
     "admin.key,private key",
-    "sa.key,private key",
     "ca.crt,certificate",
     "apiserver.crt,certificate",
     "admin.crt,certificate",
@@ -280,23 +278,28 @@ class PkiTest {
   }
 
   @Test
-  void theServingStoreHoldsTheChain() throws Exception {
-    KeyStore store = open().servingKeyStore();
-    assertThat(store.getCertificateChain("serving"))
+  void theServingCertificateComesWithItsAuthority() throws Exception {
+    ServingIdentity serving = open().readServing();
+    assertThat(serving.chain())
         .containsExactly(certificate("apiserver.crt"), certificate("ca.crt"));
-    PrivateKey read = Pem.readPrivateKey(directory.resolve("apiserver.key"), "EC");
-    assertThat(store.getKey("serving", new char[0]))
-        .isInstanceOfSatisfying(
-            java.security.interfaces.ECPrivateKey.class,
-            key ->
-                assertThat(key.getS())
-                    .isEqualTo(((java.security.interfaces.ECPrivateKey) read).getS()));
+    assertThat(new CertificateAndKey(serving.chain().getFirst(), serving.key()).keyMatches())
+        .isTrue();
+  }
+
+  /// A public key that was lost made the server replace the signing key, and so refuse all tokens.
+  @Test
+  void theKeyOfTokensIsKeptWithoutItsPublicKey() throws Exception {
+    open();
+    Map<String, String> before = files();
+    Files.delete(directory.resolve("sa.pub"));
+    open();
+    assertThat(files()).isEqualTo(before);
   }
 
   @Test
   void theAdminsKubeconfigIsComplete(@TempDir Path other) throws Exception {
     Path file = other.resolve("admin.kubeconfig");
-    open().writeAdminKubeconfig(file, "https://127.0.0.1:6443");
+    open().writeAdminKubeconfig(file, "https://127.0.0.1:6443", Optional.empty());
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     String text = Files.readString(file);

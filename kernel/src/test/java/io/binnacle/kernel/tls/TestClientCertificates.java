@@ -18,13 +18,13 @@ public record TestClientCertificates(
     CertificateAndKey other = Wish.authority("other", 0).selfSigned();
     return new TestClientCertificates(
         new ClientCertificates(
-            List.of(authority.certificate()), Clock.fixed(Wish.NOW, ZoneOffset.UTC), _ -> {}),
+            () -> List.of(authority.certificate()), Clock.fixed(Wish.NOW, ZoneOffset.UTC), _ -> {}),
         List.of(Wish.client("alice").signedBy(authority).certificate()),
         List.of(Wish.client("alice").signedBy(other).certificate()));
   }
 
   /// Believes no certificate.
   public static ClientCertificates none() {
-    return new ClientCertificates(List.of(), Clock.systemUTC(), _ -> {});
+    return new ClientCertificates(List::of, Clock.systemUTC(), _ -> {});
   }
 }

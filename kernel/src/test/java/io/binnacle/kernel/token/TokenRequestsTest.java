@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.request.RequestNotes;
+import io.binnacle.kernel.tls.ServiceAccountKeys;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -17,7 +19,6 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ class TokenRequestsTest {
   private static final ObjectKey ACCOUNT = new ObjectKey("ns", "sa");
 
   private final Map<String, ObjectValue> objects = new HashMap<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final RequestNotes notes = new RequestNotes();
   private KeyPair pair = new KeyPair(null, null);
 
   private final class Objects implements ObjectReader {
@@ -81,13 +82,18 @@ class TokenRequestsTest {
   }
 
   private ObjectValue answer(String metadata, String spec, long longest) {
+    return answer(
+        metadata, spec, new TokenSettings(List.of("https://issuer"), List.of("api"), longest));
+  }
+
+  private ObjectValue answer(String metadata, String spec, TokenSettings settings) {
     return new TokenRequests(
-            new TokenSettings(List.of("https://issuer"), List.of("api"), longest),
-            new TokenSigner(pair),
+            settings,
+            new TokenSigner(() -> new ServiceAccountKeys(pair, List.of(pair.getPublic()))),
             new Objects(),
             Clock.fixed(Instant.ofEpochSecond(NOW, 500_000_000), ZoneOffset.UTC),
             new Random(1))
-        .answer(ACCOUNT, json("{'metadata':" + metadata + ",'spec':" + spec + "}"), warnings::add);
+        .answer(ACCOUNT, json("{'metadata':" + metadata + ",'spec':" + spec + "}"), notes);
   }
 
   private static ObjectValue part(ObjectValue answer, int part) {
@@ -124,7 +130,12 @@ class TokenRequestsTest {
     assertThat(part(answer, 0).text("alg")).contains("ES256");
     assertThat(part(answer, 0).text("kid"))
         .isEqualTo(
-            ((ObjectValue) new TokenSigner(pair).keySet().items("keys").getFirst()).text("kid"));
+            ((ObjectValue)
+                    new TokenSigner(() -> new ServiceAccountKeys(pair, List.of(pair.getPublic())))
+                        .keySet()
+                        .items("keys")
+                        .getFirst())
+                .text("kid"));
   }
 
   @ParameterizedTest
@@ -157,6 +168,21 @@ class TokenRequestsTest {
   }
 
   @Test
+  void whatAKubeletAsksForLivesAsLongAsItSaysIfTokensAreNotExtended() {
+    boolean extendsExpiration = false;
+    ObjectValue answer =
+        answer(
+            "{}",
+            "{'expirationSeconds':3607,"
+                + "'boundObjectRef':{'kind':'Pod','apiVersion':'v1','name':'p'}}",
+            new TokenSettings(
+                List.of("https://issuer"), List.of("api"), 0, Optional.empty(), extendsExpiration));
+
+    assertThat(part(answer, 1).integer("exp")).contains(NOW + 3607);
+    assertThat(part(answer, 1).integer("kubernetes.io", "warnafter")).isEmpty();
+  }
+
+  @Test
   void whatAKubeletAsksForLivesForAYear() {
     String pod = "'boundObjectRef':{'kind':'Pod','apiVersion':'v1','name':'p'}";
 
@@ -175,7 +201,7 @@ class TokenRequestsTest {
 
     assertThat(part(answer, 1).integer("exp")).contains(NOW + 3600);
     assertThat(answer.integer("spec", "expirationSeconds")).contains(3600L);
-    assertThat(warnings)
+    assertThat(notes.warnings().texts())
         .containsExactly("requested expiration of 7200 seconds shortened to 3600 seconds");
   }
 

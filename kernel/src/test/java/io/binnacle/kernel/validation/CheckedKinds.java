@@ -9,6 +9,7 @@ import io.binnacle.kernel.schema.ObjectNormalizer;
 import io.binnacle.kernel.schema.OmittedEmptyFields;
 import io.binnacle.kernel.strategy.BuiltInStrategies;
 import io.binnacle.kernel.strategy.TestClusterLookups;
+import io.binnacle.kernel.strategy.TestWriteContext;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -29,25 +30,25 @@ final class CheckedKinds {
   ///
   /// @param step `create`, `update` or a subresource that changes it
   /// @param sent the object as a client would send it
-  List<String> faults(String step, ObjectValue object, ObjectValue old, ObjectValue sent) {
+  List<String> errors(String step, ObjectValue object, ObjectValue old, ObjectValue sent) {
     ResourceDefinition definition = definition(object);
     String resource = definition.address().qualifiedResource();
     ObjectValue shown = OmittedEmptyFields.of(sent, definition.schema()).restoreForMessages(object);
-    List<FieldError> faults = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (step.equals("create")) {
-      faults.addAll(BuiltInRules.validateCreate(resource, object, shown));
+      errors.addAll(BuiltInRules.validateCreate(resource, object, shown));
     } else {
       String subresource = step.equals("update") ? "" : step;
-      faults.addAll(BuiltInRules.validateUpdate(resource, subresource, object, shown, old));
+      errors.addAll(BuiltInRules.validateUpdate(resource, subresource, object, shown, old));
     }
-    return faults.stream().map(FieldError::toString).toList();
+    return errors.stream().map(FieldError::toString).toList();
   }
 
   /// A new object as the server has it when it checks it, with what its kind's strategy sets.
   ObjectValue begun(ObjectValue object, String uid) throws IllTypedException {
     ResourceDefinition definition = definition(object);
     WriteContext context =
-        new WriteContext(
+        TestWriteContext.of(
             UserInfo.of("admin"),
             new ObjectKey("default", object.text("metadata", "name").orElse("")),
             Instant.EPOCH,
@@ -55,7 +56,7 @@ final class CheckedKinds {
             TestClusterLookups.empty());
     ObjectValue born = complete(object.withAt(Value.of(uid), "metadata", "uid"));
     return complete(
-        new BuiltInStrategies(ServiceAddressRules::faults)
+        new BuiltInStrategies(ServiceAddressRules::errors)
             .of(definition.address().qualifiedResource())
             .prepareForCreate(born, context));
   }

@@ -13,32 +13,40 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FieldErrorListTest {
-  /// Such a list of keys of 320 kB took all of the memory before its faults were told.
+  /// Such a list of keys of 320 kB took all of the memory before its errors were told.
   @Test
-  void faultsThatShowTheWholeObjectAreToldAsLongAsAnAnswerCanHoldThem() {
+  void errorsThatShowTheWholeObjectAreToldAsLongAsAnAnswerCanHoldThem() {
     int keys = 20_000;
     ListValue list =
         new ListValue(
             IntStream.range(0, keys).<Value>mapToObj(i -> new TextValue("key" + i)).toList());
-    List<FieldError> faults = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     ValidatedField checked =
-        ValidatedField.root(ObjectValue.of("keys", list), faults).field("keys");
+        ValidatedField.root(ObjectValue.of("keys", list), errors).field("keys");
     for (int i = 0; i < keys; i++) {
       checked.reportInvalid("no such property");
       checked.reportDuplicate();
     }
-    assertThat(faults.stream().mapToLong(fault -> fault.body().length()).sum())
+    assertThat(errors.stream().mapToLong(error -> error.body().length()).sum())
         .isBetween(3L << 20, 4L << 20);
-    assertThat(faults.getLast().toString()).contains("too many errors; further errors omitted");
+    assertThat(errors.getLast().toString()).contains("too many errors; further errors omitted");
   }
 
   @Test
-  void ofUsualFaultsAllAreTold() {
-    List<FieldError> faults = new ArrayList<>();
+  void errorsOfTheWholeObjectHaveGosEmptyPath() {
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField.root(ObjectValue.empty(), errors).reportTooLong(1 << 20);
+    assertThat(errors.getFirst().toString())
+        .isEqualTo("[]: Too long: may not be more than 1048576 bytes");
+  }
+
+  @Test
+  void ofUsualErrorsAllAreTold() {
+    List<FieldError> errors = new ArrayList<>();
     ValidatedField checked =
-        ValidatedField.root(ObjectValue.of("a", new TextValue("b")), faults).field("a");
+        ValidatedField.root(ObjectValue.of("a", new TextValue("b")), errors).field("a");
     IntStream.range(0, 10_000).forEach(i -> checked.reportInvalid("wrong " + i));
-    assertThat(faults).hasSize(10_000);
-    assertThat(faults.getLast().toString()).isEqualTo("a: Invalid value: \"b\": wrong 9999");
+    assertThat(errors).hasSize(10_000);
+    assertThat(errors.getLast().toString()).isEqualTo("a: Invalid value: \"b\": wrong 9999");
   }
 }

@@ -17,14 +17,14 @@ class GoStringTypesTest {
   private static final String JSON = "\"\\u003c\\u0001\"";
   private static final String QUOTED = "\"<\\x01\"";
 
-  private static String faults(String resource, String spec) {
+  private static String errors(String resource, String spec) {
     ObjectValue object =
         JsonReader.readStored(
             ("{\"spec\":" + spec.replace('\'', '"').replace("ODD", ODD) + "}")
                 .getBytes(StandardCharsets.UTF_8));
-    List<FieldError> faults = BuiltInRules.validateCreate(resource, object, object);
-    return faults.stream()
-        .map(fault -> fault.path() + ": " + fault.body())
+    List<FieldError> errors = BuiltInRules.validateCreate(resource, object, object);
+    return errors.stream()
+        .map(error -> error.path() + ": " + error.body())
         .collect(Collectors.joining("\n"));
   }
 
@@ -46,7 +46,7 @@ class GoStringTypesTest {
             + " spec.template.spec.os: Unsupported value:",
       })
   void namedTypesArePrintedAsJson(String resource, String spec, String start) {
-    assertThat(faults(resource, spec)).contains(start + " " + JSON);
+    assertThat(errors(resource, spec)).contains(start + " " + JSON);
   }
 
   @ParameterizedTest
@@ -61,6 +61,6 @@ class GoStringTypesTest {
             + " spec.glusterfs.endpointsNamespace: Invalid value:",
       })
   void otherStringsAreQuoted(String resource, String spec, String start) {
-    assertThat(faults(resource, spec)).contains(start + " " + QUOTED);
+    assertThat(errors(resource, spec)).contains(start + " " + QUOTED);
   }
 }

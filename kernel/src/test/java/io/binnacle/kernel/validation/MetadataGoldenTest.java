@@ -17,12 +17,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks the metadata of every kind that kube-apiserver was seen to refuse, and compares the
-/// faults.
+/// errors.
 class MetadataGoldenTest {
   private final ResourceCatalog catalog = ResourceCatalog.builtIn();
 
-  /// A creation that was refused, and the faults of its metadata.
-  private record Refused(String request, ObjectValue body, List<String> faults) {}
+  /// A creation that was refused, and the errors of its metadata.
+  private record Refused(String request, ObjectValue body, List<String> errors) {}
 
   @TestFactory
   Stream<DynamicTest> refusesWhatKubeApiserverRefuses() throws IOException {
@@ -31,12 +31,12 @@ class MetadataGoldenTest {
         .map(ObjectValue.class::cast)
         .filter(step -> step.integer("status").orElse(0L) == 422 && step.has("body"))
         .map(MetadataGoldenTest::refused)
-        .filter(refused -> !refused.faults().isEmpty())
+        .filter(refused -> !refused.errors().isEmpty())
         .map(refused -> DynamicTest.dynamicTest(name(refused), () -> check(refused)));
   }
 
   private static Refused refused(ObjectValue step) {
-    List<String> faults =
+    List<String> errors =
         step.items("answer", "details", "causes").stream()
             .map(ObjectValue.class::cast)
             .filter(cause -> cause.text("field").orElse("").startsWith("metadata."))
@@ -44,7 +44,7 @@ class MetadataGoldenTest {
                 cause ->
                     cause.text("field").orElseThrow() + ": " + cause.text("message").orElseThrow())
             .toList();
-    return new Refused(step.text("do").orElseThrow(), step.object("body").orElseThrow(), faults);
+    return new Refused(step.text("do").orElseThrow(), step.object("body").orElseThrow(), errors);
   }
 
   private static String name(Refused refused) {
@@ -80,6 +80,6 @@ class MetadataGoldenTest {
     if (errors.isEmpty()) {
       errors.addAll(MetadataRules.checkLast(definition, object));
     }
-    assertThat(errors).extracting(FieldError::toString).isEqualTo(refused.faults());
+    assertThat(errors).extracting(FieldError::toString).isEqualTo(refused.errors());
   }
 }

@@ -17,7 +17,7 @@ class MetadataUpdateRulesTest {
   private static final String BAD =
       "'labels':{'a':'b c'},'finalizers':['example.com/a b','unqualified'],'generateName':'Bad_'";
 
-  /// Each letter a fault, in the order in which kube-apiserver 1.36 tells them: of labels,
+  /// Each letter an error, in the order in which kube-apiserver 1.36 tells them: of labels,
   /// finalizers, unqualified finalizers, and what the name begins with.
   @ParameterizedTest
   @CsvSource({
@@ -38,7 +38,7 @@ class MetadataUpdateRulesTest {
     "validatingwebhookconfigurations.admissionregistration.k8s.io, '', LFL GLF",
     "certificatesigningrequests.certificates.k8s.io, approval, LFL LFQ LQ",
   })
-  void eachKindTellsFaultsAsOftenAsItLooks(String resource, String subresource, String faults) {
+  void eachKindTellsErrorsAsOftenAsItLooks(String resource, String subresource, String errors) {
     ResourceDefinition definition =
         ResourceCatalog.builtIn().all().stream()
             .filter(one -> one.address().qualifiedResource().equals(resource))
@@ -54,7 +54,7 @@ class MetadataUpdateRulesTest {
                 .map(FieldError::path)
                 .map(MetadataUpdateRulesTest::letter)
                 .collect(Collectors.joining()))
-        .isEqualTo(faults.replace(" ", ""));
+        .isEqualTo(errors.replace(" ", ""));
     assertThat(MetadataUpdateRules.check(definition, subresource, old, old, List.of())).isEmpty();
   }
 

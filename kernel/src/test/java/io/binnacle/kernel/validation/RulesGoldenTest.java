@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks the new objects that kube-apiserver was seen to take or to refuse, of the kinds that have
-/// a table of rules, and compares the faults beyond those of metadata. The whole answers are
+/// a table of rules, and compares the errors beyond those of metadata. The whole answers are
 /// compared end to end elsewhere.
 class RulesGoldenTest {
   /// The recorded answers have marks in place of what differs from call to call.
@@ -79,20 +79,20 @@ class RulesGoldenTest {
         namespaced && body.text("metadata", "namespace").isEmpty()
             ? body.withAt(Value.of("default"), "metadata", "namespace")
             : body;
-    List<String> faults =
-        faults(sent).stream()
-            .filter(fault -> !fault.startsWith("metadata."))
-            .map(fault -> fault.replace(UID, "<uid>"))
-            .map(fault -> fault.replace("10.9.8.7", "<ip>").replace("10.9.8.0", "<ip>"))
+    List<String> errors =
+        errors(sent).stream()
+            .filter(error -> !error.startsWith("metadata."))
+            .map(error -> error.replace(UID, "<uid>"))
+            .map(error -> error.replace("10.9.8.7", "<ip>").replace("10.9.8.0", "<ip>"))
             .toList();
-    assertThat(faults).isEqualTo(causes(step));
+    assertThat(errors).isEqualTo(causes(step));
   }
 
   /// Some kinds are refused while they are prepared.
-  private List<String> faults(ObjectValue sent) throws Exception {
+  private List<String> errors(ObjectValue sent) throws Exception {
     try {
       ObjectValue object = withAllAddresses(kinds.begun(kinds.complete(sent), UID));
-      return kinds.faults("create", object, object, sent);
+      return kinds.errors("create", object, object, sent);
     } catch (ApiException refused) {
       return texts(refused.toValue().items("details", "causes"));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks objects of every kind against tables of what kube-apiserver says of them: one file a
-/// kind, each row a change of the kind's base object and the faults that it has then.
+/// kind, each row a change of the kind's base object and the errors that it has then.
 class RulesTableTest {
   private final CheckedKinds kinds = new CheckedKinds();
 
@@ -43,14 +43,14 @@ class RulesTableTest {
   private DynamicTest row(String step, ObjectValue base, ObjectValue row) {
     ObjectValue change = row.object("change").orElse(ObjectValue.empty());
     ObjectValue from = changed(base, row.object("from").orElse(ObjectValue.empty()));
-    List<String> faults =
-        row.items("faults").stream().map(fault -> ((TextValue) fault).text()).toList();
+    List<String> errors =
+        row.items("errors").stream().map(error -> ((TextValue) error).text()).toList();
     return DynamicTest.dynamicTest(
         step + " " + JsonWriter.text(change),
         () -> {
           ObjectValue old = kinds.complete(from);
           ObjectValue sent = changed(from, change);
-          assertThat(kinds.faults(step, kinds.complete(sent), old, sent)).isEqualTo(faults);
+          assertThat(kinds.errors(step, kinds.complete(sent), old, sent)).isEqualTo(errors);
         });
   }
 

@@ -7,6 +7,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,13 +39,12 @@ class BuiltInWarningsTest {
         "'topologySpreadConstraints':[{'topologyKey':'k'}] |"
             + " topologySpreadConstraints[0].labelSelector: a null labelSelector results in"
             + " matching no pod",
-        "'affinity':{'nodeAffinity':{'preferredDuringSchedulingIgnoredDuringExecution':["
-            + "{'preference':{'matchExpressions':[{'key':'k','values':['-']}]}}]}} |"
-            + " affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0]"
-            + ".preference.matchExpressions[0].values[0]: - is invalid, a valid label must be an"
-            + " empty string or consist of alphanumeric characters, '-', '_' or '.', and must start"
-            + " and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or"
-            + " '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')",
+        "'affinity':{'nodeAffinity':{'preferredDuringSchedulingIgnoredDuringExecution':[{'preference':{'matchExpressions':[{'key':'k','values':['-']}]}}]}}"
+            + " | affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference.matchExpressions[0].values[0]:"
+            + " - is invalid, a valid label must be an empty string or consist of alphanumeric"
+            + " characters, '-', '_' or '.', and must start and end with an alphanumeric character"
+            + " (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is"
+            + " '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')",
         "'affinity':{'podAntiAffinity':{'preferredDuringSchedulingIgnoredDuringExecution':["
             + "{'podAffinityTerm':{}}]}} |"
             + " affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0]"
@@ -67,14 +67,14 @@ class BuiltInWarningsTest {
         "'containers':[{'name':'c','resources':{'limits':{'memory':'128m'}}}] |"
             + " containers[0].resources.limits[memory]: fractional byte value \"128m\" is invalid,"
             + " must be an integer",
-        "'initContainers':[{'name':'c','env':[{'name':'A','value':'1'},{'name':'A','value':'2'}]}] |"
-            + " initContainers[0].env[1]: hides previous definition of \"A\", which may be dropped"
-            + " when using apply",
+        "'initContainers':[{'name':'c','env':[{'name':'A','value':'1'},{'name':'A','value':'2'}]}]"
+            + " | initContainers[0].env[1]: hides previous definition of \"A\", which may be"
+            + " dropped when using apply",
         "'containers':[{'name':'c','env':[{'name':'A','value':'1'},{'name':'A','value':'$(A)2'}]}]"
             + " | ``",
-        "'containers':[{'name':'c','ports':[{'containerPort':80,'protocol':'TCP'}]},{'name':'d',"
-            + "'ports':[{'containerPort':80,'protocol':'TCP'}]}] | containers[1].ports[0]: duplicate"
-            + " port definition with spec.containers[0].ports[0]",
+        "'containers':[{'name':'c','ports':[{'containerPort':80,'protocol':'TCP'}]},{'name':'d','ports':[{'containerPort':80,'protocol':'TCP'}]}]"
+            + " | containers[1].ports[0]: duplicate port definition with"
+            + " spec.containers[0].ports[0]",
         "'containers':[{'name':'c','ports':[{'containerPort':80,'protocol':'TCP'},"
             + "{'containerPort':80,'protocol':'TCP','hostPort':8}]}] | containers[0].ports[1]:"
             + " overlapping port definition with spec.containers[0].ports[0]",
@@ -82,10 +82,10 @@ class BuiltInWarningsTest {
             + "'hostIP':'1.1.1.1'},{'containerPort':80,'protocol':'TCP','hostPort':8}]}] |"
             + " containers[0].ports[1]: dangerously ambiguous port definition with"
             + " spec.containers[0].ports[0]",
-        "'containers':[{'name':'c','ports':[{'name':'p','containerPort':1,'protocol':'TCP'},"
-            + "{'name':'p','containerPort':2,'protocol':'TCP'}]}] | containers[0].ports[1]:"
-            + " duplicate port name \"p\" with spec.containers[0].ports[0], services and probes that"
-            + " select ports by name will use spec.containers[0].ports[0]",
+        "'containers':[{'name':'c','ports':[{'name':'p','containerPort':1,'protocol':'TCP'},{'name':'p','containerPort':2,'protocol':'TCP'}]}]"
+            + " | containers[0].ports[1]: duplicate port name \"p\" with"
+            + " spec.containers[0].ports[0], services and probes that select ports by name will use"
+            + " spec.containers[0].ports[0]",
         "'containers':[{'name':'c','ports':[{'containerPort':1,'protocol':'TCP','hostIP':"
             + "'1.1.1.1'}]}] | containers[0].ports[0]: hostIP set without hostPort: {Name:"
             + " HostPort:0 ContainerPort:1 Protocol:TCP HostIP:1.1.1.1}",
@@ -121,9 +121,9 @@ class BuiltInWarningsTest {
         "'secret':{'secretName':'s','items':[{'path':'a/'},{'path':'a'}]} | volume \"v\" (Secret"
             + " \"s\"): overlapping paths: \"a\" with \"a\"",
         "'configMap':{'name':'m','items':[{'path':'a'},{'path':'ab'}]} | ``",
-        "'projected':{'sources':[{'configMap':{'name':'m','items':[{'path':'t/x'}]}},"
-            + "{'serviceAccountToken':{'path':'t'}}]} | volume \"v\" (Projected): overlapping paths:"
-            + " \"t\" (ServiceAccountToken) with \"t/x\" (ConfigMap \"m\")",
+        "'projected':{'sources':[{'configMap':{'name':'m','items':[{'path':'t/x'}]}},{'serviceAccountToken':{'path':'t'}}]}"
+            + " | volume \"v\" (Projected): overlapping paths: \"t\" (ServiceAccountToken) with"
+            + " \"t/x\" (ConfigMap \"m\")",
         "'projected':{'sources':[{}]} | volume \"v\" (Projected) has no sources provided",
       })
   void filesInOneAnothersPlace(String source, String warning) {
@@ -140,24 +140,24 @@ class BuiltInWarningsTest {
       value = {
         "services | 'spec':{'type':'ClusterIP','clusterIP':'None','sessionAffinity':'ClientIP'} |"
             + " spec.SessionAffinity is ignored for headless services",
-        "services | 'spec':{'type':'ClusterIP','externalIPs':['1.2.3.4'],'sessionAffinity':'None'} |"
-            + " spec.externalIPs is deprecated and may no longer be implemented in some clusters",
+        "services | 'spec':{'type':'ClusterIP','externalIPs':['1.2.3.4'],'sessionAffinity':'None'}"
+            + " | spec.externalIPs is deprecated and may no longer be implemented in some clusters",
         "services | 'spec':{'type':'ClusterIP','trafficDistribution':'PreferClose'} |"
             + " spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"",
         "services | 'spec':{'type':'LoadBalancer','loadBalancerSourceRanges':['10.0.0.1/8']} |"
             + " spec.loadBalancerSourceRanges[0]: CIDR value \"10.0.0.1/8\" is ambiguous in this"
             + " context (should be \"10.0.0.0/8\" or \"10.0.0.1/32\"?)",
         "services | 'spec':{'type':'LoadBalancer','loadBalancerIP':'FD00::1'} |"
-            + " spec.loadBalancerIP: IPv6 address \"FD00::1\" should be in RFC 5952 canonical format"
-            + " (\"fd00::1\")",
+            + " spec.loadBalancerIP: IPv6 address \"FD00::1\" should be in RFC 5952 canonical"
+            + " format (\"fd00::1\")",
         "persistentvolumes | 'spec':{'persistentVolumeReclaimPolicy':'Recycle'} |"
             + " spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated."
             + " Instead, the recommended approach is to use dynamic provisioning.",
         "persistentvolumes | 'spec':{'rbd':{}} | spec.rbd: deprecated in v1.28, non-functional in"
             + " v1.31+",
         "persistentvolumeclaims | 'spec':{'resources':{'requests':{'storage':'100m'}}} |"
-            + " spec.resources.requests[storage]: fractional byte value \"100m\" is invalid, must be"
-            + " an integer",
+            + " spec.resources.requests[storage]: fractional byte value \"100m\" is invalid, must"
+            + " be an integer",
         "storageclasses.storage.k8s.io | 'allowedTopologies':[{'matchLabelExpressions':[{'key':"
             + "'beta.kubernetes.io/arch'}]}] | allowedTopologies[0].matchLabelExpressions[0].key:"
             + " deprecated since v1.14; use \"kubernetes.io/arch\" instead",
@@ -182,8 +182,8 @@ class BuiltInWarningsTest {
             + " negative value retains all historical revisions; a value >= 0 is recommended",
         "jobs.batch | 'spec':{'completionMode':'Indexed','completions':100001,'parallelism':10001}"
             + " | spec: In Indexed Jobs with a number of completions higher than 10^5 and a"
-            + " parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes"
-            + " when a big number of indexes fail",
+            + " parallelism higher than 10^4, Kubernetes might not be able to track"
+            + " completedIndexes when a big number of indexes fail",
         "configmaps | 'data':{} | ``",
       })
   void kindsAreWarnedOf(String resource, String rest, String warning) {
@@ -288,5 +288,39 @@ class BuiltInWarningsTest {
   void amountsThatAreTooMuchForGoLookLikeParts(String amount, boolean warned) {
     ObjectValue claim = named("'spec':{'resources':{'requests':{'storage':'" + amount + "'}}}");
     assertThat(BuiltInWarnings.onCreate("persistentvolumeclaims", claim)).hasSize(warned ? 1 : 0);
+  }
+
+  /// A warning for each pair would be two million texts, and a response has room for forty.
+  @Test
+  void manyEqualPortsAreWarnedOfOnlyAsFarAsAResponseHasRoom() {
+    String ports = String.join(",", Collections.nCopies(2_000, "{'containerPort':80}"));
+    List<String> warnings =
+        BuiltInWarnings.onCreate(
+            "pods", named("'spec':{'containers':[{'name':'c','ports':[" + ports + "]}]}"));
+    assertThat(warnings)
+        .startsWith(
+            "spec.containers[0].ports[1]: duplicate port definition with"
+                + " spec.containers[0].ports[0]",
+            "spec.containers[0].ports[2]: duplicate port definition with"
+                + " spec.containers[0].ports[0]")
+        .hasSizeBetween(40, 100);
+    assertThat(warnings.stream().mapToInt(String::length).sum()).isGreaterThan(4096);
+  }
+
+  /// Ports with host ports conflict with those that have none, and with those that have the same.
+  @Test
+  void portsThatConflictAreNamedInTheirOrder() {
+    String ports =
+        "{'containerPort':80,'hostPort':1},{'containerPort':80,'hostPort':2},{'containerPort':80},"
+            + "{'containerPort':80,'hostPort':1,'hostIP':'1.1.1.1'}";
+    String path = "spec.containers[0].ports[%d]";
+    assertThat(
+            BuiltInWarnings.onCreate(
+                "pods", named("'spec':{'containers':[{'name':'c','ports':[" + ports + "]}]}")))
+        .containsExactly(
+            (path + ": overlapping port definition with " + path).formatted(2, 0),
+            (path + ": overlapping port definition with " + path).formatted(2, 1),
+            (path + ": dangerously ambiguous port definition with " + path).formatted(3, 0),
+            (path + ": overlapping port definition with " + path).formatted(3, 2));
   }
 }

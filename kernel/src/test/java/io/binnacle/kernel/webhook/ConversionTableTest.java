@@ -74,7 +74,7 @@ class ConversionTableTest {
   private static TestWebhook start(ObjectValue row) throws Exception {
     Handler handler = handler(row);
     if (row.text("connection").orElse("").equals("plain")) {
-      return TestWebhook.startPlain();
+      return TestWebhook.startPlain((_, _) -> false);
     }
     TestServerTls tls =
         switch (row.text("certificate").orElse("")) {
@@ -139,7 +139,7 @@ class ConversionTableTest {
                     (_, _, _) -> {
                       throw new WebhookException("no service is asked for");
                     }))
-            .of(definition(row, webhook.clientConfig()));
+            .create(definition(row, webhook.clientConfig()));
     try {
       List<ObjectValue> converted =
           converter.convert(

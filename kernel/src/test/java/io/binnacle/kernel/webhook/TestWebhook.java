@@ -79,11 +79,9 @@ final class TestWebhook implements AutoCloseable {
   }
 
   /// Starts a server without TLS, which understands no request that begins with TLS.
-  static TestWebhook startPlain() throws Exception {
+  static TestWebhook startPlain(Handler handler) throws Exception {
     return new TestWebhook(
-        new ServerSocket(0, 8, InetAddress.getLoopbackAddress()),
-        tls().caBundle(),
-        (_, _) -> false);
+        new ServerSocket(0, 8, InetAddress.getLoopbackAddress()), tls().caBundle(), handler);
   }
 
   static Handler answering(int status, String headers, String body) {
@@ -131,10 +129,12 @@ final class TestWebhook implements AutoCloseable {
   private void serve(Socket client) {
     try (client) {
       InputStream in = new BufferedInputStream(client.getInputStream());
+      in.mark(1);
       if (!(client instanceof SSLSocket) && in.read() == TLS_HANDSHAKE) {
         write(client, 400, "Connection: close\r\n", "not HTTP");
         return;
       }
+      in.reset();
       boolean stays = true;
       while (stays) {
         Received request = read(in);

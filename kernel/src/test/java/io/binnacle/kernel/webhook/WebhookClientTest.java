@@ -162,7 +162,7 @@ class WebhookClientTest {
               .with("caBundle", Value.of(TestWebhook.tls().caBundle()));
       assertThatThrownBy(() -> client.call(config, large, Deadline.after(Duration.ofSeconds(3))))
           .hasMessageEndingWith("context deadline exceeded");
-      accepted.get(10, TimeUnit.SECONDS).close();
+      accepted.get(60, TimeUnit.SECONDS).close();
     }
   }
 

@@ -11,6 +11,7 @@ import io.binnacle.kernel.http.HttpServer;
 import io.binnacle.kernel.http.HttpSettings;
 import io.binnacle.kernel.http.HttpTimeouts;
 import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -21,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,13 +106,13 @@ class WebhookUsersTest {
   void aWebhookGetsTheCredentialsOfItsUser() throws Exception {
     Path kubeconfig = directory.resolve("admin.kubeconfig");
     Pki pki = Pki.open(directory.resolve("pki"), List.of("127.0.0.1"), Clock.systemUTC());
-    pki.writeAdminKubeconfig(kubeconfig, "https://127.0.0.1:1");
+    pki.writeAdminKubeconfig(kubeconfig, "https://127.0.0.1:1", Optional.empty());
     HttpSettings settings =
         new HttpSettings(
             "127.0.0.1",
             0,
-            pki.servingKeyStore(),
-            pki.clientTrustStore(),
+            ServingCertificates.of(pki.readServing()),
+            () -> List.of(pki.clientAuthority()),
             HttpSettings.LARGEST_BODY,
             HttpTimeouts.defaults());
     try (HttpServer server = HttpServer.start(settings, WebhookUsersTest::tellWhoAsks)) {

@@ -6,13 +6,13 @@ base:
   spec: {group: a.b, version: v1, groupPriorityMinimum: 1, versionPriority: 1, service: {name: a, namespace: b}}
 create:
 - change: {/spec/version: v2}
-  faults: ["metadata.name: Invalid value: \"v1.a.b\": must be `spec.version+\".\"+spec.group`: \"v2.a.b\""]
+  errors: ["metadata.name: Invalid value: \"v1.a.b\": must be `spec.version+\".\"+spec.group`: \"v2.a.b\""]
 - change: {/metadata/generateName: v1-}
-  faults: ["metadata.generateName: Invalid value: \"v1-\": must be `spec.version+\".\"+spec.group`: \"v1.a.b\""]
+  errors: ["metadata.generateName: Invalid value: \"v1-\": must be `spec.version+\".\"+spec.group`: \"v1.a.b\""]
 # That a name is needed is a rule of the metadata.
 - change: {/metadata/name: ''}
-  faults: []
+  errors: []
 - change: {/spec/groupPriorityMinimum: 20001, /spec/versionPriority: 1001}
-  faults: ["spec.groupPriorityMinimum: Invalid value: 20001: must be positive and less than 20000", "spec.versionPriority: Invalid value: 1001: must be positive and less than 1000"]
+  errors: ["spec.groupPriorityMinimum: Invalid value: 20001: must be positive and less than 20000", "spec.versionPriority: Invalid value: 1001: must be positive and less than 1000"]
 - change: {/spec/service: null, /spec/insecureSkipTLSVerify: true}
-  faults: ["spec.insecureSkipTLSVerify: Invalid value: true: local APIServices may not have insecureSkipTLSVerify"]
+  errors: ["spec.insecureSkipTLSVerify: Invalid value: true: local APIServices may not have insecureSkipTLSVerify"]

@@ -6,15 +6,15 @@ base:
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: a}
 create:
 - change: {/roleRef/name: ""}
-  faults: ["roleRef.name: Required value"]
+  errors: ["roleRef.name: Required value"]
 - change: {/roleRef/apiGroup: a}
-  faults: ["roleRef.apiGroup: Unsupported value: \"a\": supported values: \"rbac.authorization.k8s.io\""]
+  errors: ["roleRef.apiGroup: Unsupported value: \"a\": supported values: \"rbac.authorization.k8s.io\""]
 - change: {/subjects: [{kind: User, apiGroup: a, name: a}]}
-  faults: ["subjects[0].apiGroup: Unsupported value: \"a\": supported values: \"rbac.authorization.k8s.io\""]
+  errors: ["subjects[0].apiGroup: Unsupported value: \"a\": supported values: \"rbac.authorization.k8s.io\""]
 - change: {/subjects: [{kind: ServiceAccount, apiGroup: a, name: a, namespace: b}]}
-  faults: ["subjects[0].apiGroup: Unsupported value: \"a\": supported values: \"\""]
+  errors: ["subjects[0].apiGroup: Unsupported value: \"a\": supported values: \"\""]
 - change: {/subjects: [{kind: X, name: a}]}
-  faults: ["subjects[0].kind: Unsupported value: \"X\": supported values: \"ServiceAccount\", \"User\", \"Group\""]
+  errors: ["subjects[0].kind: Unsupported value: \"X\": supported values: \"ServiceAccount\", \"User\", \"Group\""]
 update:
 - change: {/roleRef/name: b}
-  faults: ["roleRef: Invalid value: {\"APIGroup\":\"rbac.authorization.k8s.io\",\"Kind\":\"ClusterRole\",\"Name\":\"b\"}: cannot change roleRef"]
+  errors: ["roleRef: Invalid value: {\"APIGroup\":\"rbac.authorization.k8s.io\",\"Kind\":\"ClusterRole\",\"Name\":\"b\"}: cannot change roleRef"]

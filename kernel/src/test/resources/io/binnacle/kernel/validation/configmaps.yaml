@@ -8,20 +8,20 @@ base:
 create:
 - change: {/binaryData: {c: AA==}}
 - change: {/binaryData: {a: AA==}}
-  faults: ["data[a]: Invalid value: \"a\": duplicate of key present in binaryData"]
+  errors: ["data[a]: Invalid value: \"a\": duplicate of key present in binaryData"]
 - change: {/data/..: b}
-  faults: ["data[..]: Invalid value: \"..\": must not be '..'"]
+  errors: ["data[..]: Invalid value: \"..\": must not be '..'"]
 - change: {/data/..a: b}
-  faults: ["data[..a]: Invalid value: \"..a\": must not start with '..'"]
+  errors: ["data[..a]: Invalid value: \"..a\": must not start with '..'"]
 - change: {/binaryData: {.: AA==}}
-  faults: ["binaryData[.]: Invalid value: \".\": must not be '.'"]
+  errors: ["binaryData[.]: Invalid value: \".\": must not be '.'"]
 update:
 - from: {/immutable: true}
   change: {/data/a: c}
-  faults: ["data: Forbidden: field is immutable when `immutable` is set"]
+  errors: ["data: Forbidden: field is immutable when `immutable` is set"]
 - from: {/immutable: true}
   change: {/immutable: false, /binaryData: {c: AA==}}
-  faults:
+  errors:
   - "immutable: Forbidden: field is immutable when `immutable` is set"
   - "binaryData: Forbidden: field is immutable when `immutable` is set"
 - from: {/immutable: true}

@@ -9,16 +9,16 @@ base:
 create:
 - change: {}
 - change: {/revision: -1}
-  faults:
+  errors:
   - "revision: Invalid value: -1: must be greater than or equal to 0"
 - change: {/data: null}
-  faults:
+  errors:
   - "data: Required value: data is mandatory"
 update:
 - change: {/revision: 2}
 - change: {/data: {a: 2}}
-  faults:
+  errors:
   - "data: Invalid value: {\"a\":2}: field is immutable"
 - change: {/revision: -1}
-  faults:
+  errors:
   - "revision: Invalid value: -1: must be greater than or equal to 0"

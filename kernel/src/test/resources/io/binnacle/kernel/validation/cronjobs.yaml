@@ -13,118 +13,118 @@ base:
 create:
 - change: {}
 - change: {/spec/schedule: ''}
-  faults:
+  errors:
   - "spec.schedule: Required value"
 - change: {/spec/schedule: nope}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"nope\": expected exactly 5 fields, found 1: [nope]"
 - change: {/spec/schedule: '* * * *'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"* * * *\": expected exactly 5 fields, found 4: [* * * *]"
 - change: {/spec/schedule: 61 * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"61 * * * *\": end of range (61) above maximum (59): 61"
 - change: {/spec/schedule: '* 24 * * *'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"* 24 * * *\": end of range (24) above maximum (23): 24"
 - change: {/spec/schedule: '* * 0 * *'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"* * 0 * *\": beginning of range (0) below minimum (1): 0"
 - change: {/spec/schedule: '* * * 13 *'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"* * * 13 *\": end of range (13) above maximum (12): 13"
 - change: {/spec/schedule: '* * * * 7'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"* * * * 7\": end of range (7) above maximum (6): 7"
 - change: {/spec/schedule: '*/0 * * * *'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"*/0 * * * *\": step of range should be a positive number: */0"
 - change: {/spec/schedule: 5-1 * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"5-1 * * * *\": beginning of range (5) beyond end of range (1): 5-1"
 - change: {/spec/schedule: 1-2-3 * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"1-2-3 * * * *\": too many hyphens: 1-2-3"
 - change: {/spec/schedule: 1/2/3 * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"1/2/3 * * * *\": too many slashes: 1/2/3"
 - change: {/spec/schedule: -1 * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"-1 * * * *\": failed to parse int from : strconv.Atoi: parsing \"\": invalid syntax"
 - change: {/spec/schedule: a * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"a * * * *\": failed to parse int from a: strconv.Atoi: parsing \"a\": invalid syntax"
 - change: {/spec/schedule: '* * * jan-mar sun'}
 - change: {/spec/schedule: '@daily'}
 - change: {/spec/schedule: '@never'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"@never\": unrecognized descriptor: @never"
 - change: {/spec/schedule: '@every 1h30m'}
 - change: {/spec/schedule: '@every 1x'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"@every 1x\": failed to parse duration @every 1x: time: unknown unit \"x\" in duration \"1x\""
 - change: {/spec/schedule: '@every'}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"@every\": unrecognized descriptor: @every"
 - change: {/spec/schedule: '0 0 1,15 * ?'}
 - change: {/spec/schedule: TZ=UTC * * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"TZ=UTC * * * * *\": cannot use TZ or CRON_TZ in schedule, use timeZone field instead"
 - change: {/spec/schedule: TZ=No/Where * * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"TZ=No/Where * * * * *\": provided bad location No/Where: unknown time zone No/Where"
   - "spec.schedule: Invalid value: \"TZ=No/Where * * * * *\": cannot use TZ or CRON_TZ in schedule, use timeZone field instead"
 - change: {/spec/schedule: 99999999999999999999 * * * *}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"99999999999999999999 * * * *\": failed to parse int from 99999999999999999999: strconv.Atoi: parsing \"99999999999999999999\": value out of range"
 - change: {/spec/timeZone: Nowhere/Land}
-  faults:
+  errors:
   - "spec.timeZone: Invalid value: \"Nowhere/Land\": unknown time zone Nowhere/Land"
 - change: {/spec/timeZone: ''}
-  faults:
+  errors:
   - "spec.timeZone: Invalid value: \"\": timeZone must be nil or non-empty string"
 - change: {/spec/timeZone: Europe/Berlin}
 - change: {/spec/timeZone: local}
-  faults:
+  errors:
   - "spec.timeZone: Invalid value: \"local\": timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones"
   - "spec.timeZone: Invalid value: \"local\": unknown time zone local"
 - change: {/spec/timeZone: ../etc}
-  faults:
+  errors:
   - "spec.timeZone: Invalid value: \"../etc\": unknown time zone ../etc"
 - change: {/spec/timeZone: UTC}
 - change: {/spec/concurrencyPolicy: x}
-  faults:
+  errors:
   - "spec.concurrencyPolicy: Unsupported value: \"x\": supported values: \"Allow\", \"Forbid\", \"Replace\""
 - change: {/spec/startingDeadlineSeconds: -1}
-  faults:
+  errors:
   - "spec.startingDeadlineSeconds: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/successfulJobsHistoryLimit: -1, /spec/failedJobsHistoryLimit: -1}
-  faults:
+  errors:
   - "spec.successfulJobsHistoryLimit: Invalid value: -1: must be greater than or equal to 0"
   - "spec.failedJobsHistoryLimit: Invalid value: -1: must be greater than or equal to 0"
 - change: {/metadata/name: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}
-  faults:
+  errors:
   - "metadata.name: Invalid value: \"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\": must be no more than 52 characters"
 - change: {/spec/jobTemplate/spec/selector: {matchLabels: {a: b}}}
-  faults:
+  errors:
   - "spec.jobTemplate.spec.selector: Invalid value: {\"matchLabels\":{\"a\":\"b\"}}: `selector` will be auto-generated"
 - change: {/spec/jobTemplate/spec/manualSelector: true}
-  faults:
+  errors:
   - "spec.jobTemplate.spec.manualSelector: Unsupported value: true: supported values: \"nil\", \"false\""
 - change: {/spec/jobTemplate/spec/template/spec/restartPolicy: Always}
-  faults:
+  errors:
   - "spec.jobTemplate.spec.template.spec.restartPolicy: Required value: valid values: \"OnFailure\", \"Never\""
 - change: {/spec/jobTemplate/spec/parallelism: -1}
-  faults:
+  errors:
   - "spec.jobTemplate.spec.parallelism: Invalid value: -1: must be greater than or equal to 0"
 update:
 - change: {}
 - change: {/spec/schedule: x}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"x\": expected exactly 5 fields, found 1: [x]"
 - from: {/spec/schedule: TZ=UTC * * * * *}
   change: {/spec/suspend: true}
 - from: {/spec/schedule: TZ=UTC * * * * *}
   change: {/spec/timeZone: UTC}
-  faults:
+  errors:
   - "spec.schedule: Invalid value: \"TZ=UTC * * * * *\": cannot use both timeZone field and TZ or CRON_TZ in schedule"

@@ -6,9 +6,9 @@ base:
   spec: {}
 create:
 - change: {/spec/fsGroupPolicy: X}
-  faults: ["spec.fsGroupPolicy: Unsupported value: \"X\": supported values: \"File\", \"None\", \"ReadWriteOnceWithFSType\""]
+  errors: ["spec.fsGroupPolicy: Unsupported value: \"X\": supported values: \"File\", \"None\", \"ReadWriteOnceWithFSType\""]
 - change: {/spec/tokenRequests: [{audience: a, expirationSeconds: 1}, {audience: a}]}
-  faults: ["spec.tokenRequests[0].expirationSeconds: Invalid value: 1: may not specify a duration less than 10 minutes", "spec.tokenRequests[1].audience: Duplicate value: \"a\""]
+  errors: ["spec.tokenRequests[0].expirationSeconds: Invalid value: 1: may not specify a duration less than 10 minutes", "spec.tokenRequests[1].audience: Duplicate value: \"a\""]
 update:
 - change: {/spec/attachRequired: false}
-  faults: ["spec.attachedRequired: Invalid value: false: field is immutable"]
+  errors: ["spec.attachedRequired: Invalid value: false: field is immutable"]

@@ -6,8 +6,8 @@ base:
   spec: {drivers: [{name: a, nodeID: b}]}
 create:
 - change: {/spec/drivers/0/nodeID: ""}
-  faults: ["spec.drivers[0].nodeID: Required value"]
+  errors: ["spec.drivers[0].nodeID: Required value"]
 - change: {/spec/drivers/-: {name: a, nodeID: c}}
-  faults: ["spec.drivers[1].name: Duplicate value: \"a\""]
+  errors: ["spec.drivers[1].name: Duplicate value: \"a\""]
 - change: {/spec/drivers/0/allocatable: {count: -1}}
-  faults: ["spec.drivers[0].allocatable.count: Invalid value: -1: must be greater than or equal to 0"]
+  errors: ["spec.drivers[0].allocatable.count: Invalid value: -1: must be greater than or equal to 0"]

@@ -27,273 +27,273 @@ base:
 create:
 - change: {}
 - change: {/spec/group: ''}
-  faults:
+  errors:
   - "metadata.name: Invalid value: \"things.example.com\": must be spec.names.plural+\".\"+spec.group"
   - "spec.group: Required value"
 - change: {/spec/group: Bad_}
-  faults:
+  errors:
   - "metadata.name: Invalid value: \"things.example.com\": must be spec.names.plural+\".\"+spec.group"
   - "spec.group: Invalid value: \"Bad_\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
 - change: {/spec/group: example}
-  faults:
+  errors:
   - "metadata.name: Invalid value: \"things.example.com\": must be spec.names.plural+\".\"+spec.group"
   - "spec.group: Invalid value: \"example\": should be a domain with at least one dot"
 - change: {/spec/group: x.k8s.io, /metadata/name: things.x.k8s.io}
-  faults:
+  errors:
   - "metadata.annotations[api-approved.kubernetes.io]: Required value: protected groups must have approval annotation \"api-approved.kubernetes.io\", see https://github.com/kubernetes/enhancements/pull/1111"
 - change: {/spec/group: x.k8s.io, /metadata/name: things.x.k8s.io, /metadata/annotations: {api-approved.kubernetes.io: a}}
-  faults:
+  errors:
   - "metadata.annotations[api-approved.kubernetes.io]: Invalid value: \"a\": protected groups must have approval annotation \"api-approved.kubernetes.io\" with either a URL or a reason starting with \"unapproved\", see https://github.com/kubernetes/enhancements/pull/1111"
 - change: {/spec/group: x.k8s.io, /metadata/name: things.x.k8s.io, /metadata/annotations: {api-approved.kubernetes.io: 'https://a/b'}}
 - change: {/spec/group: kubernetes.io, /metadata/name: things.kubernetes.io, /metadata/annotations: {api-approved.kubernetes.io: 'unapproved, a test'}}
 - change: {/spec/scope: ''}
-  faults:
+  errors:
   - "spec.scope: Required value"
 - change: {/spec/scope: Global}
-  faults:
+  errors:
   - "spec.scope: Unsupported value: \"Global\": supported values: \"Cluster\", \"Namespaced\""
 - change: {/spec/names/plural: Things}
-  faults:
+  errors:
   - "metadata.name: Invalid value: \"things.example.com\": must be spec.names.plural+\".\"+spec.group"
   - "spec.names.plural: Invalid value: \"Things\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/names/plural: '', /metadata/name: .example.com}
-  faults:
+  errors:
   - "spec.names.plural: Required value"
 - change: {/spec/names/singular: Bad_, /spec/names/shortNames: [a, B], /spec/names/categories: [all, x y]}
-  faults:
+  errors:
   - "spec.names.singular: Invalid value: \"Bad_\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "spec.names.shortNames[1]: Invalid value: \"B\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "spec.names.categories[1]: Invalid value: \"x y\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/names/kind: a_b, /spec/names/listKind: 1List}
-  faults:
+  errors:
   - "spec.names.kind: Invalid value: \"a_b\": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "spec.names.listKind: Invalid value: \"1List\": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/names/listKind: Thing}
-  faults:
+  errors:
   - "spec.names.listKind: Invalid value: \"Thing\": kind and listKind may not be the same"
 - change: {/spec/names/kind: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}
-  faults:
+  errors:
   - "spec.names.kind: Invalid value: \"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\": may have mixed case, but should otherwise match: must be no more than 63 characters"
 - change: {/metadata/name: wrong}
-  faults:
+  errors:
   - "metadata.name: Invalid value: \"wrong\": must be spec.names.plural+\".\"+spec.group"
 - change: {/spec/versions: []}
-  faults:
+  errors:
   - "spec.versions: Invalid value: []: must have exactly one version marked as storage version"
   - "status.storedVersions[0]: Invalid value: \"v1\": missing from spec.versions; v1 was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in v1 and removes v1 from status.storedVersions"
 - change: {/spec/versions/0/storage: false}
-  faults:
+  errors:
   - "spec.versions: Invalid value: [{\"Name\":\"v1\",\"Served\":true,\"Storage\":false,\"Deprecated\":false,\"DeprecationWarning\":null,\"Schema\":null,\"Subresources\":null,\"AdditionalPrinterColumns\":null,\"SelectableFields\":null}]: must have exactly one version marked as storage version"
 - change: {/spec/versions/0/name: V1}
-  faults:
+  errors:
   - "spec.versions[0].name: Invalid value: \"V1\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "spec.version: Invalid value: \"V1\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "status.storedVersions: Invalid value: [\"v1\"]: must have the storage version V1"
   - "status.storedVersions[0]: Invalid value: \"v1\": missing from spec.versions; v1 was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in v1 and removes v1 from status.storedVersions"
 - change: {/spec/versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}, {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, required: [a]}}, additionalPrinterColumns: [{name: a, type: date, jsonPath: .a}], subresources: {status: {}}, selectableFields: [{jsonPath: .a}]}]}
-  faults:
+  errors:
   - "spec.versions[1].selectableFields[0].jsonPath: Invalid value: \".a\": is an invalid path: does not refer to a valid field"
   - "spec.versions: Invalid value: [{\"Name\":\"v1\",\"Served\":true,\"Storage\":true,\"Deprecated\":false,\"DeprecationWarning\":null,\"Schema\":{\"OpenAPIV3Schema\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"object\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null}},\"Subresources\":null,\"AdditionalPrinterColumns\":null,\"SelectableFields\":null},{\"Name\":\"v1\",\"Served\":true,\"Storage\":true,\"Deprecated\":false,\"DeprecationWarning\":null,\"Schema\":{\"OpenAPIV3Schema\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"object\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":[\"a\"],\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null}},\"Subresources\":{\"Status\":{},\"Scale\":null},\"AdditionalPrinterColumns\":[{\"Name\":\"a\",\"Type\":\"date\",\"Format\":\"\",\"Description\":\"\",\"Priority\":0,\"JSONPath\":\".a\"}],\"SelectableFields\":[{\"JSONPath\":\".a\"}]}]: must contain unique version names"
   - "spec.versions: Invalid value: [{\"Name\":\"v1\",\"Served\":true,\"Storage\":true,\"Deprecated\":false,\"DeprecationWarning\":null,\"Schema\":{\"OpenAPIV3Schema\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"object\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null}},\"Subresources\":null,\"AdditionalPrinterColumns\":null,\"SelectableFields\":null},{\"Name\":\"v1\",\"Served\":true,\"Storage\":true,\"Deprecated\":false,\"DeprecationWarning\":null,\"Schema\":{\"OpenAPIV3Schema\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"object\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":[\"a\"],\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null}},\"Subresources\":{\"Status\":{},\"Scale\":null},\"AdditionalPrinterColumns\":[{\"Name\":\"a\",\"Type\":\"date\",\"Format\":\"\",\"Description\":\"\",\"Priority\":0,\"JSONPath\":\".a\"}],\"SelectableFields\":[{\"JSONPath\":\".a\"}]}]: must have exactly one version marked as storage version"
   - "status.storedVersions: Invalid value: [\"v1\"]: must have the storage version v1"
 - change: {/spec/versions/-: {name: v2, served: false, storage: false}}
-  faults:
+  errors:
   - "spec.versions[1].schema.openAPIV3Schema: Required value"
 - change: {/spec/versions/-: {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}, subresources: {status: {}}}}
 - change: {/spec/versions/0/deprecationWarning: old}
-  faults:
+  errors:
   - "spec.versions[0].deprecationWarning: Invalid value: \"old\": can only be set for deprecated versions"
 - change: {/spec/versions/0/deprecationWarning: '', /spec/versions/0/deprecated: true}
-  faults:
+  errors:
   - "spec.versions[0].deprecationWarning: Invalid value: \"\": must not be an empty string"
 - change: {/spec/versions/0/deprecationWarning: 'a
 
     b', /spec/versions/0/deprecated: true}
-  faults:
+  errors:
   - "spec.versions[0].deprecationWarning: Invalid value: \"a\\nb\": must only contain printable UTF-8 characters; non-printable character found at index 1"
 - change: {/spec/versions/0/deprecationWarning: éaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, /spec/versions/0/deprecated: true}
 - change: {/status/storedVersions: [v0]}
-  faults:
+  errors:
   - "status.storedVersions: Invalid value: [\"v0\"]: must have the storage version v1"
   - "status.storedVersions[0]: Invalid value: \"v0\": missing from spec.versions; v0 was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in v0 and removes v0 from status.storedVersions"
 - change: {/status/acceptedNames: {plural: Bad_, kind: a b, listKind: a b}}
-  faults:
+  errors:
   - "status.acceptedNames.plural: Invalid value: \"Bad_\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "status.acceptedNames.kind: Invalid value: \"a b\": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "status.acceptedNames.listKind: Invalid value: \"a b\": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "status.acceptedNames.listKind: Invalid value: \"a b\": kind and listKind may not be the same"
 - change: {/spec/preserveUnknownFields: true}
-  faults:
+  errors:
   - "spec.preserveUnknownFields: Invalid value: true: cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead"
 - change: {/spec/preserveUnknownFields: true, /spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num/default: 1}
-  faults:
+  errors:
   - "spec.preserveUnknownFields: Invalid value: true: must be false in order to use defaults in the schema"
   - "spec.preserveUnknownFields: Invalid value: true: cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead"
 - change: {/spec/versions/0/schema: null}
-  faults:
+  errors:
   - "spec.versions[0].schema.openAPIV3Schema: Required value"
 - change: {/spec/versions/0/schema: {}}
-  faults:
+  errors:
   - "spec.versions[0].schema.openAPIV3Schema: Required value"
 - change: {/spec/versions/0/schema/openAPIV3Schema: {type: string}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.type: Invalid value: \"string\": must be object at the root"
 - change: {/spec/versions/0/schema/openAPIV3Schema: {}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.type: Required value: must not be empty at the root"
 - change: {/spec/versions/0/schema/openAPIV3Schema/nullable: true}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.nullable: Forbidden: nullable cannot be true at the root"
 - change: {/spec/versions/0/schema/openAPIV3Schema/nullable: true, /spec/versions/0/subresources: {status: {}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema: Invalid value: {\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"object\",\"Nullable\":true,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":{\"spec\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"object\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":{\"l\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"array\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":{\"Schema\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"string\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null},\"JSONSchemas\":null},\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null},\"num\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"integer\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null},\"s\":{\"ID\":\"\",\"Schema\":\"\",\"Ref\":null,\"Description\":\"\",\"Type\":\"string\",\"Nullable\":false,\"Format\":\"\",\"Title\":\"\",\"Default\":null,\"Maximum\":null,\"ExclusiveMaximum\":false,\"Minimum\":null,\"ExclusiveMinimum\":false,\"MaxLength\":null,\"MinLength\":null,\"Pattern\":\"\",\"MaxItems\":null,\"MinItems\":null,\"UniqueItems\":false,\"MultipleOf\":null,\"Enum\":null,\"MaxProperties\":null,\"MinProperties\":null,\"Required\":null,\"Items\":null,\"AllOf\":null,\"OneOf\":null,\"AnyOf\":null,\"Not\":null,\"Properties\":null,\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null}},\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null}},\"AdditionalProperties\":null,\"PatternProperties\":null,\"Dependencies\":null,\"AdditionalItems\":null,\"Definitions\":null,\"ExternalDocs\":null,\"Example\":null,\"XPreserveUnknownFields\":null,\"XEmbeddedResource\":false,\"XIntOrString\":false,\"XListMapKeys\":null,\"XListType\":null,\"XMapType\":null,\"XValidations\":null}: only [Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations] fields are allowed at the root of the schema if the status subresource is enabled"
   - "spec.validation.openAPIV3Schema.nullable: Forbidden: nullable cannot be true at the root"
 - change: {/spec/versions/0/schema/openAPIV3Schema: {type: array, items: {type: string}}, /spec/versions/0/subresources: {status: {}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.type: Invalid value: \"array\": only \"object\" is allowed as the type at the root of the schema if the status subresource is enabled"
   - "spec.validation.openAPIV3Schema.type: Invalid value: \"array\": must be object at the root"
 - change: {/spec/versions/0/schema/openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true, description: d}, /spec/versions/0/subresources: {status: {}}}
 - change: {/spec/versions/0/schema/openAPIV3Schema: {type: object, additionalProperties: true}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.additionalProperties: Forbidden: must not be used at the root"
 - change: {/spec/versions/0/schema/openAPIV3Schema: {type: object, $schema: x}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema: Invalid value: \"\": OpenAPIV3Schema 'schema' is not supported"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/additionalProperties: {type: string}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].additionalProperties: Forbidden: additionalProperties and properties are mutual exclusive"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/additionalProperties: true}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/additionalProperties: false}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].additionalProperties: Forbidden: additionalProperties and properties are mutual exclusive"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, id: a}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].id: Forbidden: id is not supported"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, $ref: '#/a'}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].$ref: Forbidden: $ref is not supported"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, patternProperties: {a: {type: string}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].patternProperties: Forbidden: patternProperties is not supported"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, definitions: {a: {type: string}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].definitions: Forbidden: definitions is not supported"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, dependencies: {a: [b]}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].dependencies: Forbidden: dependencies is not supported"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, items: {type: string}, additionalItems: true}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].additionalItems: Forbidden: additionalItems is not supported"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, items: [{type: string}]}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items: Forbidden: items must be a schema object and not an array"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, items: {type: string}, uniqueItems: true}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].uniqueItems: Forbidden: uniqueItems cannot be set to true since the runtime complexity becomes quadratic"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: 'null'}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Unsupported value: \"null\": supported values: \"array\", \"boolean\", \"integer\", \"number\", \"object\", \"string\""
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Forbidden: type cannot be set to null, use nullable as an alternative"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: date}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Unsupported value: \"date\": supported values: \"array\", \"boolean\", \"integer\", \"number\", \"object\", \"string\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Required value: must not be empty for specified object fields"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items: Required value: must be specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, items: {}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.type: Required value: must not be empty for specified array items"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-preserve-unknown-fields: true}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-preserve-unknown-fields: false, type: object}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].x-kubernetes-preserve-unknown-fields: Invalid value: false: must be true or undefined"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-int-or-string: true}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-int-or-string: true, anyOf: [{type: integer}, {type: string}]}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-int-or-string: true, allOf: [{anyOf: [{type: integer}, {type: string}]}, {pattern: a}]}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-int-or-string: true, anyOf: [{type: string}, {type: integer}]}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].anyOf[0].type: Forbidden: must be empty to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].anyOf[1].type: Forbidden: must be empty to be structural"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-int-or-string: true, x-kubernetes-preserve-unknown-fields: true}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].x-kubernetes-preserve-unknown-fields: Invalid value: true: must be false if x-kubernetes-int-or-string is true"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-int-or-string: true, x-kubernetes-embedded-resource: true, type: object}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties: Required value: must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].x-kubernetes-embedded-resource: Invalid value: true: must be false if x-kubernetes-int-or-string is true"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-embedded-resource: true}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties: Required value: must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Required value: must be object if x-kubernetes-embedded-resource is true"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-embedded-resource: true, type: string}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties: Required value: must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Invalid value: \"string\": must be object if x-kubernetes-embedded-resource is true"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-embedded-resource: true, type: object}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties: Required value: must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-embedded-resource: true, type: object, x-kubernetes-preserve-unknown-fields: true, additionalProperties: true}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].additionalProperties: Forbidden: must not be used if x-kubernetes-embedded-resource is set"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-embedded-resource: true, type: object, properties: {kind: {type: integer}, apiVersion: {type: object}, metadata: {type: string}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties[apiVersion].type: Invalid value: \"object\": must be string"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties[kind].type: Invalid value: \"integer\": must be string"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties[metadata].type: Invalid value: \"string\": must be object"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {x-kubernetes-embedded-resource: true, type: object, properties: {metadata: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties[metadata].x-kubernetes-embedded-resource: Forbidden: must not be used inside of resource meta"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, properties: {name: {type: string, pattern: a}}}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, properties: {labels: {type: object, additionalProperties: {type: string}}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[metadata]: Forbidden: must not specify anything other than name and generateName, but metadata is implicitly specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, description: d}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[metadata]: Forbidden: must not specify anything other than name and generateName, but metadata is implicitly specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: string}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[metadata].type: Invalid value: \"string\": must be object"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/kind: {type: integer}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[kind].type: Invalid value: \"integer\": must be string"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, pattern: '[a'}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].pattern: Invalid value: \"[a\": must be a valid regular expression, but isn't: error parsing regexp: missing closing ]: `[a`"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, pattern: '(?<a>b'}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].pattern: Invalid value: \"(?<a>b\": must be a valid regular expression, but isn't: error parsing regexp: missing closing ): `(?<a>b`"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, pattern: a**}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].pattern: Invalid value: \"a**\": must be a valid regular expression, but isn't: error parsing regexp: invalid nested repetition operator: `**`"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, pattern: \k}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].pattern: Invalid value: \"\\\\k\": must be a valid regular expression, but isn't: error parsing regexp: invalid escape sequence: `\\k`"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, pattern: 'a{2,1}'}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].pattern: Invalid value: \"a{2,1}\": must be a valid regular expression, but isn't: error parsing regexp: invalid repeat count: `{2,1}`"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/anyOf: [{required: [num]}, {properties: {s: {minLength: 1}}}]}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/anyOf: [{properties: {x: {minLength: 1}, l: {items: {minLength: 1}}, s: {items: {minLength: 1}}}}]}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/not: {type: object, title: t, description: d, default: {}, nullable: true}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].not.default: Forbidden: must be undefined to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].not.description: Forbidden: must be empty to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].not.nullable: Forbidden: must be false to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].not.title: Forbidden: must be empty to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].not.type: Forbidden: must be empty to be structural"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/allOf: [{additionalProperties: true}, {additionalProperties: {minLength: 1}}, {additionalProperties: false}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].allOf[0].additionalProperties: Forbidden: must be undefined to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].allOf[1].additionalProperties: Forbidden: must be undefined to be structural"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/oneOf: [{x-kubernetes-preserve-unknown-fields: true, x-kubernetes-embedded-resource: true, x-kubernetes-int-or-string: true}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].oneOf[0].x-kubernetes-embedded-resource: Forbidden: must be false to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].oneOf[0].x-kubernetes-int-or-string: Forbidden: must be false to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].oneOf[0].x-kubernetes-preserve-unknown-fields: Forbidden: must be false to be structural"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/allOf: [{x-kubernetes-list-type: set, x-kubernetes-map-type: atomic, x-kubernetes-list-map-keys: [a], x-kubernetes-validations: [{rule: 'true'}]}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].allOf[0].x-kubernetes-list-map-keys: Forbidden: must be empty to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].allOf[0].x-kubernetes-list-type: Forbidden: must be undefined to be structural"
   - "spec.validation.openAPIV3Schema.properties[spec].allOf[0].x-kubernetes-map-type: Forbidden: must be undefined to be structural"
@@ -302,49 +302,49 @@ create:
   - "spec.validation.openAPIV3Schema.properties[spec].allOf[0].type: Required value: must be array if x-kubernetes-list-type is specified"
   - "spec.validation.openAPIV3Schema.properties[spec].allOf[0].x-kubernetes-list-type: Invalid value: \"set\": must be map if x-kubernetes-list-map-keys is non-empty"
 - change: {/spec/versions/0/schema/openAPIV3Schema/anyOf: [{properties: {metadata: {required: [a]}}}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.anyOf[0].properties[metadata]: Forbidden: must not be specified in a nested context"
   - "spec.validation.openAPIV3Schema.properties[metadata]: Required value: because it is defined in spec.validation.openAPIV3Schema.anyOf[0].properties[metadata]"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/not: {pattern: (}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].not.pattern: Invalid value: \"(\": must be a valid regular expression, but isn't: error parsing regexp: missing closing ): `(`"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l/x-kubernetes-list-type: set}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l/x-kubernetes-list-type: bag}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].x-kubernetes-list-type: Unsupported value: \"bag\": supported values: \"atomic\", \"set\", \"map\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l/x-kubernetes-list-type: map}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].x-kubernetes-list-map-keys: Required value: must not be empty if x-kubernetes-list-type is map"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.type: Invalid value: \"string\": must be object if parent array's x-kubernetes-list-type is map"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l/x-kubernetes-list-map-keys: [a]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].x-kubernetes-list-type: Required value: must be map if x-kubernetes-list-map-keys is non-empty"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, items: {type: string}, x-kubernetes-list-type: set, x-kubernetes-list-map-keys: [a]}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].x-kubernetes-list-type: Invalid value: \"set\": must be map if x-kubernetes-list-map-keys is non-empty"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num/x-kubernetes-list-type: set}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Invalid value: \"integer\": must be array if x-kubernetes-list-type is specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num/x-kubernetes-map-type: atomic}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Invalid value: \"integer\": must be object if x-kubernetes-map-type is specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-map-type: loose}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-map-type: Unsupported value: \"loose\": supported values: \"atomic\", \"granular\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, x-kubernetes-list-type: set, items: {type: object}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.x-kubernetes-map-type: Invalid value: null: must be atomic as item of a list with x-kubernetes-list-type=set"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, x-kubernetes-list-type: set, items: {type: object, x-kubernetes-map-type: atomic}}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, x-kubernetes-list-type: set, items: {type: array, x-kubernetes-list-type: set, items: {type: string}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.x-kubernetes-list-type: Invalid value: \"set\": must be atomic as item of a list with x-kubernetes-list-type=set"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, x-kubernetes-list-type: set, items: {type: string, nullable: true}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.nullable: Forbidden: cannot be nullable when x-kubernetes-list-type is set"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [k], items: {type: object, required: [k], properties: {k: {type: string}}}}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [k], items: {type: object, properties: {k: {type: string, default: a}}}}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [k, k, z], items: {type: object, nullable: true, properties: {k: {type: object, nullable: true}}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.properties[k].type: Invalid value: \"object\": must be a scalar type if parent array's x-kubernetes-list-type is map"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.properties[k].type: Invalid value: \"object\": must be a scalar type if parent array's x-kubernetes-list-type is map"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].x-kubernetes-list-map-keys: Invalid value: [\"k\",\"k\",\"z\"]: must not contain duplicate entries"
@@ -355,152 +355,152 @@ create:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.properties[k].default: Required value: this property is in x-kubernetes-list-map-keys, so it must have a default or be a required property"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].items.properties[k].nullable: Forbidden: this property is in x-kubernetes-list-map-keys, so it cannot be nullable"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num/default: x}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"string\":  in body must be of type integer: \"string\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num/default: 1}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/default: {num: 1, x: 2}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].default: Invalid value: {\"num\":1,\"x\":2}: must not have unknown fields"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/default: {num: a}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].default.num: Invalid value: \"string\": num in body must be of type integer: \"string\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec: {type: object, x-kubernetes-preserve-unknown-fields: true, default: {num: 1, x: 2}}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec: {type: object, required: [a], properties: {a: {type: string}}, default: {}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].default.a: Required value"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, minLength: 2, maxLength: 1, pattern: ^b, default: a}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].default: Invalid value: \"a\":  in body should be at least 2 chars long"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, minLength: 2, default: a}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].default: Invalid value: \"a\":  in body should be at least 2 chars long"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, pattern: ^b, default: a}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].default: Invalid value: \"a\":  in body should match '^b'"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, enum: [b, c], default: a}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].default: Unsupported value: \"a\": supported values: \"b\", \"c\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, enum: [1, 2], default: 3}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Unsupported value: 3: supported values: \"1\", \"2\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, maximum: 2, exclusiveMinimum: true, minimum: 3, multipleOf: 2, default: 3}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 3:  in body should be a multiple of 2"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 3:  in body should be greater than 3"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 3:  in body should be less than or equal to 2"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, format: int32, maximum: 1.5, default: 3000000000}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"\": Checked value must be of type integer with format int32 in "
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"\": Maximum boundary value must be of type integer with format int32 in "
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 3e+09:  in body should be less than or equal to 1.5"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: number, maximum: 1.5, multipleOf: 0.2, default: 1.7}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 1.7:  in body should be a multiple of 0.2"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 1.7:  in body should be less than or equal to 1.5"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/l: {type: array, items: {type: string}, minItems: 3, maxItems: 1, default: [a, b]}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].default: Invalid value: 2:  in body should have at least 3 items"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[l].default: Too many: 2: must have at most 1 item"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, additionalProperties: {type: string}, minProperties: 3, maxProperties: 1, default: {a: 1, b: c}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 2:  in body should have at least 3 properties"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Too many: 2: must have at most 1 item"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.a: Invalid value: \"integer\": .a in body must be of type string: \"integer\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, format: date, default: a}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].default: Invalid value: \"a\":  in body must be of type date: \"a\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, format: ipv4, default: 1.2.3}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[s].default: Invalid value: \"1.2.3\":  in body must be of type ipv4: \"1.2.3\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, format: date-time, default: '2024-01-01T00:00:00Z'}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: string, format: unknown, default: x}}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, anyOf: [{minimum: 5}, {enum: [7]}], default: 1}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"\": \"\" must validate at least one schema (anyOf)"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 1:  in body should be greater than or equal to 5"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, oneOf: [{minimum: 1}, {minimum: 2}], default: 3}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"\": \"\" must validate one and only one schema (oneOf). Found 2 valid alternatives"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, oneOf: [{minimum: 4}, {minimum: 5}], default: 3}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"\": \"\" must validate one and only one schema (oneOf). Found none valid"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 3:  in body should be greater than or equal to 4"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, allOf: [{minimum: 4}, {maximum: 5}], default: 3}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: 3:  in body should be greater than or equal to 4"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"\": \"\" must validate all the schemas (allOf)"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: integer, not: {minimum: 1}, default: 3}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default: Invalid value: \"\": \"\" must not validate the schema (not)"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, default: {apiVersion: v1, kind: a_b}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.kind: Invalid value: \"a_b\": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, default: {kind: 1, apiVersion: v1}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.kind: Invalid value: 1: must be a string"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, default: {apiVersion: v1, kind: A, metadata: {namespace: N_}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.metadata.namespace: Invalid value: \"N_\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, default: {kind: A, apiVersion: v1, metadata: {labels: a}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.metadata: Invalid value: {\"labels\":\"a\"}: json: cannot unmarshal string into Go struct field ObjectMeta.labels of type map[string]string"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, properties: {kind: {type: string, default: a_b}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties[kind].default: Invalid value: \"a_b\": must result in valid metadata: kind: Invalid value: \"a_b\": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, properties: {metadata: {type: object, default: {name: a/b}}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].properties[metadata].default: Invalid value: {\"name\":\"a/b\"}: must result in valid metadata: metadata.name: Invalid value: \"a/b\": may not contain '/'"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, default: {kind: A, apiVersion: a/b/c}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.apiVersion: Invalid value: \"a/b/c\": unexpected GroupVersion string: a/b/c"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true, default: {metadata: {name: ..}}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.apiVersion: Required value"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.kind: Required value"
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].default.metadata.name: Invalid value: \"..\": may not be '..'"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/kind: {type: string, default: A}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[kind].default: Forbidden: must not be set in top-level kind"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, default: {}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[metadata].default: Forbidden: must not be set in top-level metadata"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: ' '}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].rule: Required value: rule is not specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true', message: ' '}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].message: Invalid value: \" \": must be non-empty if specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true', message: 'a
 
         b'}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].message: Invalid value: \"a\\nb\": must not contain line breaks"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true
 
         '}, {rule: "true ||\n true"}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[1].message: Required value: message must be specified if rule contains line breaks"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true', messageExpression: ' '}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].messageExpression: Required value: messageExpression must be non-empty if specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true', reason: Nope}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].reason: Unsupported value: \"Nope\": supported values: \"FieldValueDuplicate\", \"FieldValueForbidden\", \"FieldValueInvalid\", \"FieldValueRequired\""
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true', fieldPath: ' '}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].fieldPath: Invalid value: \" \": must be non-empty if specified"
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].fieldPath: Invalid value: \" \": must be a valid path"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true', fieldPath: .num}, {rule: true && true, fieldPath: '[''s'']'}]}
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/x-kubernetes-validations: [{rule: 'true', fieldPath: num}, {rule: '!false', fieldPath: .x}, {rule: true && true, fieldPath: '.
 
         num'}]}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].fieldPath: Invalid value: \"num\": must be a valid path"
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[1].fieldPath: Invalid value: \".x\": must be a valid path"
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[2].fieldPath: Invalid value: \".\\nnum\": must not contain line breaks"
   - "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[2].fieldPath: Invalid value: \".\\nnum\": must be a valid path"
 - change: {/spec/versions/0/additionalPrinterColumns: [{name: '', type: '', jsonPath: ''}, {name: a, type: x, format: z, jsonPath: a}, {name: a, type: date, format: int32, jsonPath: .}]}
-  faults:
+  errors:
   - "spec.additionalPrinterColumns[0].name: Required value"
   - "spec.additionalPrinterColumns[0].type: Required value: must be one of boolean,date,integer,number,string"
   - "spec.additionalPrinterColumns[0].JSONPath: Required value"
@@ -509,7 +509,7 @@ create:
   - "spec.additionalPrinterColumns[1].JSONPath: Invalid value: \"a\": must be a simple json path starting with ."
 - change: {/spec/versions/0/selectableFields: [{jsonPath: .spec.s}, {jsonPath: .spec.num}]}
 - change: {/spec/versions/0/selectableFields: [{jsonPath: ''}, {jsonPath: .spec.nope}, {jsonPath: spec}, {jsonPath: .spec.}, {jsonPath: .spec.l}, {jsonPath: '.spec[''s'']'}, {jsonPath: .spec.s}, {jsonPath: .spec.s}]}
-  faults:
+  errors:
   - "spec.selectableFields[0].jsonPath: Required value"
   - "spec.selectableFields[1].jsonPath: Invalid value: \".spec.nope\": is an invalid path: does not refer to a valid field"
   - "spec.selectableFields[2].jsonPath: Invalid value: \"spec\": is an invalid path: expected [ or . but got: spec"
@@ -518,118 +518,118 @@ create:
   - "spec.selectableFields[5].jsonPath: Invalid value: \".spec['s']\": is an invalid path: array notation is not allowed"
   - "spec.selectableFields[7].jsonPath: Duplicate value: \".spec.s\""
 - change: {/spec/versions/0/selectableFields: [{jsonPath: .metadata.name}], /spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, properties: {name: {type: string}}}}
-  faults:
+  errors:
   - "spec.selectableFields[0].jsonPath: Invalid value: \".metadata.name\": must not point to fields in metadata"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec: {type: object, properties: {a: {type: string}, b: {type: string}, c: {type: string}, d: {type: string}, e: {type: string}, f: {type: string}, g: {type: string}, h: {type: string}, i: {type: string}}}, /spec/versions/0/selectableFields: [{jsonPath: .spec.a}, {jsonPath: .spec.b}, {jsonPath: .spec.c}, {jsonPath: .spec.d}, {jsonPath: .spec.e}, {jsonPath: .spec.f}, {jsonPath: .spec.g}, {jsonPath: .spec.h}, {jsonPath: .spec.i}]}
-  faults:
+  errors:
   - "spec.selectableFields: Too many: 9: must have at most 8 items"
 - change: {/spec/versions/-: {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}, selectableFields: [{jsonPath: .a}], additionalPrinterColumns: [{name: a}]}}
-  faults:
+  errors:
   - "spec.versions[1].additionalPrinterColumns[0].type: Required value: must be one of boolean,date,integer,number,string"
   - "spec.versions[1].additionalPrinterColumns[0].JSONPath: Required value"
   - "spec.versions[1].selectableFields[0].jsonPath: Invalid value: \".a\": is an invalid path: does not refer to a valid field"
 - change: {/spec/versions/0/subresources: {scale: {specReplicasPath: '', statusReplicasPath: ''}}}
-  faults:
+  errors:
   - "spec.subresources.scale.specReplicasPath: Required value"
   - "spec.subresources.scale.statusReplicasPath: Required value"
 - change: {/spec/versions/0/subresources: {scale: {specReplicasPath: .spec.num, statusReplicasPath: .status.n, labelSelectorPath: .spec.s}}}
 - change: {/spec/versions/0/subresources: {scale: {specReplicasPath: spec.num, statusReplicasPath: .spec.num, labelSelectorPath: .x}}}
-  faults:
+  errors:
   - "spec.subresources.scale.specReplicasPath: Invalid value: \"spec.num\": must be a simple json path starting with ."
   - "spec.subresources.scale.statusReplicasPath: Invalid value: \".spec.num\": should be a json path under .status"
   - "spec.subresources.scale.labelSelectorPath: Invalid value: \".x\": should be a json path under either .spec or .status"
 - change: {/spec/versions/0/subresources: {scale: {specReplicasPath: .status.n, statusReplicasPath: a, labelSelectorPath: x}}}
-  faults:
+  errors:
   - "spec.subresources.scale.specReplicasPath: Invalid value: \".status.n\": should be a json path under .spec"
   - "spec.subresources.scale.statusReplicasPath: Invalid value: \"a\": must be a simple json path starting with ."
   - "spec.subresources.scale.labelSelectorPath: Invalid value: \"x\": must be a simple json path starting with ."
 - change: {/spec/conversion: {strategy: ''}}
-  faults:
+  errors:
   - "spec.conversion.strategy: Required value"
 - change: {/spec/conversion: {strategy: Magic}}
-  faults:
+  errors:
   - "spec.conversion.strategy: Unsupported value: \"Magic\": supported values: \"None\", \"Webhook\""
 - change: {/spec/conversion: {strategy: Webhook}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig: Required value: required when strategy is set to Webhook"
   - "spec.conversion.conversionReviewVersions: Required value"
 - change: {/spec/conversion: {strategy: None, webhook: {clientConfig: {url: 'https://a'}, conversionReviewVersions: [v1]}}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig: Forbidden: should not be set when strategy is not set to Webhook"
   - "spec.conversion.conversionReviewVersions: Forbidden: should not be set when strategy is not set to Webhook"
 - change: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {url: 'https://a/b', caBundle: eA==}, conversionReviewVersions: [v1]}}}
 - change: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {}, conversionReviewVersions: [v2, v2, V3]}}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig: Required value: exactly one of url or service is required"
   - "spec.conversion.conversionReviewVersions[1]: Invalid value: \"v2\": duplicate version"
   - "spec.conversion.conversionReviewVersions[2]: Invalid value: \"V3\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "spec.conversion.conversionReviewVersions: Invalid value: [\"v2\",\"v2\",\"V3\"]: must include at least one of v1, v1beta1"
 - change: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {url: 'http://u@a?b#c'}, conversionReviewVersions: []}}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format: https://host[/path]"
   - "spec.conversion.webhookClientConfig.url: Invalid value: \"u\": user information is not permitted in the URL"
   - "spec.conversion.webhookClientConfig.url: Invalid value: \"c\": fragments are not permitted in the URL"
   - "spec.conversion.webhookClientConfig.url: Invalid value: \"b\": query parameters are not permitted in the URL"
   - "spec.conversion.conversionReviewVersions: Required value"
 - change: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {service: {name: '', namespace: ns, port: 0, path: a}}, conversionReviewVersions: [v1beta1]}}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig.service.namespace: Required value"
   - "spec.conversion.webhookClientConfig.service.port: Invalid value: 0: port is not valid: must be between 1 and 65535, inclusive"
   - "spec.conversion.webhookClientConfig.service.path: Invalid value: \"a\": must start with a '/'"
   - "spec.conversion.webhookClientConfig.service.path: Invalid value: \"a\": segment[0] may not be empty"
 - change: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {service: {name: nm, namespace: '', port: 70000, path: /a//B_}}, conversionReviewVersions: [v1]}}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig.service.name: Required value"
   - "spec.conversion.webhookClientConfig.service.port: Invalid value: 70000: port is not valid: must be between 1 and 65535, inclusive"
   - "spec.conversion.webhookClientConfig.service.path: Invalid value: \"/a//B_\": segment[1] may not be empty"
   - "spec.conversion.webhookClientConfig.service.path: Invalid value: \"/a//B_\": segment[2]: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
 - change: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {url: 'https://a', service: {name: nm, namespace: m, port: 1}}, conversionReviewVersions: [v1]}}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig: Required value: exactly one of url or service is required"
 - change: {/spec/conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1]}}, /spec/preserveUnknownFields: true}
-  faults:
+  errors:
   - "spec.conversion.strategy: Invalid value: \"Webhook\": must be None if spec.preserveUnknownFields is true"
   - "spec.conversion.webhookClientConfig: Required value: required when strategy is set to Webhook"
   - "spec.preserveUnknownFields: Invalid value: true: cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, minItems: 0}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[metadata]: Forbidden: must not specify anything other than name and generateName, but metadata is implicitly specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, externalDocs: {}}}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[metadata]: Forbidden: must not specify anything other than name and generateName, but metadata is implicitly specified"
 - change: {/spec/versions/0/schema/openAPIV3Schema/properties/metadata: {type: object, title: ''}}
 update:
 - change: {/spec/group: other.com}
-  faults:
+  errors:
   - "spec.group: Invalid value: \"other.com\": field is immutable"
 - change: {/spec/names/plural: others}
-  faults:
+  errors:
   - "spec.names.plural: Invalid value: \"others\": field is immutable"
 - change: {/spec/names/kind: Other, /spec/scope: Cluster}
 - from: {/status/conditions: [{type: Established, status: 'True'}]}
   change: {/spec/names/kind: Other, /spec/scope: Cluster}
-  faults:
+  errors:
   - "spec.scope: Invalid value: \"Cluster\": field is immutable"
   - "spec.names.kind: Invalid value: \"Other\": field is immutable"
 - change: {/spec/versions/0/name: v2}
-  faults:
+  errors:
   - "status.storedVersions: Invalid value: [\"v1\"]: must have the storage version v2"
   - "status.storedVersions[0]: Invalid value: \"v1\": missing from spec.versions; v1 was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in v1 and removes v1 from status.storedVersions"
 - change: {/spec/versions/0/schema: null}
-  faults:
+  errors:
   - "spec.versions[0].schema.openAPIV3Schema: Required value"
 - from: {/spec/versions/0/schema: null}
   change: {/spec/versions/0/served: false}
 - from: {/spec/versions/0/schema: null, /spec/preserveUnknownFields: true}
   change: {/metadata/labels: {a: b}}
 - change: {/spec/preserveUnknownFields: true}
-  faults:
+  errors:
   - "spec.preserveUnknownFields: Invalid value: true: cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead"
 - from: {/spec/preserveUnknownFields: true, /spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {}}
   change: {/metadata/labels: {a: b}}
 - from: {/spec/preserveUnknownFields: true, /spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {}}
   change: {/spec/preserveUnknownFields: false}
-  faults:
+  errors:
   - "spec.validation.openAPIV3Schema.properties[spec].properties[num].type: Required value: must not be empty for specified object fields"
 - from: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/num: {type: date}}
   change: {/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/s: {type: nonsense}}
@@ -641,26 +641,26 @@ update:
   change: {/spec/conversion/webhook/conversionReviewVersions: [v4]}
 - from: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {url: 'https://a'}, conversionReviewVersions: [v1]}}}
   change: {/spec/conversion/webhook/conversionReviewVersions: [v4]}
-  faults:
+  errors:
   - "spec.conversion.conversionReviewVersions: Invalid value: [\"v4\"]: must include at least one of v1, v1beta1"
 - from: {/status/conditions: [{type: Established, status: 'True'}]}
   change: {/spec/conversion: {strategy: Webhook, webhook: {clientConfig: {url: 'https://a', caBundle: eA==}, conversionReviewVersions: [v1]}}}
-  faults:
+  errors:
   - "spec.conversion.webhookClientConfig.caBundle: Invalid value: \"eA==\": unable to load root certificates: unable to parse bytes as PEM block"
 - from: {/status/conditions: [{type: Established, status: 'True'}], /spec/conversion: {strategy: Webhook, webhook: {clientConfig: {url: 'https://a', caBundle: eA==}, conversionReviewVersions: [v1]}}}
   change: {/spec/conversion/webhook/clientConfig/caBundle: eHg=}
 - from: {/spec/group: x.k8s.io, /metadata/name: things.x.k8s.io}
   change: {/metadata/annotations: {api-approved.kubernetes.io: a}}
-  faults:
+  errors:
   - "metadata.annotations[api-approved.kubernetes.io]: Invalid value: \"a\": protected groups must have approval annotation \"api-approved.kubernetes.io\" with either a URL or a reason starting with \"unapproved\", see https://github.com/kubernetes/enhancements/pull/1111"
 - from: {/spec/group: x.k8s.io, /metadata/name: things.x.k8s.io}
   change: {/metadata/labels: {a: b}}
 - change: {/spec/names/kind: Thing_}
-  faults:
+  errors:
   - "spec.names.kind: Invalid value: \"Thing_\": may have mixed case, but should otherwise match: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 status:
 - change: {/status/acceptedNames: {plural: things, singular: Bad_, kind: Thing, listKind: Thing, shortNames: [A], categories: [B]}}
-  faults:
+  errors:
   - "status.acceptedNames.singular: Invalid value: \"Bad_\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "status.acceptedNames.shortNames[0]: Invalid value: \"A\": a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
   - "status.acceptedNames.listKind: Invalid value: \"Thing\": kind and listKind may not be the same"

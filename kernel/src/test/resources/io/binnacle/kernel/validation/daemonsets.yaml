@@ -12,78 +12,78 @@ base:
 create:
 - change: {}
 - change: {/spec/minReadySeconds: -1}
-  faults:
+  errors:
   - "spec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/selector: null}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
 - change: {/spec/selector: {}}
-  faults:
+  errors:
   - "spec.selector: Invalid value: {}: empty selector is invalid for daemonset"
 - change: {/spec/selector/matchLabels/a: z}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
 - change: {/spec/selector/matchExpressions: [{key: a, operator: In}]}
-  faults:
+  errors:
   - "spec.selector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'"
 - change: {/spec/selector: {matchLabels: {a b: c d}}}
-  faults:
+  errors:
   - "spec.selector.matchLabels: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
   - "spec.selector.matchLabels: Invalid value: \"c d\": a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"
 - change: {/spec/template: null}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`"
   - "spec.template.spec.containers: Required value"
 - change: {/spec: null}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`"
   - "spec.template.spec.containers: Required value"
 - change: {/spec/template/spec/restartPolicy: Never}
-  faults:
+  errors:
   - "spec.template.spec.restartPolicy: Unsupported value: \"Never\": supported values: \"Always\""
 - change: {/spec/template/spec/activeDeadlineSeconds: 5}
-  faults:
+  errors:
   - "spec.template.spec.activeDeadlineSeconds: Forbidden: activeDeadlineSeconds in DaemonSet is not Supported"
 - change: {/spec/template/spec/containers/0/name: X}
-  faults:
+  errors:
   - "spec.template.spec.containers[0].name: Invalid value: \"X\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/template/metadata/labels/a b: c}
-  faults:
+  errors:
   - "spec.template.labels: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 - change: {/spec/template/metadata/annotations: {a b: c}}
-  faults:
+  errors:
   - "spec.template.annotations: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 - change: {/spec/revisionHistoryLimit: -1}
-  faults:
+  errors:
   - "spec.revisionHistoryLimit: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/template/spec/ephemeralContainers: [{name: e, image: i}]}
-  faults:
+  errors:
   - "spec.template.spec.ephemeralContainers: Forbidden: ephemeral containers not allowed in pod template"
 - change: {/spec/updateStrategy: {type: x}}
-  faults:
+  errors:
   - "spec.updateStrategy: Unsupported value: {\"Type\":\"x\",\"RollingUpdate\":null}: supported values: \"RollingUpdate\", \"OnDelete\""
 - change: {/spec/updateStrategy: {type: OnDelete}}
 - change: {/spec/updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 150%}}}
-  faults:
+  errors:
   - "spec.updateStrategy.rollingUpdate.maxUnavailable: Invalid value: \"150%\": must not be greater than 100%"
 - change: {/spec/updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1, maxSurge: 1}}}
-  faults:
+  errors:
   - "spec.updateStrategy.rollingUpdate.maxSurge: Invalid value: 1: may not be set when maxUnavailable is non-zero"
 - change: {/spec/updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 0}}}
-  faults:
+  errors:
   - "spec.updateStrategy.rollingUpdate.maxUnavailable: Required value: cannot be 0 when maxSurge is 0"
 update:
 - change: {}
 - change: {/spec/selector/matchLabels: {z: z}}
-  faults:
+  errors:
   - "spec.selector: Invalid value: {\"matchLabels\":{\"z\":\"z\"}}: field is immutable"
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
 - change: {/spec/template/spec/containers/0/image: other}
 - change: {/spec/minReadySeconds: -3}
-  faults:
+  errors:
   - "spec.minReadySeconds: Invalid value: -3: must be greater than or equal to 0"
 status:
 - change: {/status: {currentNumberScheduled: -1, numberReady: -1}}
-  faults:
+  errors:
   - "status.currentNumberScheduled: Invalid value: -1: must be greater than or equal to 0"
   - "status.numberReady: Invalid value: -1: must be greater than or equal to 0"

@@ -12,104 +12,104 @@ base:
 create:
 - change: {}
 - change: {/spec/replicas: -1}
-  faults:
+  errors:
   - "spec.replicas: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/minReadySeconds: -1}
-  faults:
+  errors:
   - "spec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/selector: null}
-  faults:
+  errors:
   - "spec.selector: Required value"
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
 - change: {/spec/selector: {}}
-  faults:
+  errors:
   - "spec.selector: Invalid value: {}: empty selector is invalid for deployment"
 - change: {/spec/selector/matchLabels/a: z}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
 - change: {/spec/selector/matchExpressions: [{key: a, operator: In}]}
-  faults:
+  errors:
   - "spec.selector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'"
   - "spec.selector: Invalid value: {\"matchLabels\":{\"a\":\"b\"},\"matchExpressions\":[{\"key\":\"a\",\"operator\":\"In\"}]}: invalid label selector"
 - change: {/spec/selector: {matchLabels: {a b: c d}}}
-  faults:
+  errors:
   - "spec.selector.matchLabels: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
   - "spec.selector.matchLabels: Invalid value: \"c d\": a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"
   - "spec.selector: Invalid value: {\"matchLabels\":{\"a b\":\"c d\"}}: invalid label selector"
 - change: {/spec/template: null}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`"
   - "spec.template.spec.containers: Required value"
 - change: {/spec: null}
-  faults:
+  errors:
   - "spec.selector: Required value"
   - "spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`"
   - "spec.template.spec.containers: Required value"
 - change: {/spec/template/spec/restartPolicy: Never}
-  faults:
+  errors:
   - "spec.template.spec.restartPolicy: Unsupported value: \"Never\": supported values: \"Always\""
 - change: {/spec/template/spec/activeDeadlineSeconds: 5}
-  faults:
+  errors:
   - "spec.template.spec.activeDeadlineSeconds: Forbidden: activeDeadlineSeconds in ReplicaSet is not Supported"
 - change: {/spec/template/spec/containers/0/name: X}
-  faults:
+  errors:
   - "spec.template.spec.containers[0].name: Invalid value: \"X\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/template/metadata/labels/a b: c}
-  faults:
+  errors:
   - "spec.template.labels: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 - change: {/spec/template/metadata/annotations: {a b: c}}
-  faults:
+  errors:
   - "spec.template.annotations: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 - change: {/spec/revisionHistoryLimit: -1}
-  faults:
+  errors:
   - "spec.revisionHistoryLimit: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/template/spec/ephemeralContainers: [{name: e, image: i}]}
-  faults:
+  errors:
   - "spec.template.spec.ephemeralContainers: Forbidden: ephemeral containers not allowed in pod template"
 - change: {/spec/strategy: {type: Nope}}
-  faults:
+  errors:
   - "spec.strategy: Unsupported value: {\"Type\":\"Nope\",\"RollingUpdate\":null}: supported values: \"Recreate\", \"RollingUpdate\""
 - change: {/spec/strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}
-  faults:
+  errors:
   - "spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is 'Recreate'"
 - change: {/spec/strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 0}}}
-  faults:
+  errors:
   - "spec.strategy.rollingUpdate.maxUnavailable: Invalid value: 0: may not be 0 when `maxSurge` is 0"
 - change: {/spec/strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: x%}}}
-  faults:
+  errors:
   - "spec.strategy.rollingUpdate.maxSurge: Invalid value: \"x%\": a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')"
 - change: {/spec/strategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 101%}}}
-  faults:
+  errors:
   - "spec.strategy.rollingUpdate.maxUnavailable: Invalid value: \"101%\": must not be greater than 100%"
 - change: {/spec/strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: -1}}}
-  faults:
+  errors:
   - "spec.strategy.rollingUpdate.maxSurge: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 200%}}}
 - change: {/spec/progressDeadlineSeconds: 0}
-  faults:
+  errors:
   - "spec.progressDeadlineSeconds: Invalid value: 0: must be greater than minReadySeconds"
 - change: {/spec/progressDeadlineSeconds: 5, /spec/minReadySeconds: 5}
-  faults:
+  errors:
   - "spec.progressDeadlineSeconds: Invalid value: 5: must be greater than minReadySeconds"
 update:
 - change: {}
 - change: {/spec/selector/matchLabels: {z: z}}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
   - "spec.selector: Invalid value: {\"matchLabels\":{\"z\":\"z\"}}: field is immutable"
 - change: {/spec/template/spec/containers/0/image: other}
 - change: {/spec/minReadySeconds: -3}
-  faults:
+  errors:
   - "spec.minReadySeconds: Invalid value: -3: must be greater than or equal to 0"
 status:
 - change: {/status: {replicas: 1, readyReplicas: 2, availableReplicas: 3, updatedReplicas: 2}}
-  faults:
+  errors:
   - "status.updatedReplicas: Invalid value: 2: cannot be greater than status.replicas"
   - "status.readyReplicas: Invalid value: 2: cannot be greater than status.replicas"
   - "status.availableReplicas: Invalid value: 3: cannot be greater than status.replicas"
   - "status.availableReplicas: Invalid value: 3: cannot be greater than readyReplicas"
 - change: {/status: {replicas: -1, unavailableReplicas: -1}}
-  faults:
+  errors:
   - "status.replicas: Invalid value: -1: must be greater than or equal to 0"
   - "status.unavailableReplicas: Invalid value: -1: must be greater than or equal to 0"
   - "status.updatedReplicas: Invalid value: 0: cannot be greater than status.replicas"
@@ -117,5 +117,5 @@ status:
   - "status.availableReplicas: Invalid value: 0: cannot be greater than status.replicas"
 - from: {/status: {collisionCount: 2}}
   change: {/status/collisionCount: 1}
-  faults:
+  errors:
   - "status.collisionCount: Invalid value: 1: cannot be decremented"

@@ -8,27 +8,27 @@ base:
 create:
 - change: {}
 - change: {/spec/selectors: [{}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}], /spec/config: [{}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}]}
-  faults:
+  errors:
   - "spec.selectors: Too many: 33: must have at most 32 items"
   - "spec.config: Too many: 33: must have at most 32 items"
 - change: {/spec/selectors: [{}, {cel: {expression: 'true'}}], /spec/config: [{}, {opaque: {}}], /spec/extendedResourceName: a}
-  faults:
+  errors:
   - "spec.selectors[0].cel: Required value"
   - "spec.config[0].opaque: Required value"
   - "spec.config[1].opaque.driver: Required value"
   - "spec.config[1].opaque.parameters: Required value"
   - "spec.extendedResourceName: Invalid value: \"a\": must be a valid extended resource name"
 - change: {/spec/extendedResourceName: requests.a.b/c}
-  faults:
+  errors:
   - "spec.extendedResourceName: Invalid value: \"requests.a.b/c\": must be a valid extended resource name"
 - change: {/spec/extendedResourceName: a.b/c}
 - change: {/spec/extendedResourceName: kubernetes.io/c}
-  faults:
+  errors:
   - "spec.extendedResourceName: Invalid value: \"kubernetes.io/c\": must be a valid extended resource name"
 update:
 - change: {/spec/selectors: [{}]}
-  faults:
+  errors:
   - "spec.selectors[0].cel: Required value"
 - change: {/spec/config: [{}]}
-  faults:
+  errors:
   - "spec.config[0].opaque: Required value"

@@ -8,25 +8,25 @@ base:
   ports: [{port: 80}]
 create:
 - change: {/addressType: X}
-  faults: ["addressType: Unsupported value: \"X\": supported values: \"FQDN\", \"IPv4\", \"IPv6\""]
+  errors: ["addressType: Unsupported value: \"X\": supported values: \"FQDN\", \"IPv4\", \"IPv6\""]
 - change: {/ports/-: {port: 81}}
-  faults: ["ports[1].name: Duplicate value: \"\""]
+  errors: ["ports[1].name: Duplicate value: \"\""]
 - change: {/endpoints/0/addresses: []}
-  faults: ["endpoints[0].addresses: Required value: must contain at least 1 address"]
+  errors: ["endpoints[0].addresses: Required value: must contain at least 1 address"]
 - change: {/endpoints/0/addresses/0: "fd00::1"}
-  faults: ["endpoints[0].addresses: Invalid value: \"fd00::1\": must be an IPv4 address"]
+  errors: ["endpoints[0].addresses: Invalid value: \"fd00::1\": must be an IPv4 address"]
 - change: {/endpoints/0/addresses/0: 127.0.0.1}
-  faults: ["endpoints[0].addresses[0]: Invalid value: \"127.0.0.1\": may not be in the loopback range (127.0.0.0/8, ::1/128)"]
+  errors: ["endpoints[0].addresses[0]: Invalid value: \"127.0.0.1\": may not be in the loopback range (127.0.0.0/8, ::1/128)"]
 - change: {/addressType: IPv6, /endpoints/0/addresses/0: "fd00:0::1"}
-  faults: ["endpoints[0].addresses[0]: Invalid value: \"fd00:0::1\": must be in canonical form (\"fd00::1\")"]
+  errors: ["endpoints[0].addresses[0]: Invalid value: \"fd00:0::1\": must be in canonical form (\"fd00::1\")"]
 - change: {/addressType: IPv6}
-  faults: ["endpoints[0].addresses: Invalid value: \"10.0.0.1\": must be an IPv6 address"]
+  errors: ["endpoints[0].addresses: Invalid value: \"10.0.0.1\": must be an IPv6 address"]
 - change: {/addressType: FQDN, /endpoints/0/addresses/0: a}
-  faults: ["endpoints[0].addresses[0]: Invalid value: \"a\": should be a domain with at least two segments separated by dots"]
+  errors: ["endpoints[0].addresses[0]: Invalid value: \"a\": should be a domain with at least two segments separated by dots"]
 - change: {/endpoints/0/hostname: a.b}
-  faults: ["endpoints[0].hostname: Invalid value: \"a.b\": must not contain dots"]
+  errors: ["endpoints[0].hostname: Invalid value: \"a.b\": must not contain dots"]
 - change: {/endpoints/0/hints: {forZones: [{name: a}, {name: a}]}}
-  faults: ["endpoints[0].hints.forZones[1].name: Duplicate value: \"a\""]
+  errors: ["endpoints[0].hints.forZones[1].name: Duplicate value: \"a\""]
 update:
 - change: {/addressType: FQDN, /endpoints/0/addresses/0: a.b}
-  faults: ["addressType: Invalid value: \"FQDN\": field is immutable"]
+  errors: ["addressType: Invalid value: \"FQDN\": field is immutable"]

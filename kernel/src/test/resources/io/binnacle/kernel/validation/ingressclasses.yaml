@@ -6,17 +6,17 @@ base:
   spec: {controller: a.b/c}
 create:
 - change: {/spec/controller: x}
-  faults: ["spec.controller: Invalid value: \"x\": must be a domain-prefixed path (such as \"acme.io/foo\")"]
+  errors: ["spec.controller: Invalid value: \"x\": must be a domain-prefixed path (such as \"acme.io/foo\")"]
 - change: {/spec/controller: ""}
-  faults: ["spec.controller: Required value"]
+  errors: ["spec.controller: Required value"]
 - change: {/spec/parameters: {kind: "", name: a}}
-  faults: ["spec.parameters.kind: Required value"]
+  errors: ["spec.parameters.kind: Required value"]
 - change: {/spec/parameters: {kind: a, name: b, scope: X}}
-  faults: ["spec.parameters.scope: Unsupported value: \"X\": supported values: \"Cluster\", \"Namespace\""]
+  errors: ["spec.parameters.scope: Unsupported value: \"X\": supported values: \"Cluster\", \"Namespace\""]
 - change: {/spec/parameters: {kind: a, name: b, scope: Namespace}}
-  faults: ["spec.parameters.namespace: Required value: `parameters.scope` is set to 'Namespace'"]
+  errors: ["spec.parameters.namespace: Required value: `parameters.scope` is set to 'Namespace'"]
 - change: {/spec/parameters: {kind: a, name: b, scope: Cluster, namespace: other}}
-  faults: ["spec.parameters.namespace: Forbidden: `parameters.scope` is set to 'Cluster'"]
+  errors: ["spec.parameters.namespace: Forbidden: `parameters.scope` is set to 'Cluster'"]
 update:
 - change: {/spec/controller: a.b/d}
-  faults: ["spec.controller: Invalid value: \"a.b/d\": field is immutable"]
+  errors: ["spec.controller: Invalid value: \"a.b/d\": field is immutable"]

@@ -13,107 +13,107 @@ base:
 create:
 - change: {}
 - change: {/spec/parallelism: -1, /spec/completions: -1, /spec/backoffLimit: -1}
-  faults:
+  errors:
   - "spec.parallelism: Invalid value: -1: must be greater than or equal to 0"
   - "spec.completions: Invalid value: -1: must be greater than or equal to 0"
   - "spec.backoffLimit: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/activeDeadlineSeconds: -1, /spec/ttlSecondsAfterFinished: -1}
-  faults:
+  errors:
   - "spec.activeDeadlineSeconds: Invalid value: -1: must be greater than or equal to 0"
   - "spec.ttlSecondsAfterFinished: Invalid value: -1: must be greater than or equal to 0"
 - change: {/spec/completionMode: x}
-  faults:
+  errors:
   - "spec.completionMode: Unsupported value: \"x\": supported values: \"NonIndexed\", \"Indexed\""
 - change: {/spec/completionMode: Indexed, /spec/completions: null}
 - change: {/spec/completionMode: Indexed, /spec/completions: 3}
 - change: {/spec/completionMode: Indexed, /spec/completions: 3, /spec/parallelism: 100001}
-  faults:
+  errors:
   - "spec.parallelism: Invalid value: 100001: must be less than or equal to 100000 when completion mode is Indexed"
 - change: {/spec/backoffLimitPerIndex: 1}
-  faults:
+  errors:
   - "spec.backoffLimitPerIndex: Invalid value: 1: requires indexed completion mode"
 - change: {/spec/maxFailedIndexes: 1}
-  faults:
+  errors:
   - "spec.backoffLimitPerIndex: Required value: when maxFailedIndexes is specified"
   - "spec.maxFailedIndexes: Invalid value: 1: requires indexed completion mode"
 - change: {/spec/completionMode: Indexed, /spec/completions: 3, /spec/backoffLimitPerIndex: 1, /spec/maxFailedIndexes: 4}
-  faults:
+  errors:
   - "spec.maxFailedIndexes: Invalid value: 4: must be less than or equal to completions"
 - change: {/spec/completionMode: Indexed, /spec/completions: 100001, /spec/backoffLimitPerIndex: 1, /spec/parallelism: 10001}
-  faults:
+  errors:
   - "spec.maxFailedIndexes: Required value: must be specified when completions is above 100000"
   - "spec.parallelism: Invalid value: 10001: must be less than or equal to 10000 when completions are above 100000 and used with backoff limit per index"
 - change: {/spec/managedBy: x}
-  faults:
+  errors:
   - "spec.managedBy: Invalid value: \"x\": must be a domain-prefixed path (such as \"acme.io/foo\")"
 - change: {/spec/managedBy: ''}
-  faults:
+  errors:
   - "spec.managedBy: Required value"
 - change: {/spec/managedBy: A.b/c d}
-  faults:
+  errors:
   - "spec.managedBy: Invalid value: \"A.b\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
   - "spec.managedBy: Invalid value: \"c d\": Invalid path (regex used for validation is '[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')"
 - change: {/spec/template/spec/restartPolicy: Always}
-  faults:
+  errors:
   - "spec.template.spec.restartPolicy: Required value: valid values: \"OnFailure\", \"Never\""
 - change: {/spec/template/spec/restartPolicy: Perhaps}
-  faults:
+  errors:
   - "spec.template.spec.restartPolicy: Unsupported value: \"Perhaps\": supported values: \"Always\", \"OnFailure\", \"Never\""
   - "spec.template.spec.restartPolicy: Unsupported value: \"Perhaps\": supported values: \"OnFailure\", \"Never\""
 - change: {/spec/selector: null}
-  faults:
+  errors:
   - "spec.selector: Required value"
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
 - change: {/spec/selector/matchLabels/a: z}
-  faults:
+  errors:
   - "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template `labels`"
 - change: {/spec/manualSelector: null}
-  faults:
+  errors:
   - "spec.template.metadata.labels[controller-uid]: Required value: must be 'u'"
   - "spec.template.metadata.labels[job-name]: Required value: must be 'x'"
   - "spec.template.metadata.labels[batch.kubernetes.io/controller-uid]: Required value: must be 'u'"
   - "spec.template.metadata.labels[batch.kubernetes.io/job-name]: Required value: must be 'x'"
   - "spec.selector: Invalid value: {\"matchLabels\":{\"a\":\"b\"}}: `selector` not auto-generated"
 - change: {/spec/podReplacementPolicy: x}
-  faults:
+  errors:
   - "spec.podReplacementPolicy: Unsupported value: \"x\": supported values: \"Failed\", \"TerminatingOrFailed\""
 - change: {/spec/podFailurePolicy: {rules: [{action: x}]}}
-  faults:
+  errors:
   - "spec.podFailurePolicy.rules[0].action: Unsupported value: \"x\": supported values: \"Count\", \"FailIndex\", \"FailJob\", \"Ignore\""
   - "spec.podFailurePolicy.rules[0]: Invalid value: specifying one of OnExitCodes and OnPodConditions is required"
 - change: {/spec/podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: a b, status: Maybe}]}]}}
-  faults:
+  errors:
   - "spec.podFailurePolicy.rules[0].onPodConditions[0].type: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
   - "spec.podFailurePolicy.rules[0].onPodConditions[0].status: Unsupported value: \"Maybe\": supported values: \"False\", \"True\", \"Unknown\""
 - change: {/spec/podFailurePolicy: {rules: [{action: FailIndex, onExitCodes: {operator: In, values: [0, 3, 2, 2], containerName: q}}]}}
-  faults:
+  errors:
   - "spec.podFailurePolicy.rules[0].action: Invalid value: \"FailIndex\": requires the backoffLimitPerIndex to be set"
   - "spec.podFailurePolicy.rules[0].onExitCodes.containerName: Invalid value: \"q\": must be one of the container or initContainer names in the pod template"
   - "spec.podFailurePolicy.rules[0].onExitCodes.values[0]: Invalid value: 0: must not be 0 for the In operator"
   - "spec.podFailurePolicy.rules[0].onExitCodes.values[3]: Duplicate value: 2"
   - "spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: [0,3,2,2]: must be ordered"
 - change: {/spec/podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: Is, values: []}, onPodConditions: [{type: A, status: 'True'}]}]}}
-  faults:
+  errors:
   - "spec.podFailurePolicy.rules[0].onExitCodes.operator: Unsupported value: \"Is\": supported values: \"In\", \"NotIn\""
   - "spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: []: at least one value is required"
   - "spec.podFailurePolicy.rules[0]: Invalid value: specifying both OnExitCodes and OnPodConditions is not supported"
 - change: {/spec/podFailurePolicy: {rules: []}, /spec/template/spec/restartPolicy: OnFailure}
-  faults:
+  errors:
   - "spec.template.spec.restartPolicy: Invalid value: \"OnFailure\": only \"Never\" is supported when podFailurePolicy is specified"
 - change: {/spec/podFailurePolicy: {rules: []}, /spec/podReplacementPolicy: TerminatingOrFailed}
-  faults:
+  errors:
   - "spec.podReplacementPolicy: Unsupported value: \"TerminatingOrFailed\": supported values: \"Failed\""
 - change: {/spec/successPolicy: {rules: [{succeededCount: 1}]}}
-  faults:
+  errors:
   - "spec.successPolicy: Invalid value: {\"Rules\":[{\"SucceededIndexes\":null,\"SucceededCount\":1}]}: requires indexed completion mode"
 - change: {/spec/completionMode: Indexed, /spec/completions: 3, /spec/successPolicy: {rules: []}}
-  faults:
+  errors:
   - "spec.successPolicy.rules: Required value: at least one rules must be specified when the successPolicy is specified"
 - change: {/spec/completionMode: Indexed, /spec/completions: 3, /spec/successPolicy: {rules: [{}]}}
-  faults:
+  errors:
   - "spec.successPolicy.rules[0]: Required value: at least one of succeededCount or succeededIndexes must be specified"
 - change: {/spec/completionMode: Indexed, /spec/completions: 3, /spec/successPolicy: {rules: [{succeededIndexes: 0-3}, {succeededIndexes: '1,0'}, {succeededIndexes: a}, {succeededIndexes: 0-1-2}, {succeededIndexes: '0', succeededCount: 4}]}}
-  faults:
+  errors:
   - "spec.successPolicy.rules[0].succeededIndexes: Invalid value: \"0-3\": error parsing succeededIndexes: too large index: \"3\""
   - "spec.successPolicy.rules[1].succeededIndexes: Invalid value: \"1,0\": error parsing succeededIndexes: non-increasing order, previous: 1, current: 0"
   - "spec.successPolicy.rules[2].succeededIndexes: Invalid value: \"a\": error parsing succeededIndexes: cannot convert string to integer for index: \"a\""
@@ -121,67 +121,67 @@ create:
   - "spec.successPolicy.rules[4].succeededCount: Invalid value: 4: must be less than or equal to 3 (the number of specified completions)"
   - "spec.successPolicy.rules[4].succeededCount: Invalid value: 4: must be less than or equal to 1 (the number of indexes in the specified succeededIndexes field)"
 - change: {/metadata/name: a.b, /spec/completionMode: Indexed, /spec/completions: 3}
-  faults:
+  errors:
   - "metadata.name: Invalid value: \"a.b\": will not able to create pod with invalid DNS label: a.b-2"
 update:
 - change: {}
 - change: {/spec/parallelism: 3, /spec/suspend: true, /spec/ttlSecondsAfterFinished: 5}
-  faults:
+  errors:
   - "spec.completions: Invalid value: null: field is immutable"
 - change: {/spec/completions: 5}
-  faults:
+  errors:
   - "spec.completions: Invalid value: 5: field is immutable"
 - from: {/spec/completions: 2}
   change: {/spec/completionMode: Indexed}
-  faults:
+  errors:
   - "spec.completionMode: Invalid value: \"Indexed\": field is immutable"
 - from: {/spec/completionMode: Indexed, /spec/completions: 2}
   change: {/spec/completions: 5, /spec/parallelism: 5}
 - from: {/spec/completionMode: Indexed, /spec/completions: 2}
   change: {/spec/completions: 5}
-  faults:
+  errors:
   - "spec.completions: Invalid value: 5: can only be modified in tandem with spec.parallelism"
 - change: {/spec/managedBy: a.b/c}
-  faults:
+  errors:
   - "spec.managedBy: Invalid value: \"a.b/c\": field is immutable"
 - from: {/spec/suspend: true}
   change: {/spec/template/spec/nodeSelector: {a: b}}
 - from: {/spec/suspend: true}
   change: {/spec/template/spec/containers/0/resources: {requests: {cpu: '1'}}}
 - change: {/spec/podFailurePolicy: {rules: []}}
-  faults:
+  errors:
   - "spec.podFailurePolicy: Invalid value: {\"Rules\":[]}: field is immutable"
 status:
 - change: {/status: {active: -1, ready: 2}}
-  faults:
+  errors:
   - "status.active: Invalid value: -1: must be greater than or equal to 0"
   - "status.ready: Invalid value: 2: cannot set more ready pods than active"
 - from: {/status: {failed: 2, succeeded: 1}}
   change: {/status: {failed: 1}}
-  faults:
+  errors:
   - "status.failed: Invalid value: 1: cannot decrease the failed counter"
   - "status.succeeded: Invalid value: 0: cannot decrease the succeeded counter"
 - change: {/status: {conditions: [{type: Complete, status: 'True'}]}}
-  faults:
+  errors:
   - "status.completionTime: Required value: completionTime is required for Complete jobs"
   - "status.conditions: Invalid value: cannot set Complete=True condition without the SuccessCriteriaMet=true condition"
   - "status.startTime: Required value: startTime is required for finished job"
 - change: {/status: {conditions: [{type: Failed, status: 'True'}], startTime: '2024-01-01T00:00:00Z'}}
-  faults:
+  errors:
   - "status.conditions: Invalid value: cannot set Failed=True condition without the FailureTarget=true condition"
 - change: {/status: {completionTime: '2024-01-01T00:00:00Z'}}
-  faults:
+  errors:
   - "status.completionTime: Invalid value: \"2024-01-01T00:00:00Z\": cannot set completionTime when there is no Complete=True condition"
 - change: {/status: {completedIndexes: '0'}}
-  faults:
+  errors:
   - "status.completedIndexes: Invalid value: \"0\": cannot set non-empty completedIndexes when non-indexed completion mode"
 - change: {/status: {uncountedTerminatedPods: {succeeded: [a, ''], failed: [a]}}}
-  faults:
+  errors:
   - "status.uncountedTerminatedPods.succeeded[1]: Invalid value: \"\": must not be empty"
   - "status.uncountedTerminatedPods.failed[0]: Duplicate value: \"a\""
 - change: {/status: {active: -1}}
-  faults:
+  errors:
   - "status.active: Invalid value: -1: must be greater than or equal to 0"
 - change: {/status: {ready: 2, active: 1}}
-  faults:
+  errors:
   - "status.ready: Invalid value: 2: cannot set more ready pods than active"

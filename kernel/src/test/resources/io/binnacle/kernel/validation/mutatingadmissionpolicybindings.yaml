@@ -8,39 +8,39 @@ base:
 create:
 - change: {}
 - change: {/spec/policyName: ''}
-  faults:
+  errors:
   - "spec.policyName: Required value"
 - change: {/spec/policyName: A_}
-  faults:
+  errors:
   - "spec.policyName: Invalid value: \"A_\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
 - change: {/spec/paramRef: {}}
-  faults:
+  errors:
   - "spec.paramRef: Required value: one of name or selector must be specified"
   - "spec.paramRef.parameterNotFoundAction: Required value"
 - change: {/spec/paramRef: {name: a/b, selector: {}, parameterNotFoundAction: x}}
-  faults:
+  errors:
   - "spec.paramRef.name: Invalid value: \"a/b\": may not contain '/'"
   - "spec.paramRef.name: Forbidden: name and selector are mutually exclusive"
   - "spec.paramRef.selector: Forbidden: name and selector are mutually exclusive"
   - "spec.paramRef.parameterNotFoundAction: Unsupported value: \"x\": supported values: \"Deny\", \"Allow\""
 - change: {/spec/paramRef: {selector: {matchLabels: {a b: c}}, parameterNotFoundAction: Allow}}
-  faults:
+  errors:
   - "spec.paramRef.selector.matchLabels: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 - change: {/spec/matchResources: {matchPolicy: x}}
-  faults:
+  errors:
   - "spec.matchResources.matchPolicy: Unsupported value: \"x\": supported values: \"Equivalent\", \"Exact\""
 - change: {/spec/matchResources: {resourceRules: [{operations: [x]}]}}
-  faults:
+  errors:
   - "spec.matchResources.resourceRules[0].operations[0]: Unsupported value: \"x\": supported values: \"*\", \"CONNECT\", \"CREATE\", \"DELETE\", \"UPDATE\""
   - "spec.matchResources.resourceRules[0].apiGroups: Required value"
   - "spec.matchResources.resourceRules[0].apiVersions: Required value"
   - "spec.matchResources.resourceRules[0].resources: Required value"
   - "spec.matchResources.resourceRules.operations: Unsupported value: \"x\": supported values: \"*\", \"CONNECT\", \"CREATE\", \"UPDATE\""
 - change: {/spec/matchResources: {objectSelector: {matchExpressions: [{key: a, operator: In}]}}}
-  faults:
+  errors:
   - "spec.matchResources.objectSelector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'"
 update:
 - change: {/spec/policyName: ''}
-  faults:
+  errors:
   - "spec.policyName: Required value"
 - change: {/spec/policyName: q}

@@ -6,8 +6,8 @@ base:
 create:
 - change: {/spec/finalizers: [kubernetes, a.b/c]}
 - change: {/spec/finalizers: [a]}
-  faults: ["spec.finalizers: Invalid value: \"a\": name is neither a standard finalizer name nor is it fully qualified"]
+  errors: ["spec.finalizers: Invalid value: \"a\": name is neither a standard finalizer name nor is it fully qualified"]
 update:
 - change: {/spec/finalizers: [a]}
-  faults:
+  errors:
   - "spec.finalizers: Invalid value: \"a\": name is neither a standard finalizer name nor is it fully qualified"

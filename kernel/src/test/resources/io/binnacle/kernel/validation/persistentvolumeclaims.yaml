@@ -7,39 +7,39 @@ base:
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 create:
 - change: {/spec/accessModes: []}
-  faults: ["spec.accessModes: Required value: at least 1 access mode is required"]
+  errors: ["spec.accessModes: Required value: at least 1 access mode is required"]
 - change: {/spec/accessModes: [x, ReadWriteOncePod, ReadOnlyMany]}
-  faults:
+  errors:
   - "spec.accessModes: Unsupported value: \"x\": supported values: \"ReadOnlyMany\", \"ReadWriteMany\", \"ReadWriteOnce\", \"ReadWriteOncePod\""
   - "spec.accessModes: Forbidden: may not use ReadWriteOncePod with other access modes"
 - change: {/spec/accessModes: [ReadWriteOncePod, ReadWriteOncePod]}
 - change: {/spec/resources: {}}
-  faults: ["spec.resources[storage]: Required value"]
+  errors: ["spec.resources[storage]: Required value"]
 - change: {/spec/resources/requests/storage: "0"}
-  faults: ["spec.resources[storage]: Invalid value: \"0\": must be greater than zero"]
+  errors: ["spec.resources[storage]: Invalid value: \"0\": must be greater than zero"]
 - change: {/spec/resources/requests/storage: -1Gi}
-  faults: ["spec.resources[storage]: Invalid value: \"-1Gi\": must be greater than zero"]
+  errors: ["spec.resources[storage]: Invalid value: \"-1Gi\": must be greater than zero"]
 - change: {/spec/selector: {matchExpressions: [{key: a, operator: In}]}}
-  faults: ["spec.selector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'"]
+  errors: ["spec.selector.matchExpressions[0].values: Required value: must be specified when `operator` is 'In' or 'NotIn'"]
 - change: {/spec/selector: {matchExpressions: [{key: a, operator: Exists, values: [b]}]}}
-  faults: ["spec.selector.matchExpressions[0].values: Forbidden: may not be specified when `operator` is 'Exists' or 'DoesNotExist'"]
+  errors: ["spec.selector.matchExpressions[0].values: Forbidden: may not be specified when `operator` is 'Exists' or 'DoesNotExist'"]
 - change: {/spec/selector: {matchExpressions: [{key: a, operator: X}]}}
-  faults: ["spec.selector.matchExpressions[0].operator: Invalid value: \"X\": not a valid selector operator"]
+  errors: ["spec.selector.matchExpressions[0].operator: Invalid value: \"X\": not a valid selector operator"]
 - change: {/spec/storageClassName: ""}
 - change: {/spec/volumeMode: x}
-  faults: ["spec.volumeMode: Unsupported value: \"x\": supported values: \"Block\", \"Filesystem\""]
+  errors: ["spec.volumeMode: Unsupported value: \"x\": supported values: \"Block\", \"Filesystem\""]
 - change: {/spec/dataSource: {kind: PersistentVolumeClaim, name: ""}}
-  faults: ["spec.dataSource.name: Required value"]
+  errors: ["spec.dataSource.name: Required value"]
 - change: {/spec/dataSource: {kind: Pod, name: a}}
-  faults: ["spec.dataSource: Invalid value: \"Pod\": must be 'PersistentVolumeClaim' when referencing the default apiGroup"]
+  errors: ["spec.dataSource: Invalid value: \"Pod\": must be 'PersistentVolumeClaim' when referencing the default apiGroup"]
 - change: {/spec/dataSourceRef: {apiGroup: a.b, kind: "", name: a}}
-  faults: ["spec.dataSourceRef.kind: Required value"]
+  errors: ["spec.dataSourceRef.kind: Required value"]
 - change: {/spec/dataSourceRef: {apiGroup: a.b, kind: X, name: a, namespace: a.b}}
-  faults: ["spec.dataSourceRef.namespace: Invalid value: \"a.b\": must not contain dots"]
+  errors: ["spec.dataSourceRef.namespace: Invalid value: \"a.b\": must not contain dots"]
 - change: {/spec/dataSource: {apiGroup: a.b, kind: X, name: a}, /spec/dataSourceRef: {apiGroup: a.b, kind: X, name: b}}
-  faults: ["spec: Invalid value: {}: must match dataSourceRef"]
+  errors: ["spec: Invalid value: {}: must match dataSourceRef"]
 - change: {/spec/dataSource: {apiGroup: a.b, kind: X, name: a}, /spec/dataSourceRef: {apiGroup: a.b, kind: X, name: a, namespace: other}}
-  faults: ["spec: Invalid value: {}: may not be specified when dataSourceRef.namespace is specified"]
+  errors: ["spec: Invalid value: {}: may not be specified when dataSourceRef.namespace is specified"]
 update:
 - change: {/spec/volumeName: v}
 - change: {/spec/storageClassName: c}
@@ -49,24 +49,24 @@ update:
   change: {/spec/resources/requests/storage: 2Gi}
 - from: {/status: {phase: Bound, capacity: {storage: 1Gi}}}
   change: {/spec/resources/requests/storage: 500Mi}
-  faults: ["spec.resources.requests.storage: Forbidden: field can not be less than status.capacity"]
+  errors: ["spec.resources.requests.storage: Forbidden: field can not be less than status.capacity"]
 - change: {/spec/accessModes: [ReadWriteMany]}
-  faults: ["spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n@@ -1,6 +1,6 @@\n {\n  \"AccessModes\": [\n-  \"ReadWriteOnce\"\n+  \"ReadWriteMany\"\n  ],\n  \"Selector\": null,\n  \"Resources\": {\n"]
+  errors: ["spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n@@ -1,6 +1,6 @@\n {\n  \"AccessModes\": [\n-  \"ReadWriteOnce\"\n+  \"ReadWriteMany\"\n  ],\n  \"Selector\": null,\n  \"Resources\": {\n"]
 - change: {/spec/resources/requests/storage: 2Gi}
-  faults: ["spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n@@ -6,7 +6,7 @@\n  \"Resources\": {\n   \"Limits\": null,\n   \"Requests\": {\n-   \"storage\": \"1Gi\"\n+   \"storage\": \"2Gi\"\n   }\n  },\n  \"VolumeName\": \"\",\n"]
+  errors: ["spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n@@ -6,7 +6,7 @@\n  \"Resources\": {\n   \"Limits\": null,\n   \"Requests\": {\n-   \"storage\": \"1Gi\"\n+   \"storage\": \"2Gi\"\n   }\n  },\n  \"VolumeName\": \"\",\n"]
 - from: {/spec/volumeAttributesClassName: a, /status: {phase: Bound, currentVolumeAttributesClassName: a}}
   change: {/spec/volumeAttributesClassName: ""}
-  faults: ["spec.volumeAttributesClassName: Forbidden: update to empty string is forbidden when status.currentVolumeAttributesClassName is not nil"]
+  errors: ["spec.volumeAttributesClassName: Forbidden: update to empty string is forbidden when status.currentVolumeAttributesClassName is not nil"]
 - from: {/spec/volumeAttributesClassName: a, /status: {phase: Bound, currentVolumeAttributesClassName: a}}
   change: {/spec/volumeAttributesClassName: null}
-  faults: ["spec.volumeAttributesClassName: Forbidden: update to nil is forbidden when status.currentVolumeAttributesClassName is not nil"]
+  errors: ["spec.volumeAttributesClassName: Forbidden: update to nil is forbidden when status.currentVolumeAttributesClassName is not nil"]
 - from: {/metadata/annotations: {volume.beta.kubernetes.io/storage-class: a}}
   change: {/metadata/annotations: {volume.beta.kubernetes.io/storage-class: b}}
-  faults: ["metadata.annotations.volume.beta.kubernetes.io/storage-class: Invalid value: \"b\": field is immutable"]
+  errors: ["metadata.annotations.volume.beta.kubernetes.io/storage-class: Invalid value: \"b\": field is immutable"]
 status:
 - change: {/status/capacity: {storage: -1}}
-  faults: ["status.capacity[storage]: Invalid value: -1: must be a valid resource quantity"]
+  errors: ["status.capacity[storage]: Invalid value: -1: must be a valid resource quantity"]
 - change: {/status/allocatedResources: {cpu: 1}}
-  faults: ["status.allocatedResources: Unsupported value: \"cpu\": supported values: \"storage\""]
+  errors: ["status.allocatedResources: Unsupported value: \"cpu\": supported values: \"storage\""]
 - change: {/status/allocatedResourceStatuses: {storage: X}}
-  faults: ["status.allocatedResourceStatuses: Unsupported value: \"storage\": supported values: \"ControllerResizeInProgress\", \"ControllerResizeInfeasible\", \"NodeResizeInProgress\", \"NodeResizeInfeasible\", \"NodeResizePending\""]
+  errors: ["status.allocatedResourceStatuses: Unsupported value: \"storage\": supported values: \"ControllerResizeInProgress\", \"ControllerResizeInfeasible\", \"NodeResizeInProgress\", \"NodeResizeInfeasible\", \"NodeResizePending\""]

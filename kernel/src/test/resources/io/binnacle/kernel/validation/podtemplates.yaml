@@ -13,25 +13,25 @@ base:
 create:
 - change: {}
 - change: {/template/spec/containers/0/name: A}
-  faults:
+  errors:
   - "template.spec.containers[0].name: Invalid value: \"A\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 - change: {/template/spec/containers: []}
-  faults:
+  errors:
   - "template.spec.containers: Required value"
 - change: {/template/metadata/labels: {a b: c}, /template/metadata/annotations: {a b: c}}
-  faults:
+  errors:
   - "template.labels: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
   - "template.annotations: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 - change: {/template/spec/ephemeralContainers: [{name: e, image: i}]}
-  faults:
+  errors:
   - "template.spec.ephemeralContainers: Forbidden: ephemeral containers not allowed in pod template"
 - change: {/template/spec/restartPolicy: Never}
 - change: {/template/spec/restartPolicy: x}
-  faults:
+  errors:
   - "template.spec.restartPolicy: Unsupported value: \"x\": supported values: \"Always\", \"OnFailure\", \"Never\""
 update:
 - change: {/template/spec/containers/0/image: j}
 - change: {/template/spec/containers/0/image: ' '}
 - change: {/template/spec/containers/0/name: A}
-  faults:
+  errors:
   - "template.spec.containers[0].name: Invalid value: \"A\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"

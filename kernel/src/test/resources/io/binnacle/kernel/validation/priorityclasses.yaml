@@ -6,13 +6,13 @@ base:
   value: 10
 create:
 - change: {/value: 1000000001}
-  faults: ["value: Forbidden: maximum allowed value of a user defined priority is 1000000000"]
+  errors: ["value: Forbidden: maximum allowed value of a user defined priority is 1000000000"]
 - change: {/metadata/name: system-x}
-  faults: ["metadata.name: Forbidden: priority class names with 'system-' prefix are reserved for system use only. error: system-x is not a known system priority class"]
+  errors: ["metadata.name: Forbidden: priority class names with 'system-' prefix are reserved for system use only. error: system-x is not a known system priority class"]
 - change: {/metadata/name: system-node-critical}
-  faults: ["metadata.name: Forbidden: priority class names with 'system-' prefix are reserved for system use only. error: value of system-node-critical PriorityClass must be 2000001000"]
+  errors: ["metadata.name: Forbidden: priority class names with 'system-' prefix are reserved for system use only. error: value of system-node-critical PriorityClass must be 2000001000"]
 - change: {/preemptionPolicy: X}
-  faults: ["preemptionPolicy: Unsupported value: \"X\": supported values: \"PreemptLowerPriority\", \"Never\""]
+  errors: ["preemptionPolicy: Unsupported value: \"X\": supported values: \"PreemptLowerPriority\", \"Never\""]
 update:
 - change: {/value: 11, /preemptionPolicy: Never}
-  faults: ["value: Forbidden: may not be changed in an update.", "preemptionPolicy: Invalid value: \"Never\": field is immutable"]
+  errors: ["value: Forbidden: may not be changed in an update.", "preemptionPolicy: Invalid value: \"Never\": field is immutable"]

@@ -7,21 +7,21 @@ base:
   spec: {type: Limited, limited: {nominalConcurrencyShares: 1, limitResponse: {type: Reject}}}
 create:
 - change: {/spec/limited/lendablePercent: 101}
-  faults: ["spec.limited.lendablePercent: Invalid value: 101: must be between 0 and 100, inclusive"]
+  errors: ["spec.limited.lendablePercent: Invalid value: 101: must be between 0 and 100, inclusive"]
 - change: {/spec/limited/limitResponse: {type: Queue, queuing: {queues: 4, handSize: 5, queueLengthLimit: 1}}}
-  faults: ["spec.limited.limitResponse.queuing.handSize: Invalid value: 5: should not be greater than queues (4)"]
+  errors: ["spec.limited.limitResponse.queuing.handSize: Invalid value: 5: should not be greater than queues (4)"]
 - change: {/spec/type: Exempt}
-  faults: ["spec.type: Invalid value: \"Exempt\": must be 'Exempt' if and only if `name` is 'exempt'", "spec.limited: Forbidden: must be nil if the type is not Limited"]
+  errors: ["spec.type: Invalid value: \"Exempt\": must be 'Exempt' if and only if `name` is 'exempt'", "spec.limited: Forbidden: must be nil if the type is not Limited"]
 - change: {/metadata/name: catch-all}
-  faults:
+  errors:
   - "spec: Invalid value: {\"Type\":\"Limited\",\"Limited\":{\"NominalConcurrencyShares\":1,\"LimitResponse\":{\"Type\":\"Reject\",\"Queuing\":null},\"LendablePercent\":0,\"BorrowingLimitPercent\":null},\"Exempt\":null}: spec of 'catch-all' must equal the fixed value"
 - change: {/metadata/name: exempt, /spec: {type: Exempt, exempt: {nominalConcurrencyShares: 5, lendablePercent: 0}}}
 - change: {/metadata/name: exempt, /spec: {type: Limited, limited: {nominalConcurrencyShares: 5, limitResponse: {type: Queue, queuing: {queues: 64, handSize: 8, queueLengthLimit: 50}}, lendablePercent: 0}}}
-  faults:
+  errors:
   - "spec.type: Invalid value: \"Limited\": must be 'Exempt' if and only if `name` is 'exempt'"
   - "spec: Invalid value: {\"Type\":\"Limited\",\"Limited\":{\"NominalConcurrencyShares\":5,\"LimitResponse\":{\"Type\":\"Queue\",\"Queuing\":{\"Queues\":64,\"HandSize\":8,\"QueueLengthLimit\":50}},\"LendablePercent\":0,\"BorrowingLimitPercent\":null},\"Exempt\":null}: spec of 'exempt' except the 'spec.exempt' field must equal the fixed value"
 update:
 - from: {/metadata/name: catch-all, /spec: {type: Limited, limited: {nominalConcurrencyShares: 5, limitResponse: {type: Reject}, lendablePercent: 0}}}
   change: {/spec/limited/nominalConcurrencyShares: 6}
-  faults:
+  errors:
   - "spec: Invalid value: {\"Type\":\"Limited\",\"Limited\":{\"NominalConcurrencyShares\":6,\"LimitResponse\":{\"Type\":\"Reject\",\"Queuing\":null},\"LendablePercent\":0,\"BorrowingLimitPercent\":null},\"Exempt\":null}: spec of 'catch-all' must equal the fixed value"

@@ -12,22 +12,22 @@ base:
 create:
 - change: {}
 - change: {/spec/devices/requests/0/name: ''}
-  faults:
+  errors:
   - "spec.devices.requests[0].name: Invalid value: \"\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/devices/requests/0/name: A}
-  faults:
+  errors:
   - "spec.devices.requests[0].name: Invalid value: \"A\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
 - change: {/spec/devices/requests/0/exactly: null}
-  faults:
+  errors:
   - "spec.devices.requests[0]: Required value: exactly one of `exactly` or `firstAvailable` is required"
 - change: {/spec/devices/requests/0/firstAvailable: [{name: b, deviceClassName: c}]}
-  faults:
+  errors:
   - "spec.devices.requests[0]: Invalid value: null: exactly one of `exactly` or `firstAvailable` is required, but multiple fields are set"
 - change: {/spec/devices/requests/0: {name: a, firstAvailable: [{name: b, deviceClassName: c}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}]}}
-  faults:
+  errors:
   - "spec.devices.requests[0].firstAvailable: Too many: 9: must have at most 8 items"
 - change: {/spec/devices/requests/0: {name: a, firstAvailable: [{name: '', deviceClassName: '', allocationMode: x, selectors: [{}], tolerations: [{operator: x, effect: z, key: a b, value: a b}]}, {name: b, deviceClassName: c}, {name: b, deviceClassName: c}]}}
-  faults:
+  errors:
   - "spec.devices.requests[0].firstAvailable[0].name: Invalid value: \"\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
   - "spec.devices.requests[0].firstAvailable[0].deviceClassName: Required value"
   - "spec.devices.requests[0].firstAvailable[0].selectors[0].cel: Required value"
@@ -37,26 +37,26 @@ create:
   - "spec.devices.requests[0].firstAvailable[0].tolerations[0].effect: Unsupported value: \"z\": supported values: \"NoExecute\", \"NoSchedule\", \"None\""
   - "spec.devices.requests[0].firstAvailable[2]: Duplicate value: \"b\""
 - change: {/spec/devices/requests/0/exactly/deviceClassName: '', /spec/devices/requests/-: {name: a, exactly: {deviceClassName: A_, allocationMode: All, count: 3}}}
-  faults:
+  errors:
   - "spec.devices.requests[0].exactly.deviceClassName: Required value"
   - "spec.devices.requests[1].exactly.deviceClassName: Invalid value: \"A_\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
   - "spec.devices.requests[1].exactly.count: Invalid value: 3: must not be specified when allocationMode is 'All'"
   - "spec.devices.requests[1]: Duplicate value: \"a\""
 - change: {/spec/devices/requests/0/exactly/allocationMode: x}
-  faults:
+  errors:
   - "spec.devices.requests[0].exactly.allocationMode: Unsupported value: \"x\": supported values: \"All\", \"ExactCount\""
 - change: {/spec/devices/requests/0/exactly/count: -1}
-  faults:
+  errors:
   - "spec.devices.requests[0].exactly.count: Invalid value: -1: must be greater than zero"
 - change: {/spec/devices/requests/0/exactly/selectors: [{cel: {expression: 'true'}}, {}]}
-  faults:
+  errors:
   - "spec.devices.requests[0].exactly.selectors[1].cel: Required value"
 - change: {/spec/devices/requests/0/exactly/tolerations: [{operator: Exists, value: a, key: ''}, {operator: Equal, value: a b}, {operator: ''}]}
-  faults:
+  errors:
   - "spec.devices.requests[0].exactly.tolerations[0].value: Invalid value: \"a\": must be empty for operator `Exists`"
   - "spec.devices.requests[0].exactly.tolerations[1].value: Invalid value: \"a b\": a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"
 - change: {/spec/devices/constraints: [{requests: [a, a, b, a/b, a/b/c, A_], matchAttribute: x}, {requests: [a], distinctAttribute: a.b/c}, {matchAttribute: a.b/c}, {}, {matchAttribute: /x}, {distinctAttribute: A_/x-w}, {matchAttribute: a/}, {matchAttribute: a.b/ccccccccccccccccccccccccccccccccc}]}
-  faults:
+  errors:
   - "spec.devices.constraints[0].requests[2]: Invalid value: \"b\": must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
   - "spec.devices.constraints[0].requests[3]: Invalid value: \"a/b\": must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
   - "spec.devices.constraints[0].requests[4]: Invalid value: \"a/b/c\": must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
@@ -71,11 +71,11 @@ create:
   - "spec.devices.constraints[6].matchAttribute: Invalid value: \"\": the name must not be empty"
   - "spec.devices.constraints[7].matchAttribute: Too long: may not be more than 32 bytes"
 - change: {/spec/devices/constraints: [{requests: [a/b, a/z, b], matchAttribute: a.b/c}], /spec/devices/requests/0: {name: a, firstAvailable: [{name: b, deviceClassName: c}]}}
-  faults:
+  errors:
   - "spec.devices.constraints[0].requests[1]: Invalid value: \"a/z\": must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
   - "spec.devices.constraints[0].requests[2]: Invalid value: \"b\": must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
 - change: {/spec/devices/config: [{requests: [z], opaque: {driver: '', parameters: {a: 1}}}, {}, {opaque: {driver: A_, parameters: null}}, {opaque: {driver: d}}, {opaque: {driver: dddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddd}}]}
-  faults:
+  errors:
   - "spec.devices.config[0].requests[0]: Invalid value: \"z\": must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
   - "spec.devices.config[0].opaque.driver: Required value"
   - "spec.devices.config[1].opaque: Required value"
@@ -86,20 +86,20 @@ create:
   - "spec.devices.config[4].opaque.parameters: Required value"
 - change: {/spec/devices/requests: []}
 - change: {/spec/devices/requests: [{name: a0, exactly: {deviceClassName: c}}, {name: a1, exactly: {deviceClassName: c}}, {name: a2, exactly: {deviceClassName: c}}, {name: a3, exactly: {deviceClassName: c}}, {name: a4, exactly: {deviceClassName: c}}, {name: a5, exactly: {deviceClassName: c}}, {name: a6, exactly: {deviceClassName: c}}, {name: a7, exactly: {deviceClassName: c}}, {name: a8, exactly: {deviceClassName: c}}, {name: a9, exactly: {deviceClassName: c}}, {name: a10, exactly: {deviceClassName: c}}, {name: a11, exactly: {deviceClassName: c}}, {name: a12, exactly: {deviceClassName: c}}, {name: a13, exactly: {deviceClassName: c}}, {name: a14, exactly: {deviceClassName: c}}, {name: a15, exactly: {deviceClassName: c}}, {name: a16, exactly: {deviceClassName: c}}, {name: a17, exactly: {deviceClassName: c}}, {name: a18, exactly: {deviceClassName: c}}, {name: a19, exactly: {deviceClassName: c}}, {name: a20, exactly: {deviceClassName: c}}, {name: a21, exactly: {deviceClassName: c}}, {name: a22, exactly: {deviceClassName: c}}, {name: a23, exactly: {deviceClassName: c}}, {name: a24, exactly: {deviceClassName: c}}, {name: a25, exactly: {deviceClassName: c}}, {name: a26, exactly: {deviceClassName: c}}, {name: a27, exactly: {deviceClassName: c}}, {name: a28, exactly: {deviceClassName: c}}, {name: a29, exactly: {deviceClassName: c}}, {name: a30, exactly: {deviceClassName: c}}, {name: a31, exactly: {deviceClassName: c}}, {name: a32, exactly: {deviceClassName: c}}]}
-  faults:
+  errors:
   - "spec.devices.requests: Too many: 33: must have at most 32 items"
 update:
 - change: {/spec/devices/requests/0/name: b}
-  faults:
+  errors:
   - "spec: Invalid value: {\"Devices\":{\"Requests\":[{\"Name\":\"b\",\"Exactly\":{\"DeviceClassName\":\"c\",\"Selectors\":null,\"AllocationMode\":\"ExactCount\",\"Count\":1,\"AdminAccess\":null,\"Tolerations\":null,\"Capacity\":null},\"FirstAvailable\":null}],\"Constraints\":null,\"Config\":null}}: field is immutable"
 - change: {/metadata/labels: {a: b}}
 - change: {/spec/devices/config: [{opaque: {driver: d, parameters: {a: 1}}}], /spec/devices/constraints: [{matchAttribute: a.b/c}], /spec/devices/requests/0: {name: b, firstAvailable: [{name: c, deviceClassName: c, selectors: [{cel: {expression: 'true'}}], tolerations: [{operator: Exists}], capacity: {requests: {a: '1'}}}]}}
-  faults:
+  errors:
   - "spec: Invalid value: {\"Devices\":{\"Requests\":[{\"Name\":\"b\",\"Exactly\":null,\"FirstAvailable\":[{\"Name\":\"c\",\"DeviceClassName\":\"c\",\"Selectors\":[{\"CEL\":{\"Expression\":\"true\"}}],\"AllocationMode\":\"ExactCount\",\"Count\":1,\"Tolerations\":[{\"Key\":\"\",\"Operator\":\"Exists\",\"Value\":\"\",\"Effect\":\"\",\"TolerationSeconds\":null}],\"Capacity\":{\"Requests\":{\"a\":\"1\"}}}]}],\"Constraints\":[{\"Requests\":null,\"MatchAttribute\":\"a.b/c\",\"DistinctAttribute\":null}],\"Config\":[{\"Requests\":null,\"Opaque\":{\"Driver\":\"d\",\"Parameters\":{\"a\":1}}}]}}: field is immutable"
 status:
 - change: {/status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}}}
 - change: {/status: {allocation: {devices: {results: [{request: z, driver: '', pool: '', device: '', bindingConditions: [a b], shareID: x}], config: [{source: '', requests: [z]}, {source: x, opaque: {driver: d, parameters: {}}}]}, nodeSelector: {nodeSelectorTerms: []}}}}
-  faults:
+  errors:
   - "status.allocation.devices.results[0].request: Invalid value: \"z\": must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"
   - "status.allocation.devices.results[0].driver: Required value"
   - "status.allocation.devices.results[0].pool: Required value"
@@ -113,16 +113,16 @@ status:
   - "status.allocation.devices.config[1].source: Unsupported value: \"x\": supported values: \"FromClaim\", \"FromClass\""
   - "status.allocation.nodeSelector.nodeSelectorTerms: Required value: must have at least one node selector term"
 - change: {/status: {reservedFor: [{resource: '', name: '', uid: ''}, {resource: pods, name: a, uid: '1'}]}}
-  faults:
+  errors:
   - "status.reservedFor[0].resource: Required value"
   - "status.reservedFor[0].name: Required value"
   - "status.reservedFor[0].uid: Required value"
   - "status.reservedFor: Forbidden: may not be specified when `allocated` is not set"
 - change: {/status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}, reservedFor: [{resource: pods, name: a, uid: '1'}, {resource: pods, name: b, uid: '1'}]}}
-  faults:
+  errors:
   - "status.reservedFor[1]: Duplicate value: \"1\""
 - change: {/status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}, devices: [{driver: d, pool: p, device: v, conditions: [{type: a b, status: x}, {type: a, status: 'True', reason: '-', lastTransitionTime: '2024-01-01T00:00:00Z', observedGeneration: -1}, {type: a, status: 'True', reason: A, lastTransitionTime: '2024-01-01T00:00:00Z'}], networkData: {ips: [1.2.3.4, 1.2.3.4/24, 1.2.3.4/24, '::0/64'], interfaceName: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, hardwareAddress: bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb}}, {driver: '', pool: '', device: '', shareID: x}, {driver: d, pool: p, device: v}]}}
-  faults:
+  errors:
   - "status.devices[0].conditions[0].type: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
   - "status.devices[0].conditions[0].status: Unsupported value: \"x\": supported values: \"False\", \"True\", \"Unknown\""
   - "status.devices[0].conditions[0].lastTransitionTime: Required value"
@@ -142,23 +142,23 @@ status:
   - "status.devices[1]: Invalid value: {\"Driver\":\"\",\"Pool\":\"\",\"Device\":\"\",\"ShareID\":\"x\"}: must be an allocated device in the claim"
   - "status.devices[2]: Duplicate value: {\"Driver\":\"d\",\"Pool\":\"p\",\"Device\":\"v\",\"ShareID\":\"\"}"
 - change: {/status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v, shareID: ABCDEFAB-0000-0000-0000-000000000000}, {request: a, driver: d, pool: p, device: v, shareID: '{BCDEFAB-0000-0000-0000-000000000000}a'}, {request: a, driver: d, pool: p, device: v, shareID: zbcdefab-0000-0000-0000-000000000000}]}}}}
-  faults:
+  errors:
   - "status.allocation.devices.results[0].shareID: Invalid value: \"ABCDEFAB-0000-0000-0000-000000000000\": uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters"
   - "status.allocation.devices.results[1].shareID: Invalid value: \"{BCDEFAB-0000-0000-0000-000000000000}a\": error validating uid: invalid bracketed UUID format"
   - "status.allocation.devices.results[2].shareID: Invalid value: \"zbcdefab-0000-0000-0000-000000000000\": error validating uid: invalid UUID format"
 - from: {/status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}}}
   change: {/status/allocation/devices/results/0/pool: q}
-  faults:
+  errors:
   - "status.allocation: Invalid value: {\"Devices\":{\"Results\":[{\"Request\":\"a\",\"Driver\":\"d\",\"Pool\":\"q\",\"Device\":\"v\",\"AdminAccess\":null,\"Tolerations\":null,\"BindingConditions\":null,\"BindingFailureConditions\":null,\"ShareID\":null,\"ConsumedCapacity\":null}],\"Config\":null},\"NodeSelector\":null,\"AllocationTimestamp\":null}: field is immutable"
 - from: {/status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}}}
   change: {/status/allocation: null}
 - from: {/status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}}}
   change: {/status/allocation/nodeSelector: {nodeSelectorTerms: [{matchExpressions: [{key: a, operator: Exists}]}]}}
-  faults:
+  errors:
   - "status.allocation: Invalid value: {\"Devices\":{\"Results\":[{\"Request\":\"a\",\"Driver\":\"d\",\"Pool\":\"p\",\"Device\":\"v\",\"AdminAccess\":null,\"Tolerations\":null,\"BindingConditions\":null,\"BindingFailureConditions\":null,\"ShareID\":null,\"ConsumedCapacity\":null}],\"Config\":null},\"NodeSelector\":{\"NodeSelectorTerms\":[{\"MatchExpressions\":[{\"Key\":\"a\",\"Operator\":\"Exists\",\"Values\":null}],\"MatchFields\":null}]},\"AllocationTimestamp\":null}: field is immutable"
 - from: {/metadata/deletionTimestamp: '2024-01-01T00:00:00Z', /status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}, reservedFor: [{resource: pods, name: a, uid: '1'}]}}
   change: {/status/reservedFor/-: {resource: pods, name: b, uid: '2'}}
-  faults:
+  errors:
   - "status.reservedFor: Forbidden: new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set"
 - from: {/metadata/deletionTimestamp: '2024-01-01T00:00:00Z', /status: {allocation: {devices: {results: [{request: a, driver: d, pool: p, device: v}]}}, reservedFor: [{resource: pods, name: a, uid: '1'}]}}
   change: {/status/reservedFor: []}

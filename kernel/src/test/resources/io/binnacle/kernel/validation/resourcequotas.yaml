@@ -7,34 +7,34 @@ base:
   spec: {hard: {pods: "1"}}
 create:
 - change: {/spec/hard/pods: "-1"}
-  faults: ["spec.hard[pods]: Invalid value: \"-1\": must be greater than or equal to 0"]
+  errors: ["spec.hard[pods]: Invalid value: \"-1\": must be greater than or equal to 0"]
 - change: {/spec/hard/pods: 500m}
-  faults: ["spec.hard[pods]: Invalid value: \"500m\": must be an integer"]
+  errors: ["spec.hard[pods]: Invalid value: \"500m\": must be an integer"]
 - change: {/spec/hard/cpu: 500m, /spec/hard/requests.storage: 1Gi, /spec/hard/count~1a.b: 1}
 - change: {/spec/hard/storage: 1}
-  faults: ["spec.hard[storage]: Invalid value: \"storage\": must be a standard resource for quota"]
+  errors: ["spec.hard[storage]: Invalid value: \"storage\": must be a standard resource for quota"]
 - change: {/spec/scopes: [X]}
-  faults: ["spec.scopes: Invalid value: [\"X\"]: unsupported scope"]
+  errors: ["spec.scopes: Invalid value: [\"X\"]: unsupported scope"]
 - change: {/spec/scopes: [BestEffort, NotBestEffort]}
-  faults: ["spec.scopes: Invalid value: [\"BestEffort\",\"NotBestEffort\"]: conflicting scopes"]
+  errors: ["spec.scopes: Invalid value: [\"BestEffort\",\"NotBestEffort\"]: conflicting scopes"]
 - change: {/spec/scopes: [BestEffort], /spec/hard: {cpu: "1"}}
-  faults: ["spec.scopes: Invalid value: [\"BestEffort\"]: unsupported scope applied to resource"]
+  errors: ["spec.scopes: Invalid value: [\"BestEffort\"]: unsupported scope applied to resource"]
 - change: {/spec/scopes: [VolumeAttributesClass]}
-  faults: ["spec.scopes: Invalid value: [\"VolumeAttributesClass\"]: unsupported scope applied to resource"]
+  errors: ["spec.scopes: Invalid value: [\"VolumeAttributesClass\"]: unsupported scope applied to resource"]
 - change: {/spec/scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In}]}}
-  faults: ["spec.scopeSelector.matchExpressions.values: Required value: must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"]
+  errors: ["spec.scopeSelector.matchExpressions.values: Required value: must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"]
 - change: {/spec/scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: Exists, values: [a]}]}}
-  faults: ["spec.scopeSelector.matchExpressions.values: Invalid value: [\"a\"]: must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"]
+  errors: ["spec.scopeSelector.matchExpressions.values: Invalid value: [\"a\"]: must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"]
 - change: {/spec/scopeSelector: {matchExpressions: [{scopeName: X, operator: Z}]}}
-  faults:
+  errors:
   - "spec.scopeSelector.matchExpressions.scopeName: Invalid value: \"X\": unsupported scope"
   - "spec.scopeSelector.matchExpressions.operator: Invalid value: \"Z\": not a valid selector operator"
 - change: {/spec/scopeSelector: {matchExpressions: [{scopeName: BestEffort, operator: DoesNotExist}]}}
-  faults: ["spec.scopeSelector.matchExpressions.operator: Invalid value: \"DoesNotExist\": must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity"]
+  errors: ["spec.scopeSelector.matchExpressions.operator: Invalid value: \"DoesNotExist\": must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity"]
 update:
 - change: {/spec/hard/pods: "2"}
 - change: {/spec/scopes: [BestEffort]}
-  faults: ["spec.scopes: Invalid value: [\"BestEffort\"]: field is immutable"]
+  errors: ["spec.scopes: Invalid value: [\"BestEffort\"]: field is immutable"]
 status:
 - change: {/status/used: {pods: "-1"}}
-  faults: ["status.used[pods]: Invalid value: \"-1\": must be greater than or equal to 0"]
+  errors: ["status.used[pods]: Invalid value: \"-1\": must be greater than or equal to 0"]

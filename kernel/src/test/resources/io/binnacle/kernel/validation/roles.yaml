@@ -6,4 +6,4 @@ base:
   rules: [{verbs: [get], apiGroups: [""], resources: [pods]}]
 create:
 - change: {/rules/0: {verbs: [get], nonResourceURLs: [/x]}}
-  faults: ["rules[0].nonResourceURLs: Invalid value: [\"/x\"]: namespaced rules cannot apply to non-resource URLs"]
+  errors: ["rules[0].nonResourceURLs: Invalid value: [\"/x\"]: namespaced rules cannot apply to non-resource URLs"]

@@ -6,21 +6,21 @@ base:
   handler: a
 create:
 - change: {/handler: ""}
-  faults: ["handler: Required value"]
+  errors: ["handler: Required value"]
 - change: {/overhead: {podFixed: {cpu: "-1"}}}
-  faults: ["overhead.limits[cpu]: Invalid value: \"-1\": must be greater than or equal to 0"]
+  errors: ["overhead.limits[cpu]: Invalid value: \"-1\": must be greater than or equal to 0"]
 - change: {/scheduling: {tolerations: [{key: a, operator: Exists, value: b}]}}
-  faults: ["scheduling.tolerations[0].operator: Invalid value: \"b\": value must be empty when `operator` is 'Exists'"]
+  errors: ["scheduling.tolerations[0].operator: Invalid value: \"b\": value must be empty when `operator` is 'Exists'"]
 - change: {/scheduling: {tolerations: [{operator: Exists}, {operator: Exists}]}}
-  faults: ["scheduling.tolerations[1]: Duplicate value: {\"Key\":\"\",\"Operator\":\"Exists\",\"Value\":\"\",\"Effect\":\"\",\"TolerationSeconds\":null}"]
+  errors: ["scheduling.tolerations[1]: Duplicate value: {\"Key\":\"\",\"Operator\":\"Exists\",\"Value\":\"\",\"Effect\":\"\",\"TolerationSeconds\":null}"]
 update:
 - change: {/handler: b}
-  faults: ["handler: Invalid value: \"b\": field is immutable"]
+  errors: ["handler: Invalid value: \"b\": field is immutable"]
 - change: {/handler: ''}
-  faults:
+  errors:
   - "handler: Required value"
   - "handler: Invalid value: \"\": field is immutable"
 - change: {/handler: B_}
-  faults:
+  errors:
   - "handler: Invalid value: \"B_\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
   - "handler: Invalid value: \"B_\": field is immutable"

@@ -8,31 +8,31 @@ base:
 create:
 - change: {}
 - change: {/data/..: AA==}
-  faults: ["data[..]: Invalid value: \"..\": must not be '..'"]
+  errors: ["data[..]: Invalid value: \"..\": must not be '..'"]
 - change: {/type: kubernetes.io/tls}
-  faults: ["data[tls.crt]: Required value", "data[tls.key]: Required value"]
+  errors: ["data[tls.crt]: Required value", "data[tls.key]: Required value"]
 - change: {/type: kubernetes.io/tls, /data: {tls.crt: AA==, tls.key: AA==}}
 - change: {/type: kubernetes.io/basic-auth}
-  faults: ["data[username]: Required value", "data[password]: Required value"]
+  errors: ["data[username]: Required value", "data[password]: Required value"]
 - change: {/type: kubernetes.io/basic-auth, /data/password: AA==}
 - change: {/type: kubernetes.io/ssh-auth}
-  faults: ["data[ssh-privatekey]: Required value"]
+  errors: ["data[ssh-privatekey]: Required value"]
 - change: {/type: kubernetes.io/dockercfg}
-  faults: ["data[.dockercfg]: Required value"]
+  errors: ["data[.dockercfg]: Required value"]
 - change: {/type: kubernetes.io/dockerconfigjson}
-  faults: ["data[.dockerconfigjson]: Required value"]
+  errors: ["data[.dockerconfigjson]: Required value"]
 - change: {/type: kubernetes.io/dockerconfigjson, /data: {.dockerconfigjson: eA==}}
-  faults: ["data[.dockerconfigjson]: Invalid value: \"<secret contents redacted>\": invalid character 'x' looking for beginning of value"]
+  errors: ["data[.dockerconfigjson]: Invalid value: \"<secret contents redacted>\": invalid character 'x' looking for beginning of value"]
 - change: {/type: kubernetes.io/dockerconfigjson, /data: {.dockerconfigjson: e30=}}
 - change: {/type: kubernetes.io/service-account-token}
-  faults: ["metadata.annotations[kubernetes.io/service-account.name]: Required value"]
+  errors: ["metadata.annotations[kubernetes.io/service-account.name]: Required value"]
 - change: {/type: own/type}
 update:
 - change: {/type: other}
-  faults: ["type: Invalid value: \"other\": field is immutable"]
+  errors: ["type: Invalid value: \"other\": field is immutable"]
 - from: {/immutable: true}
   change: {/data/a: AQ==}
-  faults: ["data: Forbidden: field is immutable when `immutable` is set"]
+  errors: ["data: Forbidden: field is immutable when `immutable` is set"]
 - from: {/immutable: true}
   change: {/immutable: null}
-  faults: ["immutable: Forbidden: field is immutable when `immutable` is set"]
+  errors: ["immutable: Forbidden: field is immutable when `immutable` is set"]

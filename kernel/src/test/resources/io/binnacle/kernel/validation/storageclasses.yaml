@@ -6,27 +6,27 @@ base:
   provisioner: a.b/c
 create:
 - change: {/provisioner: ""}
-  faults: ["provisioner: Required value"]
+  errors: ["provisioner: Required value"]
 - change: {/parameters: {"": a}}
-  faults: ["parameters: Invalid value: \"\": field can not be empty."]
+  errors: ["parameters: Invalid value: \"\": field can not be empty."]
 - change: {/reclaimPolicy: Recycle}
-  faults: ["reclaimPolicy: Unsupported value: \"Recycle\": supported values: \"Delete\", \"Retain\""]
+  errors: ["reclaimPolicy: Unsupported value: \"Recycle\": supported values: \"Delete\", \"Retain\""]
 - change: {/volumeBindingMode: X}
-  faults: ["volumeBindingMode: Unsupported value: \"X\": supported values: \"Immediate\", \"WaitForFirstConsumer\""]
+  errors: ["volumeBindingMode: Unsupported value: \"X\": supported values: \"Immediate\", \"WaitForFirstConsumer\""]
 - change: {/allowedTopologies: [{matchLabelExpressions: [{key: a, values: [b, b]}]}]}
-  faults: ["allowedTopologies[0].matchLabelExpressions[0].values[1]: Duplicate value: \"b\""]
+  errors: ["allowedTopologies[0].matchLabelExpressions[0].values[1]: Duplicate value: \"b\""]
 - change: {/allowedTopologies: [{}]}
-  faults:
+  errors:
   - "allowedTopologies[0].matchLabelExpressions: Duplicate value: \"\""
 update:
 - change: {/provisioner: d, /reclaimPolicy: Retain}
-  faults: ["provisioner: Invalid value: \"d\": field is immutable", "reclaimPolicy: Invalid value: \"Retain\": field is immutable"]
+  errors: ["provisioner: Invalid value: \"d\": field is immutable", "reclaimPolicy: Invalid value: \"Retain\": field is immutable"]
 - change: {/provisioner: ''}
-  faults:
+  errors:
   - "provisioner: Required value"
   - "provisioner: Invalid value: \"\": field is immutable"
 - change: {/reclaimPolicy: x, /volumeBindingMode: x}
-  faults:
+  errors:
   - "reclaimPolicy: Unsupported value: \"x\": supported values: \"Delete\", \"Retain\""
   - "volumeBindingMode: Unsupported value: \"x\": supported values: \"Immediate\", \"WaitForFirstConsumer\""
   - "reclaimPolicy: Invalid value: \"x\": field is immutable"

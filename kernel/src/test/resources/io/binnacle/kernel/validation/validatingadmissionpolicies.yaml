@@ -9,17 +9,17 @@ base:
     validations: [{expression: "true"}]
 create:
 - change: {/spec/validations/0/expression: " "}
-  faults: ["spec.validations[0].expression: Required value: expression is not specified"]
+  errors: ["spec.validations[0].expression: Required value: expression is not specified"]
 - change: {/spec/validations: []}
-  faults: ["spec.validations: Required value: validations or auditAnnotations must contain at least one item", "spec.auditAnnotations: Required value: validations or auditAnnotations must contain at least one item"]
+  errors: ["spec.validations: Required value: validations or auditAnnotations must contain at least one item", "spec.auditAnnotations: Required value: validations or auditAnnotations must contain at least one item"]
 - change: {/spec/variables: [{name: for, expression: "1"}]}
-  faults: ["spec.variables[0].name: Invalid value: \"for\": must be a valid CEL identifier"]
+  errors: ["spec.variables[0].name: Invalid value: \"for\": must be a valid CEL identifier"]
 - change: {/spec/paramKind: {apiVersion: a/b/c, kind: X}}
-  faults: ["spec.paramKind.apiVersion: Invalid value: \"a/b/c\": unexpected GroupVersion string: a/b/c"]
+  errors: ["spec.paramKind.apiVersion: Invalid value: \"a/b/c\": unexpected GroupVersion string: a/b/c"]
 status:
 - change: {/status/conditions: [{type: A, status: "False", reason: S, message: ""}]}
-  faults: ["status.conditions[0].lastTransitionTime: Required value"]
+  errors: ["status.conditions[0].lastTransitionTime: Required value"]
 - change: {/status/typeChecking: {expressionWarnings: [{fieldRef: "", warning: ""}]}}
-  faults:
+  errors:
   - "status.typeChecking.expressionWarnings[0].warning: Required value"
   - "status.typeChecking.expressionWarnings[0].fieldRef: Required value"

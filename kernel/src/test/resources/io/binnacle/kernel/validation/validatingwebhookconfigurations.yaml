@@ -12,21 +12,21 @@ base:
     rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
 create:
 - change: {/webhooks/0/name: a.b}
-  faults: ["webhooks[0].name: Invalid value: \"a.b\": should be a domain with at least three segments separated by dots"]
+  errors: ["webhooks[0].name: Invalid value: \"a.b\": should be a domain with at least three segments separated by dots"]
 - change: {/webhooks/0/sideEffects: Some}
-  faults: ["webhooks[0].sideEffects: Unsupported value: \"Some\": supported values: \"None\", \"NoneOnDryRun\""]
+  errors: ["webhooks[0].sideEffects: Unsupported value: \"Some\": supported values: \"None\", \"NoneOnDryRun\""]
 - change: {/webhooks/0/admissionReviewVersions: [v9]}
-  faults: ["webhooks[0].admissionReviewVersions: Invalid value: [\"v9\"]: must include at least one of v1, v1beta1"]
+  errors: ["webhooks[0].admissionReviewVersions: Invalid value: [\"v9\"]: must include at least one of v1, v1beta1"]
 - change: {/webhooks/0/clientConfig/url: "http://a"}
-  faults: ["webhooks[0].clientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format: https://host[/path]"]
+  errors: ["webhooks[0].clientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format: https://host[/path]"]
 - change: {/webhooks/0/clientConfig/url: "https://a/b?c"}
-  faults: ["webhooks[0].clientConfig.url: Invalid value: \"c\": query parameters are not permitted in the URL"]
+  errors: ["webhooks[0].clientConfig.url: Invalid value: \"c\": query parameters are not permitted in the URL"]
 - change: {/webhooks/0/rules/0/operations: ["*", X]}
-  faults: ["webhooks[0].rules[0].operations: Invalid value: [\"*\",\"X\"]: if '*' is present, must not specify other operations", "webhooks[0].rules[0].operations[1]: Unsupported value: \"X\": supported values: \"*\", \"CONNECT\", \"CREATE\", \"DELETE\", \"UPDATE\""]
+  errors: ["webhooks[0].rules[0].operations: Invalid value: [\"*\",\"X\"]: if '*' is present, must not specify other operations", "webhooks[0].rules[0].operations[1]: Unsupported value: \"X\": supported values: \"*\", \"CONNECT\", \"CREATE\", \"DELETE\", \"UPDATE\""]
 - change: {/webhooks/0/rules/0/resources: ["*/*", pods]}
-  faults: ["webhooks[0].rules[0].resources: Invalid value: [\"*/*\",\"pods\"]: if '*/*' is present, must not specify other resources"]
+  errors: ["webhooks[0].rules[0].resources: Invalid value: [\"*/*\",\"pods\"]: if '*/*' is present, must not specify other resources"]
 - change: {/webhooks/0/timeoutSeconds: 0}
-  faults: ["webhooks[0].timeoutSeconds: Invalid value: 0: the timeout value must be between 1 and 30 seconds"]
+  errors: ["webhooks[0].timeoutSeconds: Invalid value: 0: the timeout value must be between 1 and 30 seconds"]
 update:
 - from: {/webhooks/0/sideEffects: Some}
   change: {/webhooks/0/sideEffects: Unknown}

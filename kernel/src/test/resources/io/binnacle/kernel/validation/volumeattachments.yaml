@@ -6,14 +6,14 @@ base:
   spec: {attacher: a, nodeName: b, source: {persistentVolumeName: c}}
 create:
 - change: {/spec/attacher: ""}
-  faults: ["spec.attacher: Required value"]
+  errors: ["spec.attacher: Required value"]
 - change: {/spec/source: {}}
-  faults: ["spec.source: Required value: must specify exactly one of inlineVolumeSpec and persistentVolumeName"]
+  errors: ["spec.source: Required value: must specify exactly one of inlineVolumeSpec and persistentVolumeName"]
 update:
 - change: {/spec/nodeName: B_}
-  faults:
+  errors:
   - "spec.nodeName: Invalid value: \"B_\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
   - "spec: Invalid value: {\"Attacher\":\"a\",\"Source\":{\"PersistentVolumeName\":\"c\",\"InlineVolumeSpec\":null},\"NodeName\":\"B_\"}: field is immutable"
 - change: {/spec/source/persistentVolumeName: other}
-  faults:
+  errors:
   - "spec: Invalid value: {\"Attacher\":\"a\",\"Source\":{\"PersistentVolumeName\":\"other\",\"InlineVolumeSpec\":null},\"NodeName\":\"b\"}: field is immutable"

@@ -8,7 +8,7 @@ base:
   parameters: {a: b}
 create:
 - change: {/parameters: {}}
-  faults: ["parameters: Required value: must contain at least one key/value pair"]
+  errors: ["parameters: Required value: must contain at least one key/value pair"]
 update:
 - change: {/driverName: b, /parameters/a: c}
-  faults: ["driverName: Forbidden: updates to driverName are forbidden.", "parameters: Forbidden: updates to parameters are forbidden."]
+  errors: ["driverName: Forbidden: updates to driverName are forbidden.", "parameters: Forbidden: updates to parameters are forbidden."]

@@ -155,7 +155,7 @@ abstract class ContractGroup {
 
   /// Returns the options of a list of all entries, with their values, in one page.
   static ListOptions unlimited(ReadOptions read) {
-    return new ListOptions(read, 0, false);
+    return new ListOptions(read, 0, /* keysOnly= */ false);
   }
 
   static List<String> keys(Page page) {
@@ -183,6 +183,6 @@ abstract class ContractGroup {
   }
 
   static WatchOptions withBuffer(int batches) {
-    return new WatchOptions(true, Duration.ofSeconds(5), batches);
+    return new WatchOptions(/* previous= */ true, Duration.ofSeconds(5), batches);
   }
 }

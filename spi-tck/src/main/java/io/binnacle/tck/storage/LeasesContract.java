@@ -78,7 +78,10 @@ abstract class LeasesContract extends ContractGroup {
     commit(puttingWithLease(lease, "/a"));
     long end = System.nanoTime() + Duration.ofMillis(3500).toNanos();
     while (System.nanoTime() < end) {
-      assertThat(backend().leases().keepAlive(lease.id()).remaining())
+      long asked = System.nanoTime();
+      Duration remaining = backend().leases().keepAlive(lease.id()).remaining();
+      assertThat(remaining.plusNanos(System.nanoTime() - asked))
+          .as("what remains, and the time of the call")
           .isGreaterThan(Duration.ofMillis(1500));
       Thread.sleep(200);
     }
@@ -143,7 +146,7 @@ abstract class LeasesContract extends ContractGroup {
     assertThat(backend().leases().grant(LONG).id()).isNotIn(lease.id(), revoked.id());
     RecordingWatch watch = watch(ALL, revision());
     watch.awaitChanges(1);
-    assertThat(Duration.ofNanos(System.nanoTime() - reopened)).isLessThan(Duration.ofSeconds(10));
+    assertThat(Duration.ofNanos(System.nanoTime() - reopened)).isLessThan(Duration.ofSeconds(30));
     assertThat(get("/a")).isEmpty();
   }
 

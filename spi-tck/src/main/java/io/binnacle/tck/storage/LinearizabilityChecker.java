@@ -35,11 +35,11 @@ final class LinearizabilityChecker {
   ///   at any time after it began, or never
   record Call(long invoked, long returned, boolean known, Action action) {
     static Call of(long invoked, long returned, Action action) {
-      return new Call(invoked, returned, true, action);
+      return new Call(invoked, returned, /* known= */ true, action);
     }
 
     static Call unknown(long invoked, Action action) {
-      return new Call(invoked, Long.MAX_VALUE, false, action);
+      return new Call(invoked, Long.MAX_VALUE, /* known= */ false, action);
     }
   }
 

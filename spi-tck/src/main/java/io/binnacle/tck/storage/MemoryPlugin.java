@@ -4,6 +4,7 @@ import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
 import java.time.Duration;
@@ -38,7 +39,11 @@ public final class MemoryPlugin implements Plugin {
       if (config.compactionInterval().isNegative()) {
         throw SpiException.misconfigured("compaction-interval must not be negative");
       }
-      return new ReferenceStore(System::nanoTime, config.compactionInterval());
+      Ticker ticker = context.ticker();
+      ReferenceStore store = new ReferenceStore(ticker::nanoTime, config.compactionInterval());
+      // The registration is never ended, since the clock is not used after the server has stopped.
+      var _ = ticker.register(store.leaseExpiry());
+      return store;
     }
   }
 }

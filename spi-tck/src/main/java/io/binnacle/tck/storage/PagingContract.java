@@ -73,7 +73,7 @@ abstract class PagingContract extends ContractGroup {
   }
 
   private static ListOptions limited(ReadOptions read, int limit) {
-    return new ListOptions(read, limit, false);
+    return new ListOptions(read, limit, /* keysOnly= */ false);
   }
 
   private static String key(int number) {

@@ -149,7 +149,7 @@ abstract class ReadsContract extends ContractGroup {
   @Test
   void keysOnlyOmitsOnlyTheValues() throws StorageException {
     long revision = put("/a", "1");
-    Page page = store().list(ALL, new ListOptions(ReadOptions.latest(), 0, true));
+    Page page = store().list(ALL, new ListOptions(ReadOptions.latest(), 0, /* keysOnly= */ true));
     assertThat(page.entries())
         .containsExactly(new Entry(bytes("/a"), Bytes.empty(), revision, revision, 1, NO_LEASE));
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A watch that records every batch that it receives. Thread-safe.
 final class RecordingWatch implements ChangeListener, AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();

@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class ReferenceEntryTree {
   private static final ReferenceEntryTree EMPTY = new ReferenceEntryTree(null);
 
-  /// The maximum ratio between the weights of two sibling subtrees. Together with `ROTATION`, the
-  /// pair of values for which single and double rotations are known to restore the balance.
-  private static final int BALANCE = 3;
+  /// The maximum ratio between the weights of two sibling subtrees. This value and the next one are
+  /// the only pair of integers with which rotations always restore the balance.
+  private static final int MAX_WEIGHT_RATIO = 3;
 
-  private static final int ROTATION = 2;
+  /// The ratio between the weights of the inner and the outer grandchild from which on a double
+  /// rotation is needed instead of a single one.
+  private static final int DOUBLE_ROTATION_RATIO = 2;
 
   private record Node(Entry entry, @Nullable Node left, @Nullable Node right, int size) {}
 
@@ -143,16 +145,16 @@ final class ReferenceEntryTree {
   }
 
   private static Node balance(Entry entry, @Nullable Node left, @Nullable Node right) {
-    if (left != null && weight(left) > BALANCE * weight(right)) {
+    if (left != null && weight(left) > MAX_WEIGHT_RATIO * weight(right)) {
       Node inner = left.right;
-      return inner != null && weight(inner) >= ROTATION * weight(left.left)
+      return inner != null && weight(inner) >= DOUBLE_ROTATION_RATIO * weight(left.left)
           ? node(
               inner.entry, node(left.entry, left.left, inner.left), node(entry, inner.right, right))
           : node(left.entry, left.left, node(entry, inner, right));
     }
-    if (right != null && weight(right) > BALANCE * weight(left)) {
+    if (right != null && weight(right) > MAX_WEIGHT_RATIO * weight(left)) {
       Node inner = right.left;
-      return inner != null && weight(inner) >= ROTATION * weight(right.right)
+      return inner != null && weight(inner) >= DOUBLE_ROTATION_RATIO * weight(right.right)
           ? node(
               inner.entry,
               node(entry, left, inner.left),

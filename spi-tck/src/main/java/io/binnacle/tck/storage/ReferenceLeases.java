@@ -1,5 +1,6 @@
 package io.binnacle.tck.storage;
 
+import io.binnacle.spi.TimedWork;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
@@ -10,6 +11,7 @@ import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,7 +21,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The leases of the reference store. Thread-safe: all state is guarded by the store's lock.
-final class ReferenceLeases implements Leases {
+final class ReferenceLeases implements Leases, TimedWork {
   private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
   /// The maximum time between two checks for expired leases. Short, since tests can advance the
@@ -44,7 +46,8 @@ final class ReferenceLeases implements Leases {
   /// Copies another store's leases, each with its full time to live.
   void copyFrom(ReferenceLeases other) {
     lastId = other.lastId;
-    other.leases.forEach((id, lease) -> leases.put(id, activeLease(lease.ttl(), lease.keys())));
+    other.leases.forEach(
+        (id, lease) -> leases.put(id, activeLease(lease.ttl(), new TreeSet<>(lease.keys()))));
   }
 
   void start() {
@@ -149,12 +152,7 @@ final class ReferenceLeases implements Leases {
     store.lock.lock();
     try {
       while (!stopped) {
-        long now = nanoTime.getAsLong();
-        List<Map.Entry<Long, ActiveLease>> expired =
-            leases.entrySet().stream().filter(e -> e.getValue().deadline() - now <= 0).toList();
-        for (Map.Entry<Long, ActiveLease> entry : expired) {
-          end(entry.getKey(), entry.getValue());
-        }
+        endExpired();
         if (leases.isEmpty()) {
           changed.await();
         } else {
@@ -163,6 +161,43 @@ final class ReferenceLeases implements Leases {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      store.lock.unlock();
+    }
+  }
+
+  private void endExpired() {
+    long now = nanoTime.getAsLong();
+    List<Map.Entry<Long, ActiveLease>> expired =
+        leases.entrySet().stream().filter(e -> e.getValue().deadline() - now <= 0).toList();
+    for (Map.Entry<Long, ActiveLease> entry : expired) {
+      end(entry.getKey(), entry.getValue());
+    }
+  }
+
+  @Override
+  public OptionalLong nextDue() {
+    store.lock.lock();
+    try {
+      if (stopped) {
+        return OptionalLong.empty();
+      }
+      long now = nanoTime.getAsLong();
+      OptionalLong shortest =
+          leases.values().stream().mapToLong(lease -> lease.deadline() - now).min();
+      return shortest.isEmpty() ? shortest : OptionalLong.of(now + shortest.getAsLong());
+    } finally {
+      store.lock.unlock();
+    }
+  }
+
+  @Override
+  public void runDue() {
+    store.lock.lock();
+    try {
+      if (!stopped) {
+        endExpired();
+      }
     } finally {
       store.lock.unlock();
     }

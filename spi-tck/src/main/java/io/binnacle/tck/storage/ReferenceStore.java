@@ -1,5 +1,7 @@
 package io.binnacle.tck.storage;
 
+import io.binnacle.spi.Ticker;
+import io.binnacle.spi.TimedWork;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.ChangeListener;
@@ -47,6 +49,7 @@ import java.util.function.LongSupplier;
 public final class ReferenceStore implements StorageBackend, Store {
   private static final long FIRST_REVISION = 1;
 
+  private final Duration compactionInterval;
   private final ConcurrentNavigableMap<Long, ReferenceRevision> revisions;
   private final Set<ReferenceSubscription> subscriptions = new HashSet<>();
   private final ReferenceLeases leases;
@@ -73,10 +76,33 @@ public final class ReferenceStore implements StorageBackend, Store {
                 new ReferenceRevision(FIRST_REVISION, ReferenceEntryTree.empty(), List.of()))));
   }
 
+  @Override
+  public Optional<StorageBackend> fork(Ticker ticker) {
+    lock.lock();
+    try {
+      // The state is immutable: both stores share it.
+      ReferenceRevision only = new ReferenceRevision(newest.number(), newest.state(), List.of());
+      ReferenceStore fork =
+          new ReferenceStore(
+              ticker::nanoTime,
+              compactionInterval,
+              new ConcurrentSkipListMap<>(Map.of(only.number(), only)));
+      fork.compactedRevision = only.number();
+      fork.leases.copyFrom(leases);
+      fork.maintenance.copyFrom(maintenance);
+      // The registration is never ended, since the clock is not used after the server has stopped.
+      var _ = ticker.register(fork.leases);
+      return Optional.of(fork);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private ReferenceStore(
       LongSupplier nanoTime,
       Duration compactionInterval,
       ConcurrentNavigableMap<Long, ReferenceRevision> revisions) {
+    this.compactionInterval = compactionInterval;
     this.revisions = revisions;
     this.newest = revisions.lastEntry().getValue();
     this.leases = new ReferenceLeases(this, nanoTime);
@@ -129,6 +155,11 @@ public final class ReferenceStore implements StorageBackend, Store {
 
   @Override
   public Leases leases() {
+    return leases;
+  }
+
+  /// Returns the work that deletes expired leases, for a clock that tests advance.
+  public TimedWork leaseExpiry() {
     return leases;
   }
 

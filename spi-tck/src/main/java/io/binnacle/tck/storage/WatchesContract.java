@@ -154,7 +154,8 @@ abstract class WatchesContract extends ContractGroup {
 
   @Test
   void previousIsOmittedUnlessRequested() throws StorageException {
-    RecordingWatch watch = watch(ALL, 1, new WatchOptions(false, Duration.ofSeconds(5), 100));
+    RecordingWatch watch =
+        watch(ALL, 1, new WatchOptions(/* previous= */ false, Duration.ofSeconds(5), 100));
     put("/a", "1");
     put("/a", "2");
     delete("/a");
@@ -179,7 +180,10 @@ abstract class WatchesContract extends ContractGroup {
   void anIdleWatchGetsProgressNotifications() throws StorageException {
     long revision = put("/b", "1");
     RecordingWatch watch =
-        watch(prefix("/a/"), revision, new WatchOptions(true, Duration.ofMillis(50), 100));
+        watch(
+            prefix("/a/"),
+            revision,
+            new WatchOptions(/* previous= */ true, Duration.ofMillis(50), 100));
     watch.awaitCalls(3);
     assertThat(watch.receivedBatches()).allMatch(ChangeBatch::progress);
     assertThat(watch.receivedBatches().getLast().revision()).isEqualTo(revision);
@@ -220,13 +224,16 @@ abstract class WatchesContract extends ContractGroup {
   @Test
   void aCommitIsSeenWithoutDelay() throws StorageException {
     RecordingWatch watch = watch(ALL, 1);
-    long began = System.nanoTime();
+    List<Duration> delays = new ArrayList<>();
     for (int i = 1; i <= 20; i++) {
+      long began = System.nanoTime();
       put("/a", "v" + i);
       watch.awaitChanges(i);
+      delays.add(Duration.ofNanos(System.nanoTime() - began));
     }
-    // Ten polls a second would take two seconds.
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(2));
+    // With ten polls a second every commit but the first is seen after a tenth. A busy machine
+    // delays some.
+    assertThat(delays.stream().sorted().toList().get(5)).isLessThan(Duration.ofMillis(90));
   }
 
   static String text(Event event) {

@@ -1,9 +1,19 @@
 package io.binnacle.tck.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Condition;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 
 /// The reference store keeps the contract as the `memory` store.
 class ReferenceStoreTest extends StorageContract {
@@ -11,6 +21,26 @@ class ReferenceStoreTest extends StorageContract {
   @Override
   protected StorageFixture fixture() {
     return new MemoryFixture();
+  }
+
+  @Test
+  void aForkHasLeasesOfItsOwn() throws Exception {
+    AtomicLong nanos = new AtomicLong();
+    ReferenceStore store = new ReferenceStore(nanos::get, Duration.ZERO);
+    store.start();
+    Bytes key = Bytes.utf8("/registry/events/a");
+    long lease = store.leases().grant(Duration.ofMinutes(1)).id();
+    var _ =
+        store.commit(Commit.of(Condition.absent(key), new Change.Put(key, Bytes.utf8("a"), lease)));
+    ReferenceStore fork = (ReferenceStore) store.fork(nanos::get).orElseThrow();
+    fork.start();
+    var _ = store.commit(Commit.delete(key, store.revision(Consistency.LOCAL)));
+    assertThat(fork.read(key, ReadOptions.latest()).entry()).isPresent();
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    fork.leaseExpiry().runDue();
+    assertThat(fork.read(key, ReadOptions.latest()).entry()).isEmpty();
+    fork.close();
+    store.close();
   }
 
   private static final class MemoryFixture implements StorageFixture {

@@ -1,17 +1,19 @@
 package io.binnacle.spi.admission;
 
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What a plugin can ask the server about a request while it admits it, and what it can add to the
-/// response and the audit log. Belongs to one request and one plugin, and is valid until the
-/// plugin's method returns. Thread-safe: a plugin may use it from several threads meanwhile.
+/// Gives an admission plugin information about a request, and lets it add warnings to the response
+/// and annotations to the audit log. Belongs to one request and one plugin, and is valid until the
+/// plugin's method returns. Thread-safe.
 ///
-/// A plugin for a rule that is written for `autoscaling/v2`, whatever version the client uses:
+/// A plugin whose rule is written for `autoscaling/v2`, and applies to requests in other versions
+/// too:
 ///
 /// ```java
 /// public Verdict validate(AdmissionRequest request, AdmissionContext context)
@@ -55,6 +57,15 @@ public interface AdmissionContext {
   ///   makes the object invalid for its kind
   AdmissionRequest patch(AdmissionRequest request, byte[] patch) throws SpiException;
 
+  /// Returns the resource whose objects have a kind, such as `deployments` for `apps/v1,
+  /// Kind=Deployment`; empty if the server itself does not serve this kind in this version. Those
+  /// of aggregated APIs are not found.
+  ///
+  /// @since 1.2
+  default Optional<ScopedResource> findResource(GroupVersionKind kind) {
+    return Optional.empty();
+  }
+
   /// Adds a `Warning` header to the response. Unlike the warnings of a [Verdict] or [Mutation], it
   /// is sent even if the request is denied.
   void warn(String text);
@@ -72,8 +83,8 @@ public interface AdmissionContext {
   /// after the last of them. Does nothing during that round.
   void requestReinvocation();
 
-  /// Returns what this plugin remembers of the request between its calls in the two rounds of
-  /// mutating admission.
+  /// Returns the state that this plugin keeps for the request, so that in the second round of
+  /// mutating admission it has the state of the first.
   ///
   /// @param initial creates the state at the first call
   <T> T state(Class<T> type, Supplier<T> initial);

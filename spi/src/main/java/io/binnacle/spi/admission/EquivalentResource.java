@@ -7,6 +7,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 /// `autoscaling/v1 horizontalpodautoscalers` for a request to `autoscaling/v2`.
 ///
 /// @param resource the resource
-/// @param kind the kind of the objects that requests to it have; for a subresource its kind
+/// @param kind the kind of the objects in requests to the resource; for a subresource the kind of
+///   that
 /// @since 1.1
 public record EquivalentResource(GroupVersionResource resource, GroupVersionKind kind) {}

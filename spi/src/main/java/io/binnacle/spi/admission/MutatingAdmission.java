@@ -7,7 +7,7 @@ import io.binnacle.spi.SpiException;
 ///
 /// ```java
 /// public Mutation mutate(AdmissionRequest request) {
-///   ObjectValue pod = request.object().orElseThrow(); // handles() asked for no deletions
+///   ObjectValue pod = request.object().orElseThrow(); // handles() excludes deletions
 ///   if (pod.text("metadata", "labels", "team").isPresent()) {
 ///     return new Mutation.Unchanged();
 ///   }
@@ -17,20 +17,20 @@ import io.binnacle.spi.SpiException;
 /// ```
 ///
 /// A plugin implements one of the two methods `mutate`. The first is called for the operations
-/// CREATE and UPDATE only. The second is called for all that [#handles] accepts, and can ask the
-/// server about the request, for example for its Namespace; an object that is deleted or connected
-/// to cannot be changed.
+/// CREATE and UPDATE only. The second is called for all operations that [#handles] accepts, and can
+/// get more information about the request from the server, for example its Namespace. Objects
+/// cannot be changed by a request that deletes them or connects to them.
 public non-sealed interface MutatingAdmission extends AdmissionPlugin {
 
-  /// Returns the changed object, or that it is unchanged or denied.
+  /// Returns the changed object, or states that the object is unchanged or the request denied.
   ///
   /// @throws SpiException when the plugin cannot decide; the request fails with 500
   default Mutation mutate(AdmissionRequest request) throws SpiException {
     throw new UnsupportedOperationException("the plugin implements the other method `mutate`");
   }
 
-  /// As [#mutate(AdmissionRequest)], with access to the server. This is the method that the server
-  /// calls.
+  /// Like [#mutate(AdmissionRequest)], with access to the server. This is the method that the
+  /// server calls.
   ///
   /// @since 1.1
   default Mutation mutate(AdmissionRequest request, AdmissionContext context) throws SpiException {

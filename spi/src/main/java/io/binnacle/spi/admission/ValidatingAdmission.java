@@ -6,15 +6,15 @@ import io.binnacle.spi.SpiException;
 ///
 /// ```java
 /// public Verdict validate(AdmissionRequest request) {
-///   ObjectValue pod = request.object().orElseThrow(); // handles() asked for no deletions
+///   ObjectValue pod = request.object().orElseThrow(); // handles() excludes deletions
 ///   return pod.text("metadata", "labels", "team").isPresent()
 ///       ? Verdict.allowed()
 ///       : new Verdict.Denied(Status.failure(403, "Forbidden", "the label team is required"));
 /// }
 /// ```
 ///
-/// A plugin implements one of the two methods `validate`: the second if it needs to know more of
-/// the request, such as its namespace.
+/// A plugin implements one of the two methods `validate`: the second if it needs more information
+/// about the request, such as its Namespace.
 public non-sealed interface ValidatingAdmission extends AdmissionPlugin {
 
   /// Allows or denies the request.
@@ -24,7 +24,7 @@ public non-sealed interface ValidatingAdmission extends AdmissionPlugin {
     throw new UnsupportedOperationException("the plugin implements the other method `validate`");
   }
 
-  /// As [#validate(AdmissionRequest)], with access to the server. This is the method that the
+  /// Like [#validate(AdmissionRequest)], with access to the server. This is the method that the
   /// server calls.
   ///
   /// @since 1.1

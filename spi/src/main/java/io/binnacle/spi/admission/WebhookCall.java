@@ -6,12 +6,12 @@ import java.time.Duration;
 ///
 /// @param webhook the name of the webhook
 /// @param duration how long it took
-/// @param result what became of the request
+/// @param result the effect of the call on the request
 /// @param code the HTTP status of the rejection; 200 if the webhook allowed the request
 /// @since 1.1
 public record WebhookCall(String webhook, Duration duration, Result result, int code) {
 
-  /// What became of a request after the call.
+  /// The effect of a call on the request.
   public enum Result {
     /// The webhook allowed the request.
     ALLOWED,

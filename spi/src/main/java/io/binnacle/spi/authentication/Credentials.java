@@ -17,15 +17,34 @@ import java.util.Set;
 /// @param peer the address of the other end of the connection
 /// @param audiences a token must be valid for at least one of these; empty stands for the API
 ///   server's own audiences
+/// @param authorization the header `Authorization`, for schemes such as Basic and Negotiate; empty
+///   when there is none (since SPI 1.2)
+/// @param presentedChain the certificates that the client presented, its own first, from any
+///   issuer. It is only verified that the client has the key of the first (since SPI 1.2)
+/// @param path the decoded path of the request; empty when only a token is reviewed (since SPI 1.2)
 public record Credentials(
     Optional<String> bearerToken,
     List<X509Certificate> verifiedChain,
     Map<String, List<String>> headers,
     InetAddress peer,
-    Set<String> audiences) {
+    Set<String> audiences,
+    Optional<AuthorizationHeader> authorization,
+    List<X509Certificate> presentedChain,
+    String path) {
   public Credentials {
     verifiedChain = List.copyOf(verifiedChain);
     audiences = Set.copyOf(audiences);
+    presentedChain = List.copyOf(presentedChain);
+  }
+
+  /// Credentials with a bearer token, a verified certificate or neither.
+  public Credentials(
+      Optional<String> bearerToken,
+      List<X509Certificate> verifiedChain,
+      Map<String, List<String>> headers,
+      InetAddress peer,
+      Set<String> audiences) {
+    this(bearerToken, verifiedChain, headers, peer, audiences, Optional.empty(), verifiedChain, "");
   }
 
   /// Omits the token, so that credentials do not reach a log.

@@ -21,6 +21,8 @@ public sealed interface AccessRequest {
   /// @param subresource e.g. `status`; empty for the resource itself
   /// @param namespace empty for cluster-scoped resources and for all namespaces
   /// @param name empty when the request names no object
+  /// @param selectors the field and label selectors that limit the request to some objects of a
+  ///   collection
   record ResourceAccess(
       UserInfo user,
       String verb,
@@ -29,8 +31,32 @@ public sealed interface AccessRequest {
       String resource,
       String subresource,
       String namespace,
-      String name)
-      implements AccessRequest {}
+      String name,
+      SelectorRequirements selectors)
+      implements AccessRequest {
+
+    /// An action on one object, or on all of a collection.
+    public ResourceAccess(
+        UserInfo user,
+        String verb,
+        String group,
+        String version,
+        String resource,
+        String subresource,
+        String namespace,
+        String name) {
+      this(
+          user,
+          verb,
+          group,
+          version,
+          resource,
+          subresource,
+          namespace,
+          name,
+          SelectorRequirements.none());
+    }
+  }
 
   /// An action on a path that is not a resource, such as `/metrics`.
   record PathAccess(UserInfo user, String verb, String path) implements AccessRequest {}

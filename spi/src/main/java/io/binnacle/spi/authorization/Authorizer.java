@@ -8,7 +8,8 @@ import io.binnacle.spi.model.UserInfo;
 /// [io.binnacle.spi.BootstrapObjects] if it needs them.
 ///
 /// The first authorizer that allows or denies decides; when none has an opinion, the request is
-/// forbidden. An exception is treated as no opinion: errors never grant access.
+/// forbidden. An exception is treated as no opinion: errors never grant access. With an
+/// [EvaluationException], the client is told about the error.
 ///
 /// An authorizer that lets the group `auditors` read and leaves the rest to others:
 ///

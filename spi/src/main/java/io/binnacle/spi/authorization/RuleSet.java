@@ -35,6 +35,6 @@ public record RuleSet(
   }
 
   public static RuleSet incomplete(String reason) {
-    return new RuleSet(List.of(), List.of(), false, reason);
+    return new RuleSet(List.of(), List.of(), /* complete= */ false, reason);
   }
 }

@@ -7,10 +7,10 @@ import java.util.List;
 /// Reconciles objects: makes the actual state match the state that they specify.
 ///
 /// Level-triggered: the key only identifies the object to reconcile, not what happened to it. Runs
-/// on one server at a time, one worker for each key at a time. Thread-safe across keys. Each time a
-/// server takes over, it creates a new instance: what a controller remembers ends with its turn. An
-/// instance that implements [io.binnacle.spi.Lifecycle] is started before the first reconciliation
-/// and closed after the last one.
+/// on one server at a time, one worker for each key at a time. Thread-safe across keys. When
+/// another server takes over, it creates a new instance, so a controller must not rely on state in
+/// memory. An instance that implements [io.binnacle.spi.Lifecycle] is started before the first
+/// reconciliation and closed after the last one.
 ///
 /// A controller that gives each namespace a ConfigMap:
 ///
@@ -42,15 +42,15 @@ public interface Controller {
   }
 
   /// Returns which changes cause which keys to be reconciled, for controllers that must know what
-  /// an object was before. The server calls this method alone.
+  /// an object was before. The server calls only this method, not [#triggers].
   ///
   /// @since 1.2
   default List<ChangeTrigger> changeTriggers() {
     return triggers().stream().map(ChangeTrigger::of).toList();
   }
 
-  /// Called once, before anything else, with the queue of the controller: for controllers that have
-  /// keys reconciled for other reasons than changes of objects.
+  /// Called once, before anything else, with the queue of the controller: for controllers that also
+  /// reconcile keys for other reasons than changes of objects.
   ///
   /// @since 1.2
   default void setQueue(ReconcileQueue queue) {}

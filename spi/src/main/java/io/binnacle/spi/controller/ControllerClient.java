@@ -75,7 +75,7 @@ public interface ControllerClient extends ObjectReader {
   /// @since 1.2
   default Optional<ObjectValue> fetch(
       GroupVersionResource resource, ObjectKey key, String subresource) throws ApiFailure {
-    throw new UnsupportedOperationException("this client reads the cache alone");
+    throw new UnsupportedOperationException("this client only reads the cache");
   }
 
   /// Reads the newest objects of a resource by a request to the API, for an aggregated API such as
@@ -86,7 +86,7 @@ public interface ControllerClient extends ObjectReader {
   /// @since 1.2
   default List<ObjectValue> fetchAll(
       GroupVersionResource resource, String namespace, String labelSelector) throws ApiFailure {
-    throw new UnsupportedOperationException("this client reads the cache alone");
+    throw new UnsupportedOperationException("this client only reads the cache");
   }
 
   /// Records an Event about an object, as `kubectl describe` shows it. Returns at once; an Event

@@ -4,7 +4,7 @@ import io.binnacle.spi.ExtensionFactory;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 
-/// Makes a controller.
+/// Creates a controller.
 public interface ControllerFactory<C extends Record> extends ExtensionFactory<C, Controller> {
 
   /// Other names by which `--controllers` can select it.
@@ -42,14 +42,14 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
         UserInfo.ALL_AUTHENTICATED);
   }
 
-  /// The name of the program that `managedFields` show for what the controller writes.
+  /// The field manager that `managedFields` name for fields that the controller writes.
   ///
   /// @since 1.2
   default String fieldManager() {
     return name();
   }
 
-  /// The name of the component that Events of the controller show.
+  /// The component that Events of the controller name as their source.
   ///
   /// @since 1.2
   default String eventComponent() {

@@ -11,8 +11,8 @@ import java.util.function.Function;
 ///
 /// All controllers of a server share the informer of a resource. It receives the objects and their
 /// changes in the background; before a controller's first reconciliation it has all objects, and
-/// before each reconciliation it has whatever the same controller has written. No method blocks.
-/// Thread-safe.
+/// before each reconciliation it has all changes that the same controller has made. No method
+/// blocks. Thread-safe.
 ///
 /// ```java
 /// private static final Function<ObjectValue, List<String>> NODE =

@@ -3,8 +3,8 @@ package io.binnacle.spi.controller;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Duration;
 
-/// The queue of the keys that a controller reconciles. A key is in it once, however often it is
-/// added. Thread-safe; no method blocks.
+/// The queue of the keys that a controller reconciles. A key that is added several times is in the
+/// queue only once. Thread-safe; no method blocks.
 ///
 /// @since 1.2
 public interface ReconcileQueue {

@@ -13,7 +13,7 @@ import java.util.Optional;
 ///       case Event.Deleted deleted -> entries.remove(deleted.key());
 ///     }
 ///   }
-///   revision = batch.revision(); // where a new watch goes on
+///   revision = batch.revision(); // a new watch continues after it
 /// }
 /// ```
 public interface ChangeListener {

@@ -10,7 +10,7 @@ import java.util.Set;
 ///
 /// @param conditions all must hold; may be empty
 /// @param changes at most one for each key
-/// @param deadline the time until which to wait; when it passes after the commit was proposed, the
+/// @param deadline the time until which to wait; if it passes after the commit was proposed, the
 ///   outcome is unknown
 public record Commit(List<Condition> conditions, List<Change> changes, Deadline deadline) {
   public Commit {

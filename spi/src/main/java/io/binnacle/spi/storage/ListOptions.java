@@ -13,6 +13,6 @@ public record ListOptions(ReadOptions read, int limit, boolean keysOnly) {
   }
 
   public static ListOptions latest() {
-    return new ListOptions(ReadOptions.latest(), 0, false);
+    return new ListOptions(ReadOptions.latest(), 0, /* keysOnly= */ false);
   }
 }

@@ -61,12 +61,25 @@ public interface Maintenance {
   /// serves.
   void defragment() throws StorageException;
 
+  /// Removes from the files of this member every value that was replaced or deleted before the
+  /// compacted revision, also from logs and snapshots. Returns when no file has it any more, while
+  /// the store serves. Takes more time and space than [#defragment]; it is for secrets that were
+  /// stored in plain text. By default the same as [#defragment]; a store whose files keep old
+  /// values after that must implement it.
+  ///
+  /// @throws StorageException `TIMEOUT` when files are still needed, by a member that is behind for
+  ///   instance
+  /// @since 1.2
+  default void purgeHistory() throws StorageException {
+    defragment();
+  }
+
   /// Returns a hash over all live entries (key, value, create and mod revision, version) at a
   /// revision; equal on members that agree.
   ///
   /// @throws StorageException `COMPACTED` or `FUTURE_REVISION`
   StoreHash hash(long revision) throws StorageException;
 
-  /// Sets the size at which the store refuses everything but deletions; 0 for no quota.
+  /// Sets the size at which the store refuses all commits except deletions; 0 for no quota.
   void quota(long bytes) throws StorageException;
 }

@@ -1,6 +1,7 @@
 package io.binnacle.spi.storage;
 
 import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.Ticker;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,4 +42,15 @@ public interface StorageBackend extends Lifecycle {
 
   /// The optional capabilities of this store.
   Set<Capability> capabilities();
+
+  /// Returns a copy of this store with its current keys, values, leases and revision, but no
+  /// earlier revisions. Later changes of one store do not affect the other. The copy is not started
+  /// yet.
+  ///
+  /// @param ticker the clock by which its leases expire
+  /// @return empty if this store does not support forks; most do not
+  /// @since 1.2
+  default Optional<StorageBackend> fork(Ticker ticker) {
+    return Optional.empty();
+  }
 }

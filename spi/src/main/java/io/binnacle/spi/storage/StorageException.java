@@ -50,6 +50,7 @@ public final class StorageException extends SpiException {
 
   private final Code reason;
   private final long revision;
+  private final boolean lasting;
 
   public StorageException(Code reason, String message) {
     this(reason, message, 0);
@@ -63,12 +64,27 @@ public final class StorageException extends SpiException {
     super(reason.kind(), reason.name(), message);
     this.reason = reason;
     this.revision = revision;
+    this.lasting = false;
   }
 
   public StorageException(Code reason, String message, Throwable cause) {
     super(reason.kind(), reason.name(), message, cause);
     this.reason = reason;
     this.revision = 0;
+    this.lasting = cause instanceof StorageException failure && failure.isLasting();
+  }
+
+  private StorageException(Code reason, String message, boolean lasting) {
+    super(reason.kind(), reason.name(), message);
+    this.reason = reason;
+    this.revision = 0;
+    this.lasting = lasting;
+  }
+
+  /// A failure that will probably last, such as a quorum that has been missing for longer than an
+  /// election takes. Clients are then not asked to try again at once.
+  public static StorageException lasting(Code reason, String message) {
+    return new StorageException(reason, message, /* lasting= */ true);
   }
 
   public Code reason() {
@@ -77,5 +93,10 @@ public final class StorageException extends SpiException {
 
   public long revision() {
     return revision;
+  }
+
+  /// Returns whether the failure, or the one that caused it, will probably last.
+  public boolean isLasting() {
+    return lasting;
   }
 }

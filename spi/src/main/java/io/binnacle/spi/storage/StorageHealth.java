@@ -14,10 +14,12 @@ public record StorageHealth(
     boolean readable, boolean writable, boolean leader, Duration lag, String message) {
 
   public static StorageHealth serving() {
-    return new StorageHealth(true, true, true, Duration.ZERO, "");
+    return new StorageHealth(
+        /* readable= */ true, /* writable= */ true, /* leader= */ true, Duration.ZERO, "");
   }
 
   public static StorageHealth down(String message) {
-    return new StorageHealth(false, false, false, Duration.ZERO, message);
+    return new StorageHealth(
+        /* readable= */ false, /* writable= */ false, /* leader= */ false, Duration.ZERO, message);
   }
 }

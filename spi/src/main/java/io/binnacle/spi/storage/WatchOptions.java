@@ -17,6 +17,6 @@ public record WatchOptions(boolean previous, Duration progressInterval, int buff
   }
 
   public static WatchOptions usual() {
-    return new WatchOptions(true, Duration.ofSeconds(5), 4096);
+    return new WatchOptions(/* previous= */ true, Duration.ofSeconds(5), 4096);
   }
 }

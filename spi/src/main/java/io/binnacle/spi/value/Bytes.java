@@ -1,21 +1,54 @@
 package io.binnacle.spi.value;
 
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// An immutable sequence of bytes, ordered as unsigned bytes from the left: the order of storage
 /// keys.
 ///
-/// Immutable and thread-safe, provided that an array given to [#wrap] is never written again.
+/// Immutable and thread-safe, provided that an array given to [#wrap] or [#reloadable] is never
+/// written again.
 public final class Bytes implements Comparable<Bytes> {
-  private static final Bytes EMPTY = new Bytes(new byte[0]);
+  private static final byte[] NO_BYTES = {};
+  private static final Bytes EMPTY = new Bytes(NO_BYTES, null);
 
+  /// The bytes, if they stay in memory; otherwise [#NO_BYTES].
   private final byte[] array;
+
+  /// The bytes, if they may leave memory.
+  private final @Nullable Reloadable reloadable;
+
   private int hash;
 
-  private Bytes(byte[] array) {
+  private Bytes(byte[] array, @Nullable Reloadable reloadable) {
     this.array = array;
+    this.reloadable = reloadable;
+  }
+
+  /// An array that the garbage collector may free, and that is then loaded again.
+  private static final class Reloadable {
+    private final int length;
+    private final Supplier<byte[]> reload;
+    private volatile WeakReference<byte[]> loaded;
+
+    Reloadable(byte[] array, Supplier<byte[]> reload) {
+      this.length = array.length;
+      this.reload = reload;
+      this.loaded = new WeakReference<>(array);
+    }
+
+    byte[] load() {
+      byte[] array = loaded.get();
+      if (array == null) {
+        array = reload.get();
+        loaded = new WeakReference<>(array);
+      }
+      return array;
+    }
   }
 
   public static Bytes empty() {
@@ -24,12 +57,21 @@ public final class Bytes implements Comparable<Bytes> {
 
   /// Returns the bytes of a copy of `array`.
   public static Bytes copyOf(byte[] array) {
-    return array.length == 0 ? EMPTY : new Bytes(array.clone());
+    return wrap(array.clone());
   }
 
   /// The bytes of `array` itself, without a copy. The array must not be written to afterwards.
   public static Bytes wrap(byte[] array) {
-    return array.length == 0 ? EMPTY : new Bytes(array);
+    return array.length == 0 ? EMPTY : new Bytes(array, null);
+  }
+
+  /// The bytes of `array` itself, without a copy; the garbage collector may free the array while
+  /// nothing else refers to it. When the bytes are needed again, `reload` loads them; callers get
+  /// its exceptions.
+  ///
+  /// @param reload returns an array with the same contents; called by any thread
+  public static Bytes reloadable(byte[] array, Supplier<byte[]> reload) {
+    return array.length == 0 ? EMPTY : new Bytes(NO_BYTES, new Reloadable(array, reload));
   }
 
   /// The UTF-8 encoding of `text`.
@@ -38,48 +80,57 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   public int length() {
+    return reloadable == null ? array.length : reloadable.length;
+  }
+
+  /// How many bytes stay in memory: all, or 0 when they are [reloadable][#reloadable].
+  public int lengthInMemory() {
     return array.length;
   }
 
   public byte at(int index) {
-    return array[index];
+    return unsafeArray()[index];
   }
 
   public boolean startsWith(Bytes prefix) {
-    return array.length >= prefix.array.length
-        && Arrays.equals(array, 0, prefix.array.length, prefix.array, 0, prefix.array.length);
+    return length() >= prefix.length()
+        && Arrays.equals(
+            unsafeArray(), 0, prefix.length(), prefix.unsafeArray(), 0, prefix.length());
   }
 
   /// A new array with these bytes.
   public byte[] toArray() {
-    return array.clone();
+    return unsafeArray().clone();
   }
 
   /// The array behind these bytes, without a copy. The caller must not write to it.
   public byte[] unsafeArray() {
-    return array;
+    return reloadable == null ? array : reloadable.load();
   }
 
   /// These bytes as UTF-8 text; malformed input becomes U+FFFD.
   public String utf8() {
-    return new String(array, StandardCharsets.UTF_8);
+    return new String(unsafeArray(), StandardCharsets.UTF_8);
   }
 
   @Override
   public int compareTo(Bytes other) {
-    return Arrays.compareUnsigned(array, other.array);
+    return Arrays.compareUnsigned(unsafeArray(), other.unsafeArray());
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Bytes that && Arrays.equals(array, that.array);
+    return this == other
+        || (other instanceof Bytes that
+            && length() == that.length()
+            && Arrays.equals(unsafeArray(), that.unsafeArray()));
   }
 
   @Override
   public int hashCode() {
     int h = hash;
     if (h == 0) {
-      h = Arrays.hashCode(array);
+      h = Arrays.hashCode(unsafeArray());
       hash = h;
     }
     return h;
@@ -88,9 +139,10 @@ public final class Bytes implements Comparable<Bytes> {
   /// For logs and test failures: text where the bytes are printable ASCII, hexadecimal otherwise.
   @Override
   public String toString() {
-    for (byte b : array) {
+    byte[] bytes = unsafeArray();
+    for (byte b : bytes) {
       if (b < 0x20 || b == 0x7f) { // Bytes from 0x80 are negative.
-        return "0x" + HexFormat.of().formatHex(array);
+        return "0x" + HexFormat.of().formatHex(bytes);
       }
     }
     return utf8();

@@ -28,6 +28,16 @@ public interface WebhookClient {
   ObjectValue call(ObjectValue clientConfig, ObjectValue review, Duration timeout)
       throws CallFailure;
 
+  /// As [#call(ObjectValue, ObjectValue, Duration)], for a webhook whose name is known.
+  ///
+  /// @param webhook the webhook's name
+  /// @since 1.2
+  default ObjectValue call(
+      String webhook, ObjectValue clientConfig, ObjectValue review, Duration timeout)
+      throws CallFailure {
+    return call(clientConfig, review, timeout);
+  }
+
   /// The call of a webhook failed.
   final class CallFailure extends SpiException {
     private static final long serialVersionUID = 1;

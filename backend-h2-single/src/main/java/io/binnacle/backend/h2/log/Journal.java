@@ -38,6 +38,10 @@ public final class Journal implements AutoCloseable {
   private long position;
   private long capacity;
   private volatile long lastFrame;
+
+  /// Whether the next frame begins a new file.
+  private volatile boolean newFileRequested;
+
   private volatile long lastForceNanos;
 
   private Journal(Path directory) {
@@ -164,6 +168,18 @@ public final class Journal implements AutoCloseable {
     return lastFrame;
   }
 
+  /// Begins a new file with the next frame, so that the earlier ones can be deleted.
+  public void requestNewFile() {
+    newFileRequested = true;
+  }
+
+  /// Returns the number of the first frame that is still in a file; 0 when there is no file.
+  public long firstFrame() {
+    synchronized (segments) {
+      return segments.isEmpty() ? 0 : segments.firstKey();
+    }
+  }
+
   /// Returns how long the last force took.
   public long lastForceNanos() {
     return lastForceNanos;
@@ -171,9 +187,10 @@ public final class Journal implements AutoCloseable {
 
   /// Reserves space for the next frame. When this fails, nothing was written.
   public void reserve(ByteBuffer frame) throws IOException {
-    if (channel != null && position + frame.remaining() <= capacity) {
+    if (channel != null && position + frame.remaining() <= capacity && !newFileRequested) {
       return;
     }
+    newFileRequested = false;
     if (channel != null) {
       channel.close();
       channel = null;
@@ -225,6 +242,30 @@ public final class Journal implements AutoCloseable {
     lastForceNanos = System.nanoTime() - began;
     position += length;
     lastFrame = number;
+  }
+
+  /// Reads frames from the files again.
+  ///
+  /// @param first the number of the first frame; it must be later than the tables' last checkpoint,
+  ///   whose frames may be deleted
+  /// @param last the number of the last frame; it must have been appended
+  public List<Frame> frames(long first, long last) throws IOException {
+    List<Path> files;
+    synchronized (segments) {
+      files = List.copyOf(segments.tailMap(segments.floorKey(first)).values());
+    }
+    List<Frame> frames = new ArrayList<>();
+    for (Path file : files) {
+      for (Frame frame : Segment.read(file).frames()) {
+        if (frame.number() >= first && frame.number() <= last) {
+          frames.add(frame);
+        }
+      }
+    }
+    if (frames.size() != last - first + 1) {
+      throw new IOException(directory + " lacks some of the frames " + first + " to " + last);
+    }
+    return frames;
   }
 
   /// Deletes the files that contain no frames after `frame`.

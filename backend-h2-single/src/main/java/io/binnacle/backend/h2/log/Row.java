@@ -3,6 +3,7 @@ package io.binnacle.backend.h2.log;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import java.nio.ByteBuffer;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /// One change of one key, as it is stored in the journal and the tables.
@@ -32,7 +33,7 @@ public record Row(
         position,
         entry.key(),
         entry.value(),
-        false,
+        /* deleted= */ false,
         entry.createRevision(),
         entry.version(),
         entry.leaseId(),
@@ -41,11 +42,15 @@ public record Row(
 
   /// Returns the row of a deletion.
   public static Row deletion(long revision, int position, Bytes key, long previousRevision) {
-    return new Row(revision, position, key, Bytes.empty(), true, 0, 0, 0, previousRevision);
+    return new Row(
+        revision, position, key, Bytes.empty(), /* deleted= */ true, 0, 0, 0, previousRevision);
   }
 
-  public Entry entry() {
-    return new Entry(key, value, createRevision, revision, version, leaseId);
+  /// Returns the entry that a put resulted in.
+  ///
+  /// @param mapValue returns the value for the entry, e.g. moved out of the heap
+  public Entry entry(UnaryOperator<Bytes> mapValue) {
+    return new Entry(key, mapValue.apply(value), createRevision, revision, version, leaseId);
   }
 
   /// Estimates the row's size in bytes.

@@ -86,7 +86,7 @@ final class Segment {
       expected++;
     }
     if (at >= bytes.length || allZeros(bytes, at, bytes.length)) {
-      return new Contents(frames, Math.min(at, bytes.length), false);
+      return new Contents(frames, Math.min(at, bytes.length), /* hasTornEnd= */ false);
     }
     for (int later = at + HEADER_BYTES; later < bytes.length; later += HEADER_BYTES) {
       if (isValidFrame(bytes, later, expected + 1)) {
@@ -98,7 +98,7 @@ final class Segment {
       throw new DamagedFileException(
           file, "frame " + expected + " at byte " + at + " has a wrong checksum");
     }
-    return new Contents(frames, at, true);
+    return new Contents(frames, at, /* hasTornEnd= */ true);
   }
 
   private static boolean isValidFrame(byte[] bytes, int at, long number) {

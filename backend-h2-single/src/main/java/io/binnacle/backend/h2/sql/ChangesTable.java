@@ -53,20 +53,23 @@ final class ChangesTable {
   private static final String INSERT = "INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
   private static final String SELECT_ALL =
       "SELECT " + COLUMNS.formatted("c") + " FROM changes c ORDER BY c.id";
-  private static final String SELECT_WITH_PREVIOUS =
-      "SELECT "
-          + COLUMNS.formatted("c")
-          + ", "
-          + COLUMNS.formatted("p")
-          + " FROM changes c LEFT JOIN changes p"
+
+  /// The rows `c` between two ids, each with the row `p` that it replaced.
+  private static final String FROM_WITH_PREVIOUS =
+      " FROM changes c LEFT JOIN changes p"
           + " ON p.id >= c.previous_revision * "
           + IDS_PER_REVISION
           + " AND p.id < (c.previous_revision + 1) * "
           + IDS_PER_REVISION
           + " AND p.entry_key = c.entry_key"
           + " WHERE c.id >= ? AND c.id < ? ORDER BY c.id";
+
+  private static final String SELECT_WITH_PREVIOUS =
+      "SELECT " + COLUMNS.formatted("c") + ", " + COLUMNS.formatted("p") + FROM_WITH_PREVIOUS;
   private static final String SELECT_REPLACED =
-      "SELECT id, entry_key, previous_revision, deleted FROM changes WHERE id >= ? AND id < ?";
+      "SELECT c.id, c.entry_key, c.previous_revision, c.deleted,"
+          + " CARDINALITY(p.pieces) * OCTET_LENGTH(p.pieces[1])"
+          + FROM_WITH_PREVIOUS;
   private static final String DELETE =
       "DELETE FROM changes WHERE id >= ? AND id < ? AND entry_key = ?";
 
@@ -145,22 +148,36 @@ final class ChangesTable {
   }
 
   /// Deletes the rows that were replaced by changes with revisions above `after` up to `upTo`, and
-  /// the rows of these revisions that only record the deletion of a key.
-  static void deleteReplaced(Connection connection, long after, long upTo) throws SQLException {
+  /// the rows of these revisions that only record the deletion of a key. Ends earlier, with a whole
+  /// revision, when the deleted values have `maxBytes`: H2 keeps them until the transaction ends.
+  ///
+  /// @return the last of the revisions
+  static long deleteReplaced(Connection connection, long after, long upTo, long maxBytes)
+      throws SQLException {
     boolean anyObsolete = false;
+    long bytes = 0;
+    long current = after;
+    long last = upTo;
     try (PreparedStatement select = connection.prepareStatement(SELECT_REPLACED);
         PreparedStatement delete = connection.prepareStatement(DELETE)) {
       select.setLong(1, firstId(after + 1));
       select.setLong(2, firstId(upTo + 1));
       try (ResultSet rows = select.executeQuery()) {
         while (rows.next()) {
+          long revision = rows.getLong(1) / IDS_PER_REVISION;
+          if (bytes >= maxBytes && revision > current) {
+            last = current;
+            break;
+          }
+          current = revision;
+          bytes += rows.getLong(5); // 0 if no row was replaced.
           byte[] key = rows.getBytes(2);
           if (rows.getLong(3) != 0) {
             addDeletion(delete, rows.getLong(3), key);
             anyObsolete = true;
           }
           if (rows.getBoolean(4)) {
-            addDeletion(delete, rows.getLong(1) / IDS_PER_REVISION, key);
+            addDeletion(delete, revision, key);
             anyObsolete = true;
           }
         }
@@ -168,6 +185,7 @@ final class ChangesTable {
       if (anyObsolete) {
         delete.executeBatch();
       }
+      return last;
     }
   }
 

@@ -27,6 +27,8 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.h2.Driver;
 import org.h2.api.ErrorCode;
+import org.h2.mvstore.DataUtils;
+import org.h2.mvstore.MVStoreException;
 
 /// The H2 database of the store, in one file. It contains a row for each change of a key, except
 /// those that a compaction made obsolete, and the leases.
@@ -73,9 +75,9 @@ public final class Tables implements AutoCloseable {
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("h2-tables").factory());
   private Connection connection;
 
-  /// Whether a defragmentation has closed the file. The next call opens it again, whether it is the
-  /// old one or the new one. Used only by the tables' thread.
-  private boolean closedToReplace;
+  /// Whether the file is closed: by a defragmentation that replaces it, or by H2 after a failed
+  /// write. The next call opens it again. Used only by the tables' thread.
+  private boolean mustReopen;
 
   /// Whether H2 writes changed pages at the end of each transaction. Used only by the tables'
   /// thread.
@@ -89,7 +91,7 @@ public final class Tables implements AutoCloseable {
     this.directory = directory;
     boolean mayCreate = !Files.exists(file());
     try {
-      connection = call(() -> connect(directory, NAME, mayCreate));
+      connection = run(() -> connect(directory, NAME, mayCreate));
     } catch (IOException e) {
       thread.shutdown();
       throw e;
@@ -267,15 +269,16 @@ public final class Tables implements AutoCloseable {
         });
   }
 
-  /// Deletes rows that are obsolete after a compaction, in one small transaction.
+  /// Deletes rows that are obsolete after a compaction, in one small transaction. If their values
+  /// are large, it ends earlier than asked.
   ///
   /// @param after the revision up to which they have been deleted already
   /// @param upTo the revision up to which to delete them now
   public void clean(long after, long upTo) throws IOException {
     transaction(
         () -> {
-          ChangesTable.deleteReplaced(connection, after, upTo);
-          MetaTable.write(connection, MetaTable.Name.CLEANED, upTo);
+          long last = ChangesTable.deleteReplaced(connection, after, upTo, TRANSACTION_BYTES);
+          MetaTable.write(connection, MetaTable.Name.CLEANED, last);
           return true;
         });
   }
@@ -307,12 +310,13 @@ public final class Tables implements AutoCloseable {
   }
 
   /// Forces all applied changes to the disk. H2 writes the pages, and this method forces the file,
-  /// so that durability does not depend on H2's settings.
+  /// so that durability does not depend on H2's settings. It does so through H2's own channel: to
+  /// close another channel of the same file would give up the process's lock on it.
   public void checkpoint() throws IOException {
     call(
         () -> {
           execute(connection, "CHECKPOINT SYNC");
-          force(file());
+          MvStoreAccess.of(connection).getFileStore().sync();
           return true;
         });
   }
@@ -328,7 +332,7 @@ public final class Tables implements AutoCloseable {
             copyToFreshFile();
             force(fresh);
             execute(connection, "CHECKPOINT SYNC");
-            closedToReplace = true;
+            mustReopen = true;
             execute(connection, "SHUTDOWN");
             Files.move(fresh, file(), StandardCopyOption.ATOMIC_MOVE);
           } finally {
@@ -359,7 +363,7 @@ public final class Tables implements AutoCloseable {
     boolean mayCreate = false;
     connection = connect(directory, NAME, mayCreate);
     writesPages = false;
-    closedToReplace = false;
+    mustReopen = false;
   }
 
   public long bytesOnDisk() throws IOException {
@@ -423,6 +427,9 @@ public final class Tables implements AutoCloseable {
             + WRITE_DELAY_MILLIS
             + ";RETENTION_TIME="
             + RETENTION_MILLIS
+            // Reads rows one by one. Otherwise H2 would first copy them all, to the heap or to a
+            // temporary file.
+            + ";LAZY_QUERY_EXECUTION=TRUE"
             + (mayCreate ? "" : ";IFEXISTS=TRUE");
     Connection connection = new Driver().connect(url, new Properties());
     try {
@@ -457,7 +464,9 @@ public final class Tables implements AutoCloseable {
         execute(connection, "SHUTDOWN IMMEDIATELY");
       }
     } catch (SQLException e) {
-      failure.addSuppressed(e);
+      if (e.getErrorCode() != ErrorCode.DATABASE_IS_CLOSED) {
+        failure.addSuppressed(e);
+      }
     }
   }
 
@@ -479,24 +488,50 @@ public final class Tables implements AutoCloseable {
           try {
             work.run();
             connection.commit();
-          } catch (SQLException e) {
-            connection.rollback();
-            throw e;
-          } finally {
             connection.setAutoCommit(true);
+          } catch (SQLException | RuntimeException e) {
+            rollBack(e);
+            throw e;
           }
           return true;
         });
   }
 
+  private void rollBack(Exception failure) {
+    try {
+      connection.rollback();
+      connection.setAutoCommit(true);
+    } catch (SQLException e) {
+      closeAtOnce(connection, failure);
+      mustReopen = true;
+    }
+  }
+
   private <T> T call(Work<T> work) throws IOException {
     return run(
         () -> {
-          if (closedToReplace) {
+          if (mustReopen) {
             reopen();
           }
-          return work.run();
+          try {
+            return work.run();
+          } catch (SQLException | IOException | RuntimeException e) {
+            if (!isOpen()) {
+              closeAtOnce(connection, e);
+              mustReopen = true;
+            }
+            throw e;
+          }
         });
+  }
+
+  /// Returns whether H2 still uses the file. After a failed write, it closes the file for good.
+  private boolean isOpen() {
+    try {
+      return !connection.isClosed() && !MvStoreAccess.of(connection).isClosed();
+    } catch (SQLException e) {
+      return false;
+    }
   }
 
   private <T> T run(Work<T> work) throws IOException {
@@ -527,6 +562,11 @@ public final class Tables implements AutoCloseable {
     } catch (ChangesTable.DamagedRowException e) {
       throw new DamagedFileException(file(), String.valueOf(e.getMessage()), e);
     } catch (SQLException e) {
+      Optional<Throwable> failedWrite = failedWrite(e);
+      if (failedWrite.isPresent()) {
+        throw new IOException(
+            "cannot write to " + file() + ": " + failedWrite.get().getMessage(), e);
+      }
       throw reportsDamage(e)
           ? new DamagedFileException(file(), String.valueOf(e.getMessage()), e)
           : new IOException(file() + ": " + e.getMessage(), e);
@@ -543,6 +583,18 @@ public final class Tables implements AutoCloseable {
           true;
       default -> false;
     };
+  }
+
+  /// Returns why H2 could not write, if that is what failed. For such an error, H2 has the same
+  /// code as for a damaged file.
+  private static Optional<Throwable> failedWrite(SQLException failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof MVStoreException storeFailure
+          && storeFailure.getErrorCode() == DataUtils.ERROR_WRITING_FAILED) {
+        return Optional.of(cause.getCause() == null ? cause : cause.getCause());
+      }
+    }
+    return Optional.empty();
   }
 
   /// Waits for the work even if the caller is interrupted, since the work continues anyway.

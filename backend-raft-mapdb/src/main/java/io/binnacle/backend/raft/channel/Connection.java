@@ -50,6 +50,7 @@ final class Connection {
 
   private final String peer;
   private final CallHandler handler;
+  private final PeerTraffic traffic;
   private final Runnable whenClosed;
   private final AtomicLong lastCallId = new AtomicLong();
   private final Map<Long, CompletableFuture<byte[]>> pendingCalls = new ConcurrentHashMap<>();
@@ -74,7 +75,12 @@ final class Connection {
   /// @param peer the other end's id
   /// @param whenClosed called once, when the connection can no longer be used
   Connection(
-      Socket socket, Socket plainSocket, String peer, CallHandler handler, Runnable whenClosed)
+      Socket socket,
+      Socket plainSocket,
+      String peer,
+      CallHandler handler,
+      PeerTraffic traffic,
+      Runnable whenClosed)
       throws IOException {
     this.out =
         new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
@@ -82,6 +88,7 @@ final class Connection {
     this.plainSocket = plainSocket;
     this.peer = peer;
     this.handler = handler;
+    this.traffic = traffic;
     this.whenClosed = whenClosed;
   }
 
@@ -128,6 +135,7 @@ final class Connection {
         // Frames that are queued meanwhile are sent together, before the flush.
         for (Frame next = outgoing.poll(); next != null; next = outgoing.poll()) {
           write(next, out);
+          traffic.addSent(next.body().length());
         }
         out.flush();
         wroteSincePing = true;
@@ -174,7 +182,9 @@ final class Connection {
         byte type = in.readByte();
         long callId = in.readLong();
         byte kind = in.readByte();
-        receive(new Frame(type, callId, kind, Bytes.wrap(in.readNBytes(length))));
+        byte[] body = in.readNBytes(length);
+        traffic.addReceived(length);
+        receive(new Frame(type, callId, kind, Bytes.wrap(body)));
       }
     } catch (EOFException e) {
       close(new IOException("the other end closed the connection", e));

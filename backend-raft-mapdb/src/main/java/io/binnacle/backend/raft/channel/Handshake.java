@@ -8,9 +8,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.UUID;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 
-/// Opens and accepts connections: mutual TLS, then a header and the answer to it. Stateless.
+/// Opens and accepts connections: mutual TLS, then a header and the answer to it. Thread-safe.
 final class Handshake {
   private static final int TIMEOUT_MILLIS = 3000;
 
@@ -24,11 +25,14 @@ final class Handshake {
   private final PeerNetwork network;
   private final UUID cluster;
   private final String self;
+  private final PeerIdentityCheck identityCheck;
 
-  Handshake(PeerNetwork network, UUID cluster, String self) {
+  /// @param identityCheck shared by all connections of this member
+  Handshake(PeerNetwork network, UUID cluster, String self, PeerIdentityCheck identityCheck) {
     this.network = network;
     this.cluster = cluster;
     this.self = self;
+    this.identityCheck = identityCheck;
   }
 
   /// A TLS socket that is ready for calls, and the plain socket below it.
@@ -54,6 +58,13 @@ final class Handshake {
       socket.setUseClientMode(true);
       socket.startHandshake();
       String _ = network.peerName(socket.getSession()); // Fails without a peer certificate.
+      if (!member.isEmpty()) {
+        Optional<String> error =
+            identityCheck.error(member, network.peerMemberId(socket.getSession()));
+        if (error.isPresent()) {
+          throw new SSLPeerUnverifiedException(error.get());
+        }
+      }
       ConnectionHeader header = new ConnectionHeader(cluster, self, member, type);
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
       header.write(out);
@@ -84,7 +95,8 @@ final class Handshake {
     String _ = network.peerName(socket.getSession()); // Fails without a peer certificate.
     ConnectionHeader header = ConnectionHeader.read(new DataInputStream(socket.getInputStream()));
     DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-    Optional<ConnectionFilter.Refusal> refusal = refusal(header, filter);
+    Optional<ConnectionFilter.Refusal> refusal =
+        refusal(header, network.peerMemberId(socket.getSession()), filter);
     if (refusal.isPresent()) {
       out.writeByte(refusal.get().isMemberRemoved() ? REMOVED : REFUSED);
       out.writeUTF(refusal.get().reason());
@@ -99,7 +111,7 @@ final class Handshake {
   }
 
   private Optional<ConnectionFilter.Refusal> refusal(
-      ConnectionHeader header, ConnectionFilter filter) {
+      ConnectionHeader header, Optional<String> certificateId, ConnectionFilter filter) {
     boolean isMemberRemoved = false;
     if (!header.cluster().equals(cluster)) {
       return Optional.of(
@@ -109,6 +121,9 @@ final class Handshake {
       return Optional.of(
           new ConnectionFilter.Refusal(isMemberRemoved, "wrong member; this is " + self));
     }
-    return filter.refusal(header.from());
+    return identityCheck
+        .error(header.from(), certificateId)
+        .map(error -> new ConnectionFilter.Refusal(isMemberRemoved, error))
+        .or(() -> filter.refusal(header.from()));
   }
 }

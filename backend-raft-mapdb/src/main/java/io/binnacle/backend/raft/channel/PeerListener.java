@@ -21,26 +21,32 @@ public final class PeerListener implements AutoCloseable {
   private final Handshake handshake;
   private final ConnectionFilter filter;
   private final CallHandler handler;
+  private final PeerTraffic traffic;
   private final Consumer<String> whenDisconnected;
+  private final RefusalLog refusals = new RefusalLog(System::nanoTime);
   private final ServerSocket server;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /// @param self this member's id
+  /// @param identityCheck shared by all connections of this member
   /// @param whenDisconnected called with the id of a member when its connection of type `RAFT` has
   ///   ended
   public PeerListener(
       PeerNetwork network,
       UUID cluster,
       String self,
+      PeerIdentityCheck identityCheck,
       ConnectionFilter filter,
       CallHandler handler,
+      PeerTraffic traffic,
       Consumer<String> whenDisconnected)
       throws IOException {
     this.network = network;
-    this.handshake = new Handshake(network, cluster, self);
+    this.handshake = new Handshake(network, cluster, self, identityCheck);
     this.filter = filter;
     this.handler = handler;
+    this.traffic = traffic;
     this.whenDisconnected = whenDisconnected;
     this.server = new ServerSocket();
     server.setReuseAddress(true);
@@ -81,6 +87,7 @@ public final class PeerListener implements AutoCloseable {
               socket.plainSocket(),
               socket.header().from(),
               handler,
+              traffic,
               () -> remove(holder[0], socket.header()));
       holder[0] = connection;
       connections.add(connection);
@@ -89,10 +96,7 @@ public final class PeerListener implements AutoCloseable {
         connection.close();
       }
     } catch (IOException e) {
-      LOG.atWarn()
-          .addKeyValue("address", plainSocket.getRemoteSocketAddress())
-          .addKeyValue("reason", e.getMessage())
-          .log("refused a connection on the peer port");
+      refusals.log(plainSocket.getRemoteSocketAddress(), String.valueOf(e.getMessage()));
       try {
         plainSocket.close();
       } catch (IOException closing) {

@@ -27,6 +27,7 @@ public final class TlsPeerConnections implements PeerConnections {
 
   private final Handshake handshake;
   private final Function<String, Optional<String>> addresses;
+  private final PeerTraffic traffic;
   private final Consumer<String> whenRemoved;
   private final Map<Target, Link> links = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -37,6 +38,7 @@ public final class TlsPeerConnections implements PeerConnections {
   private record Target(String member, ConnectionType type) {}
 
   /// @param self this member's id
+  /// @param identityCheck shared by all connections of this member
   /// @param addresses returns the address of a member as `host:port`, by its id
   /// @param whenRemoved called with the reason when another member reports that this member was
   ///   removed
@@ -44,10 +46,13 @@ public final class TlsPeerConnections implements PeerConnections {
       PeerNetwork network,
       UUID cluster,
       String self,
+      PeerIdentityCheck identityCheck,
       Function<String, Optional<String>> addresses,
+      PeerTraffic traffic,
       Consumer<String> whenRemoved) {
-    this.handshake = new Handshake(network, cluster, self);
+    this.handshake = new Handshake(network, cluster, self, identityCheck);
     this.addresses = addresses;
+    this.traffic = traffic;
     this.whenRemoved = whenRemoved;
   }
 
@@ -116,6 +121,7 @@ public final class TlsPeerConnections implements PeerConnections {
                 socket.plainSocket(),
                 target.member(),
                 TlsPeerConnections::refuseCall,
+                traffic,
                 () -> {});
         opened.start("peer-to-" + target.member() + "-" + target.type());
         return opened;

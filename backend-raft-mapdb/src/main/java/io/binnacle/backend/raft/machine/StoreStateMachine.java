@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.machine;
 
 import io.binnacle.mvcc.EntryTree;
+import io.binnacle.mvcc.LargeValues;
 import io.binnacle.mvcc.LiveDataQuota;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
@@ -21,8 +22,9 @@ import java.util.TreeMap;
 /// The store's deterministic state machine: the same operations in the same order result in the
 /// same state on every member.
 ///
-/// It uses no clock, no randomness and no file. Only one thread may call `apply`; other threads may
-/// read the timeline, the leases and the quota meanwhile.
+/// It uses no clock and no randomness; where it keeps large values makes no difference. Only one
+/// thread may call `apply`; other threads may read the timeline, the leases and the quota
+/// meanwhile.
 public final class StoreStateMachine {
   private static final long FIRST_REVISION = 1;
 
@@ -30,6 +32,7 @@ public final class StoreStateMachine {
   private final LeaseRegistry leases;
   private final LiveDataQuota storageQuota;
   private final AppliedOperations appliedOperations;
+  private final LargeValues largeValues;
   private volatile MemberRegistry registry;
 
   /// The entries of a backup that is being restored, until its last part is applied. Snapshots do
@@ -51,7 +54,14 @@ public final class StoreStateMachine {
         List.of());
   }
 
+  /// Creates a state machine that keeps all values in the heap.
   public StoreStateMachine(StoreState state) {
+    this(state, LargeValues.inHeap());
+  }
+
+  /// @param largeValues keeps the values of later operations; those of the state stay as they are
+  public StoreStateMachine(StoreState state, LargeValues largeValues) {
+    this.largeValues = largeValues;
     this.timeline = new RevisionTimeline(state.revisions(), state.compactedRevision());
     this.storageQuota = new LiveDataQuota(state.newest().state(), state.quota());
     this.leases = new LeaseRegistry(state.leaseTtls(), state.lastLeaseId(), state.newest().state());
@@ -198,7 +208,15 @@ public final class StoreStateMachine {
     }
     EntryTree state = part.first() ? EntryTree.empty() : restoredEntries;
     for (Entry entry : part.entries()) {
-      state = state.with(entry);
+      state =
+          state.with(
+              new Entry(
+                  entry.key(),
+                  largeValues.offload(entry.value()),
+                  entry.createRevision(),
+                  entry.modRevision(),
+                  entry.version(),
+                  entry.leaseId()));
     }
     restoredEntries = state;
     if (part.end().isPresent()) {
@@ -250,10 +268,10 @@ public final class StoreStateMachine {
     return newRevisions.isEmpty() ? timeline.newest() : newRevisions.getLast();
   }
 
-  private static Entry entry(Change.Put put, long number, Optional<Entry> oldEntry) {
+  private Entry entry(Change.Put put, long number, Optional<Entry> oldEntry) {
     return new Entry(
-        put.key(),
-        put.value(),
+        oldEntry.map(Entry::key).orElse(put.key()), // One copy for all versions of an entry.
+        largeValues.offloadNew(put.value(), storageQuota.used()),
         oldEntry.map(Entry::createRevision).orElse(number),
         number,
         oldEntry.map(Entry::version).orElse(0L) + 1,

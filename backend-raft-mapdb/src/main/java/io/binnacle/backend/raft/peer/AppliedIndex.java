@@ -31,20 +31,20 @@ final class AppliedIndex {
     }
   }
 
-  /// Waits until the entry `wanted` is applied.
-  void await(long wanted, Deadline deadline) throws StorageException {
-    if (index >= wanted) {
+  /// Waits until the entry `target` is applied.
+  void await(long target, Deadline deadline) throws StorageException {
+    if (index >= target) {
       return;
     }
     lock.lock();
     try {
       waitingCallers++;
-      while (index < wanted) {
+      while (index < target) {
         long nanos = deadline.remaining().toNanos();
         if (nanos <= 0) {
           throw new StorageException(
               StorageException.Code.TIMEOUT,
-              "this member has applied entry " + index + " of the log; the read needs " + wanted);
+              "this member has applied entry " + index + " of the log; the read needs " + target);
         }
         advanced.awaitNanos(Math.min(nanos, TimeUnit.SECONDS.toNanos(1)));
       }

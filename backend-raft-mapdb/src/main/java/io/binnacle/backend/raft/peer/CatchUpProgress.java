@@ -13,6 +13,9 @@ record CatchUpProgress(SnapshotReceiver receiver, RatisStateMachine machine, App
 
   /// Describes the snapshot that is being received or loaded, if there is one.
   Optional<String> snapshotProgress() {
+    if (machine.isOpening()) {
+      return Optional.of("reading the store from the disk");
+    }
     return machine.isLoadingSnapshot()
         ? Optional.of("loading the snapshot received from the leader")
         : receiver.progress();

@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -13,11 +14,13 @@ final class ConnectionKeeper {
 
   private final RaftStatus status;
   private final PeerConnections connections;
+  private final MemberMeters meters;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  ConnectionKeeper(RaftStatus status, PeerConnections connections) {
+  ConnectionKeeper(RaftStatus status, PeerConnections connections, MemberMeters meters) {
     this.status = status;
     this.connections = connections;
+    this.meters = meters;
   }
 
   void start() {
@@ -26,18 +29,33 @@ final class ConnectionKeeper {
     }
   }
 
-  // The call only makes sure that the connection is open, so its answer is ignored.
-  @SuppressWarnings("FutureReturnValueIgnored")
   private void keepOpen(ConnectionType type) {
     try {
       while (!closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
         for (String member : status.others()) {
-          connections.call(member, type, CallKind.PROGRESS.code(), new byte[0]);
+          call(member, type);
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /// Makes sure that a connection is open, and measures how fast the member answers.
+  // The result, including a failure, is only counted.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private void call(String member, ConnectionType type) {
+    long sent = System.nanoTime();
+    connections
+        .call(member, type, CallKind.PROGRESS.code(), new byte[0])
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                meters.countSendFailure(member);
+              } else if (type == ConnectionType.REQUESTS) {
+                meters.recordRoundTrip(member, Duration.ofNanos(System.nanoTime() - sent));
+              }
+            });
   }
 
   void close() {

@@ -11,16 +11,17 @@ record FileCorruption(String message, boolean fatal) {
       "; restore a backup into an empty directory or, in a cluster, remove this member and let it"
           + " join again with an empty one";
 
-  static FileCorruption fatal(Path file, String what) {
-    return new FileCorruption("the file " + file + " is damaged: " + what + ADVICE, true);
+  static FileCorruption fatal(Path file, String damage) {
+    return new FileCorruption(
+        "the file " + file + " is damaged: " + damage + ADVICE, /* fatal= */ true);
   }
 
-  static FileCorruption fatal(String what) {
-    return new FileCorruption(what + ADVICE, true);
+  static FileCorruption fatal(String damage) {
+    return new FileCorruption(damage + ADVICE, /* fatal= */ true);
   }
 
   /// Creates a message for a damaged file whose contents are also in other files.
-  static FileCorruption recoverable(String what, String advice) {
-    return new FileCorruption(what + "; " + advice, false);
+  static FileCorruption recoverable(String damage, String advice) {
+    return new FileCorruption(damage + "; " + advice, /* fatal= */ false);
   }
 }

@@ -1,7 +1,5 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.backend.raft.channel.ConnectionType;
-import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
@@ -27,7 +25,7 @@ final class LeaseManager {
   private final Supplier<StoreStateMachine> store;
   private final RaftStatus status;
   private final ReadIndex readIndex;
-  private final PeerConnections connections;
+  private final LeaderCalls leaderCalls;
   private final ProposalBatcher batcher;
   private final LeaseDeadlines deadlines = new LeaseDeadlines();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -36,12 +34,12 @@ final class LeaseManager {
       Supplier<StoreStateMachine> store,
       RaftStatus status,
       ReadIndex readIndex,
-      PeerConnections connections,
+      LeaderCalls leaderCalls,
       ProposalBatcher batcher) {
     this.store = store;
     this.status = status;
     this.readIndex = readIndex;
-    this.connections = connections;
+    this.leaderCalls = leaderCalls;
     this.batcher = batcher;
   }
 
@@ -120,12 +118,8 @@ final class LeaseManager {
         status.otherLeader().orElseThrow(() -> new NoQuorumException("there is no leader"));
     try {
       return LeaseCall.decodeAnswer(
-          connections
-              .call(
-                  leader,
-                  ConnectionType.REQUESTS,
-                  CallKind.LEASE_TIME_TO_LIVE.code(),
-                  call.encode())
+          leaderCalls
+              .call(leader, CallKind.LEASE_TIME_TO_LIVE, call.encode())
               .get(ANSWER_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

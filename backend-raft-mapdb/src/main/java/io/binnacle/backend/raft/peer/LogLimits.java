@@ -10,8 +10,9 @@ public record LogLimits(long snapshotEntries, long snapshotBytes, long segmentBy
   private static final long SNAPSHOT_BYTES = 64 << 20;
   private static final long MAX_FACTOR = 4;
 
-  /// The limits of all stores, except in tests that need snapshots and closed files early.
-  public static final LogLimits DEFAULT = new LogLimits(100_000, 32 << 20);
+  /// The limits of all stores, except in tests that need snapshots and closed files early. Ratis
+  /// keeps the entries of the newest files in memory, so that files must be small.
+  public static final LogLimits DEFAULT = new LogLimits(100_000, 8 << 20);
 
   public LogLimits(long snapshotEntries, long segmentBytes) {
     this(snapshotEntries, SNAPSHOT_BYTES, segmentBytes);

@@ -47,12 +47,13 @@ record MemberIdentity(UUID cluster, String member, Origin origin) {
     }
     if (network.isPresent() && network.get().entrance() instanceof Entrance.Join join) {
       try {
-        return join(directory, UUID.fromString(join.cluster()), name(network), join.learner());
+        return createJoining(
+            directory, UUID.fromString(join.cluster()), name(network), join.learner());
       } catch (IllegalArgumentException e) {
         throw new IOException("\"" + join.cluster() + "\" is not the id of a cluster", e);
       }
     }
-    return begin(directory, name(network));
+    return createFounder(directory, name(network));
   }
 
   /// Returns the directory in which Ratis keeps its groups.
@@ -94,13 +95,13 @@ record MemberIdentity(UUID cluster, String member, Origin origin) {
   }
 
   /// Creates the identity of a cluster's first member.
-  private static MemberIdentity begin(Path directory, String name) throws IOException {
+  private static MemberIdentity createFounder(Path directory, String name) throws IOException {
     return write(directory, new MemberIdentity(UUID.randomUUID(), uniqueId(name), Origin.FOUNDER));
   }
 
   /// Creates the identity of a new member of an existing cluster.
-  private static MemberIdentity join(Path directory, UUID cluster, String name, boolean learner)
-      throws IOException {
+  private static MemberIdentity createJoining(
+      Path directory, UUID cluster, String name, boolean learner) throws IOException {
     return write(
         directory,
         new MemberIdentity(cluster, uniqueId(name), learner ? Origin.LEARNER : Origin.VOTER));

@@ -17,9 +17,10 @@ record MemberLifecycle(
     RaftServer server,
     RatisStateMachine stateMachine,
     RaftStatus status,
-    LogListener listener,
+    StateMachineListener listener,
     ProposalBatcher batcher,
     LeaseManager leases,
+    LeaderMonitor leaderMonitor,
     RemovalDetector removal,
     LastIndexFile lastIndex,
     CorruptionChecker corruption,
@@ -34,6 +35,7 @@ record MemberLifecycle(
     server.start();
     batcher.start();
     removal.start();
+    leaderMonitor.start();
     if (peers.isPresent()) {
       peers.get().start();
     } else if (!status.isOnlyVoter()) {
@@ -48,6 +50,7 @@ record MemberLifecycle(
       }
       BackupRestore.proposeSavedBackup(directory, batcher);
       leases.renewAll(); // The restored leases have no deadlines yet.
+      peers.ifPresent(PeerCommunication::startedAsOnlyVoter);
     } else {
       peers.orElseThrow().enterCluster();
     }
@@ -60,6 +63,7 @@ record MemberLifecycle(
   void close() throws IOException {
     peers.ifPresent(PeerCommunication::stopTasks);
     removal.close();
+    leaderMonitor.close();
     corruption.close();
     lastIndex.close();
     leases.close();

@@ -25,6 +25,10 @@ final class MemberListCodec {
         out.writeLong(member.appliedIndex());
         out.writeLong(member.lag());
       }
+      // At the end, where members of earlier releases ignore it.
+      for (Member member : members) {
+        out.writeBoolean(member.reachable());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("writing to memory cannot fail", e);
     }
@@ -44,6 +48,20 @@ final class MemberListCodec {
               in.readLong(),
               in.readLong()));
     }
-    return members;
+    if (in.available() == 0) {
+      return members; // From a member of an earlier release.
+    }
+    List<Member> complete = new ArrayList<>();
+    for (Member member : members) {
+      complete.add(
+          new Member(
+              member.id(),
+              member.address(),
+              member.role(),
+              member.appliedIndex(),
+              member.lag(),
+              in.readBoolean()));
+    }
+    return complete;
   }
 }

@@ -68,13 +68,33 @@ final class MemberStartup {
       return;
     }
     try {
-      barrier.await(Deadline.after(LEADER_TIMEOUT));
+      awaitLeader(Deadline.after(LEADER_TIMEOUT));
       hasCaughtUp = true;
     } catch (StorageException e) {
       LOG.atWarn()
           .addKeyValue("reason", progress.snapshotProgress().orElse(String.valueOf(e.getMessage())))
           .log("not caught up with the cluster; serving stale reads only");
       Thread.ofVirtual().name("raft-catch-up").start(this::catchUp);
+    }
+  }
+
+  /// Called instead of [#run] when this member was the only voter, and so had nothing to catch up
+  /// with. It may follow another leader later.
+  void startedAsOnlyVoter() {
+    hasCaughtUp = true;
+  }
+
+  /// Waits until this member has caught up with the leader, and looks for one until the deadline.
+  private void awaitLeader(Deadline deadline) throws StorageException {
+    while (true) {
+      try {
+        barrier.await(deadline);
+        return;
+      } catch (StorageException e) {
+        if (deadline.passed()) {
+          throw e;
+        }
+      }
     }
   }
 
@@ -88,6 +108,7 @@ final class MemberStartup {
   }
 
   private void catchUp() {
+    String loggedReason = "";
     try {
       while (!hasCaughtUp && !closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
         try {
@@ -95,8 +116,15 @@ final class MemberStartup {
           hasCaughtUp = true;
           LOG.atInfo().log("caught up with the cluster");
         } catch (StorageException e) {
-          if (progress.snapshotProgress().isEmpty()) {
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("waiting for a leader");
+          String reason = String.valueOf(e.getMessage());
+          if (progress.snapshotProgress().isEmpty() && !reason.equals(loggedReason)) {
+            LOG.atInfo()
+                .addKeyValue("reason", reason)
+                .log(
+                    status.leader().isPresent()
+                        ? "still catching up with the leader"
+                        : "still waiting for a leader");
+            loggedReason = reason;
           }
         }
       }
@@ -112,16 +140,16 @@ final class MemberStartup {
 
   /// Adds this member's name and address to the member registry, unless they are there already.
   void advertise() {
-    Thread.ofVirtual().name("raft-advertise").start(this::keepAdvertised);
+    Thread.ofVirtual().name("raft-advertise").start(this::registerAddress);
   }
 
-  private void keepAdvertised() {
-    RegisteredMember own = new RegisteredMember(network.name(), network.advertisedAddress());
+  private void registerAddress() {
+    RegisteredMember self = new RegisteredMember(network.name(), network.advertisedAddress());
     try {
-      while (!own.equals(registry.get().members().get(identity.member()))) {
+      while (!self.equals(registry.get().members().get(identity.member()))) {
         try {
           batcher
-              .propose(id -> new Operation.PutMember(id, identity.member(), own), Deadline.usual())
+              .propose(id -> new Operation.PutMember(id, identity.member(), self), Deadline.usual())
               .orThrow();
         } catch (StorageException e) {
           LOG.atDebug().setCause(e).log("failed to register this member's address; trying again");

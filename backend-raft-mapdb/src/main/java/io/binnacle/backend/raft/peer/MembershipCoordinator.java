@@ -60,8 +60,8 @@ final class MembershipCoordinator {
     this.registry = registry;
   }
 
-  /// Lists the members as this member knows them. A leader asks the others how far they have
-  /// applied the log.
+  /// Lists the members as this member knows them, and asks the others how far they have applied the
+  /// log.
   List<Member> list() {
     Map<String, RegisteredMember> entries = registry.get().members();
     List<String> voters = status.voters();
@@ -69,7 +69,8 @@ final class MembershipCoordinator {
     Optional<String> leader = status.leader();
     long newest = Math.max(applied.get(), status.commitIndex());
     List<Member> members = new ArrayList<>();
-    Map<String, Long> otherIndexes = status.isLeader() ? otherAppliedIndexes() : Map.of();
+    Map<String, Long> indexes = otherAppliedIndexes();
+    indexes.put(status.self(), applied.get());
     for (Map.Entry<String, RegisteredMember> entry : entries.entrySet()) {
       String id = entry.getKey();
       if (!voters.contains(id) && !learners.contains(id)) {
@@ -79,14 +80,15 @@ final class MembershipCoordinator {
           learners.contains(id)
               ? Member.Role.LEARNER
               : leader.equals(Optional.of(id)) ? Member.Role.LEADER : Member.Role.FOLLOWER;
-      long index = id.equals(status.self()) ? applied.get() : otherIndexes.getOrDefault(id, 0L);
+      long index = indexes.getOrDefault(id, 0L);
       members.add(
           new Member(
               entry.getValue().name(),
               entry.getValue().address(),
               role,
               index,
-              Math.max(0, newest - index)));
+              Math.max(0, newest - index),
+              indexes.containsKey(id)));
     }
     return members;
   }
@@ -96,7 +98,10 @@ final class MembershipCoordinator {
     Map<String, CompletableFuture<Optional<Long>>> pending = new TreeMap<>();
     for (String member : status.others()) {
       pending.put(
-          member, CompletableFuture.supplyAsync(() -> appliedIndex(member), VIRTUAL_THREADS));
+          member,
+          CompletableFuture.supplyAsync(() -> appliedIndex(member), VIRTUAL_THREADS)
+              // The timeout in appliedIndex does not cover the time to connect.
+              .completeOnTimeout(Optional.empty(), ANSWER_MILLIS, TimeUnit.MILLISECONDS));
     }
     Map<String, Long> indexes = new TreeMap<>();
     pending.forEach(

@@ -40,6 +40,11 @@ final class PeerCommunication {
     startup.run();
   }
 
+  /// See [MemberStartup#startedAsOnlyVoter].
+  void startedAsOnlyVoter() {
+    startup.startedAsOnlyVoter();
+  }
+
   /// Makes this member's name and address known to the others.
   void advertise() {
     startup.advertise();

@@ -35,13 +35,13 @@ final class PendingOperation {
   /// Creates an operation that this server's own caller proposes. It is complete when this member
   /// has applied it.
   static PendingOperation own(Operation operation, Deadline deadline) {
-    return new PendingOperation(operation, deadline, false);
+    return new PendingOperation(operation, deadline, /* forwarded= */ false);
   }
 
   /// Creates an operation that a follower forwarded. It is proposed only once, and is complete when
   /// it is committed. The follower gets the outcome when it applies the operation itself.
   static PendingOperation forwarded(Operation operation, Deadline deadline) {
-    return new PendingOperation(operation, deadline, true);
+    return new PendingOperation(operation, deadline, /* forwarded= */ true);
   }
 
   Operation operation() {

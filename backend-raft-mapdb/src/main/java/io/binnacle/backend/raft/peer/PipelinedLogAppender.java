@@ -166,13 +166,15 @@ final class PipelinedLogAppender extends LogAppenderBase {
   // The result of the call, including a failure, is handled by `handleAnswer`.
   @SuppressWarnings("FutureReturnValueIgnored")
   private void send() throws RaftLogIOException {
-    boolean onlyHeartbeat = false;
+    boolean onlyHeartbeat = getHeartbeatWaitTimeMs() <= 0;
+    // Must come before the request gets the commit index: a heartbeat that is triggered later is
+    // for a newer commit index.
+    resetHeartbeatTrigger();
     AppendEntriesRequestProto request =
         newAppendEntriesRequest(CallId.getAndIncrement(), onlyHeartbeat);
     if (request == null) {
       return;
     }
-    resetHeartbeatTrigger();
     int entries = request.getEntriesCount();
     int size = request.getSerializedSize();
     Timestamp sendTime = Timestamp.currentTime();

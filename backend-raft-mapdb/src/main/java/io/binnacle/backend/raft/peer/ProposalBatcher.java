@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// machine applies it only once. Thread-safe.
 final class ProposalBatcher {
   /// How long an operation is proposed again and again while there is no leader.
-  static final long NO_LEADER_TIMEOUT_MILLIS = 4000;
+  static final long NO_LEADER_TIMEOUT_MILLIS = 3000;
 
   private static final int MAX_ENTRY_OPERATIONS = 256;
   private static final int MAX_ENTRY_BYTES = 1 << 20;
@@ -94,6 +94,11 @@ final class ProposalBatcher {
     }
   }
 
+  /// Returns the number of operations of this server's callers that are not applied yet.
+  int unapplied() {
+    return unapplied.size();
+  }
+
   /// Proposes operations that a follower forwarded, if this member leads.
   ///
   /// @return the result for all of them together; does not fail
@@ -109,7 +114,7 @@ final class ProposalBatcher {
         CompletableFuture.allOf(
                 forwarded.stream().map(PendingOperation::outcome).toArray(CompletableFuture[]::new))
             .handle(
-                (done, failure) ->
+                (_, failure) ->
                     failure == null
                         ? ProposalResult.COMMITTED
                         : forwarded.stream().anyMatch(PendingOperation::mayBeInLog)

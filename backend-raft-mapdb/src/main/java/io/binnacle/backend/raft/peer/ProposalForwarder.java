@@ -1,7 +1,5 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.backend.raft.channel.ConnectionType;
-import io.binnacle.backend.raft.channel.PeerConnections;
 import java.net.ConnectException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,11 +11,11 @@ final class ProposalForwarder {
   private static final long ANSWER_TIMEOUT_SECONDS = 15;
 
   private final RaftStatus status;
-  private final PeerConnections connections;
+  private final LeaderCalls leaderCalls;
 
-  ProposalForwarder(RaftStatus status, PeerConnections connections) {
+  ProposalForwarder(RaftStatus status, LeaderCalls leaderCalls) {
     this.status = status;
-    this.connections = connections;
+    this.leaderCalls = leaderCalls;
   }
 
   /// Forwards a log entry to the leader. Does not try again after a failure.
@@ -29,8 +27,8 @@ final class ProposalForwarder {
       return CompletableFuture.completedFuture(ProposalResult.NOT_PROPOSED);
     }
     beforeAppend.run();
-    return connections
-        .call(leader.get(), ConnectionType.REQUESTS, CallKind.FORWARD_PROPOSAL.code(), entry)
+    return leaderCalls
+        .call(leader.get(), CallKind.FORWARD_PROPOSAL, entry)
         .orTimeout(ANSWER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .handle(
             (body, failure) ->

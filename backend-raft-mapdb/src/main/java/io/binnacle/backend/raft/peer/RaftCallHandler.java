@@ -70,9 +70,8 @@ record RaftCallHandler(RaftServer server, LogDirectory logDirectory, LongSupplie
     send(server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(body)), answer);
   }
 
-  void installSnapshot(byte[] body, Answer answer) throws IOException {
-    InstallSnapshotReplyProto reply =
-        server.installSnapshot(InstallSnapshotRequestProto.parseFrom(body));
+  void installSnapshot(InstallSnapshotRequestProto request, Answer answer) throws IOException {
+    InstallSnapshotReplyProto reply = server.installSnapshot(request);
     logDirectory.forceTerm(reply.getTerm());
     send(reply, answer);
   }

@@ -156,15 +156,15 @@ final class RaftLogVerifier {
     next = file.last().map(last -> last + 1).orElse(extent.next());
   }
 
-  private void verifySnapshots(List<SnapshotVerifier.CheckedSnapshot> checked) {
+  private void verifySnapshots(List<SnapshotVerifier.CheckedSnapshot> snapshots) {
     long lastCovered = -1;
-    for (SnapshotVerifier.CheckedSnapshot snapshot : checked) {
+    for (SnapshotVerifier.CheckedSnapshot snapshot : snapshots) {
       if (snapshot.damage().isEmpty()) {
         lastCovered = Math.max(lastCovered, snapshot.file().index());
         lastTerm = Math.max(lastTerm, snapshot.file().term());
       }
     }
-    for (SnapshotVerifier.CheckedSnapshot snapshot : checked) {
+    for (SnapshotVerifier.CheckedSnapshot snapshot : snapshots) {
       boolean recoverable = lastCovered >= 0 && first <= lastCovered + 1;
       snapshot
           .damage()

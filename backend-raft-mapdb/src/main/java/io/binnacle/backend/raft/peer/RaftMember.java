@@ -2,13 +2,16 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.NoPeerConnections;
 import io.binnacle.backend.raft.channel.PeerConnections;
+import io.binnacle.backend.raft.channel.PeerIdentityCheck;
 import io.binnacle.backend.raft.channel.PeerListener;
 import io.binnacle.backend.raft.channel.TlsPeerConnections;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.PeerNetwork;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
@@ -28,12 +31,17 @@ import org.apache.ratis.server.RaftServer;
 /// This server's member of the Raft group. Creates and connects the parts of the member, and offers
 /// the operations that the store needs. Thread-safe.
 public final class RaftMember {
+  /// The minimum time that a follower waits for the leader before it asks for votes.
+  public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(900);
+
   private final String name;
   private final MemberIdentity identity;
   private final MemberFailure failure;
   private final RatisStateMachine stateMachine;
   private final MemberLookup members;
+  private final PeerIdentityCheck identityCheck = new PeerIdentityCheck();
   private final RaftStatus status;
+  private final LeaderMonitor leaderMonitor;
   private final ReplicationLag lag;
   private final ProposalBatcher batcher;
   private final ReadBarrier barrier;
@@ -44,6 +52,23 @@ public final class RaftMember {
   private final Optional<PeerCommunication> peers;
   private final MemberLifecycle lifecycle;
 
+  public RaftMember(
+      Path directory,
+      LogLimits limits,
+      Optional<PeerNetwork> network,
+      Duration hashInterval,
+      BiConsumer<String, Throwable> whenFailed)
+      throws IOException, SpiException {
+    this(
+        directory,
+        limits,
+        ELECTION_TIMEOUT,
+        network,
+        hashInterval,
+        whenFailed,
+        new MemberMeters(Meters.none()));
+  }
+
   /// Creates a member that is not started yet.
   ///
   /// @param directory the directory of the member's log and snapshots
@@ -51,18 +76,24 @@ public final class RaftMember {
   ///   socket
   /// @param hashInterval the interval at which the hashes of the members' states are compared; zero
   ///   for never
+  /// @param electionTimeout see [#ELECTION_TIMEOUT]
   /// @param whenFailed called when the member has failed and can no longer be used
   public RaftMember(
       Path directory,
       LogLimits limits,
+      Duration electionTimeout,
       Optional<PeerNetwork> network,
       Duration hashInterval,
-      BiConsumer<String, Throwable> whenFailed)
-      throws IOException, StorageException {
+      BiConsumer<String, Throwable> whenFailed,
+      MemberMeters meters)
+      throws IOException, SpiException {
     failure = new MemberFailure(directory, whenFailed);
     RemovedMemberMarker.checkNotRemoved(directory);
     name = MemberIdentity.name(network);
     identity = MemberIdentity.open(directory, network);
+    if (network.isPresent()) {
+      network.get().setMemberId(identity.member());
+    }
     MemberAddressFile addresses = new MemberAddressFile(directory);
     LogDirectory logDirectory = new LogDirectory(DurableFile::forceDirectory, failure::fail);
     RatisStateMachine machine = new RatisStateMachine(limits, logDirectory, failure::fail);
@@ -76,32 +107,41 @@ public final class RaftMember {
                         peerNetwork,
                         identity.cluster(),
                         identity.member(),
+                        identityCheck,
                         members::address,
+                        meters.traffic(),
                         failure::reportRemoved))
             .orElseGet(NoPeerConnections::new);
     CommitIndexNotifier commitNotifier = new CommitIndexNotifier();
+    LogSyncReporter.install(
+        RaftGroupMemberId.valueOf(RaftPeerId.valueOf(identity.member()), identity.groupId()),
+        meters::recordLogSync);
     RaftServer server =
         RatisServerFactory.create(
             directory,
             identity,
             addresses.knowsOthers(identity.member()),
             limits,
+            electionTimeout,
             machine,
             RatisTransportType.parameters(
                 connections, commitNotifier, machine.transfers(), logDirectory));
     RaftServer.Division division = server.getDivision(identity.groupId());
 
     status = new RaftStatus(division);
+    leaderMonitor = new LeaderMonitor(status::leader);
+    LeaderCalls leaderCalls = new LeaderCalls(connections, status::leader);
     AppliedIndex applied = new AppliedIndex();
-    lag = new ReplicationLag(applied, status);
+    lag = new ReplicationLag(applied::get, status::commitIndex, System::nanoTime);
     batcher =
         new ProposalBatcher(
             status,
             new RatisProposer(division, identity.groupId(), machine, status),
-            new ProposalForwarder(status, connections));
-    ReadIndex readIndex = new ReadIndex(status, connections);
+            new ProposalForwarder(status, leaderCalls));
+    meters.register(status, applied, batcher);
+    ReadIndex readIndex = new ReadIndex(status, connections, leaderCalls);
     barrier = new ReadBarrier(readIndex, applied);
-    leases = new LeaseManager(machine::store, status, readIndex, connections, batcher);
+    leases = new LeaseManager(machine::store, status, readIndex, leaderCalls, batcher);
     corruption =
         new CorruptionChecker(
             hashInterval, machine::store, barrier, status, connections, members::name);
@@ -127,15 +167,17 @@ public final class RaftMember {
     peers =
         network.isEmpty()
             ? Optional.empty()
-            : Optional.of(peerCommunication(network.get(), addresses, connections, server, calls));
+            : Optional.of(
+                peerCommunication(network.get(), addresses, connections, server, calls, meters));
 
-    LogListener listener =
-        new LogListener(
+    StateMachineListener listener =
+        new StateMachineListener(
             batcher,
             leases,
             members,
             applied,
             lag,
+            leaderCalls,
             commitNotifier,
             network.isPresent(),
             peers
@@ -151,6 +193,7 @@ public final class RaftMember {
             listener,
             batcher,
             leases,
+            leaderMonitor,
             new RemovalDetector(
                 status,
                 connections,
@@ -170,7 +213,8 @@ public final class RaftMember {
       MemberAddressFile addresses,
       PeerConnections connections,
       RaftServer server,
-      PeerCallHandler calls)
+      PeerCallHandler calls,
+      MemberMeters meters)
       throws IOException {
     LeaderFailureDetector leaderFailures =
         new LeaderFailureDetector(server, identity.groupId(), status, connections);
@@ -179,10 +223,12 @@ public final class RaftMember {
             network,
             identity.cluster(),
             identity.member(),
+            identityCheck,
             members,
             calls,
+            meters.traffic(),
             leaderFailures::onConnectionEnded),
-        new ConnectionKeeper(status, connections),
+        new ConnectionKeeper(status, connections, meters),
         leaderFailures,
         new MemberStartup(
             network,
@@ -214,28 +260,35 @@ public final class RaftMember {
   /// Returns the outcome when this member has applied the operation.
   public Outcome propose(Function<OperationId, Operation> operation, Deadline deadline)
       throws StorageException {
-    return batcher.propose(operation, deadline);
+    return leaderMonitor.run(() -> batcher.propose(operation, deadline));
   }
 
   /// Waits until this member has applied everything that any member acknowledged before the call.
   public void awaitAcknowledged(Deadline deadline) throws StorageException {
-    barrier.await(deadline);
+    long _ = leaderMonitor.run(() -> barrier.await(deadline));
   }
 
   /// Returns the remaining time of a store lease by the leader's clock; empty when there is no such
   /// lease.
   public Optional<Duration> leaseTimeToLive(long leaseId) throws StorageException {
-    return leases.timeToLive(leaseId);
+    return leaderMonitor.run(() -> leases.timeToLive(leaseId));
   }
 
   /// Renews a store lease for its full TTL, and returns the remaining time like [#leaseTimeToLive].
   public Optional<Duration> renewLease(long leaseId) throws StorageException {
-    return leases.renew(leaseId);
+    return leaderMonitor.run(() -> leases.renew(leaseId));
   }
 
   /// Starts a snapshot, unless no entry was applied since the last one.
   public void snapshot() {
     stateMachine.snapshot();
+  }
+
+  /// Replaces all log files and snapshots of this member by later ones.
+  ///
+  /// @throws StorageException `TIMEOUT` when a follower that is behind still needs them
+  public void purgeHistory() throws StorageException {
+    new HistoryPurge(this, stateMachine).run();
   }
 
   /// Returns the leader's list of the members, or this member's own list if no leader answers.

@@ -4,6 +4,7 @@ import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -19,15 +20,17 @@ final class RatisServerFactory {
 
   /// @param knowsOthers whether the member's address file contains other members
   /// @param parameters the parameters for [RatisTransportType]
-  /// @throws StorageException `CORRUPT` when the log is damaged
+  /// @throws StorageException `CORRUPT` when the log is damaged, `NO_SPACE` when the disk is full
   static RaftServer create(
       Path directory,
       MemberIdentity identity,
       boolean knowsOthers,
       LogLimits limits,
+      Duration electionTimeout,
       RatisStateMachine stateMachine,
       Parameters parameters)
       throws IOException, StorageException {
+    DiskSpace.check(directory);
     Path group = identity.groupDirectory(directory);
     boolean exists = Files.exists(group);
     if (exists) {
@@ -38,7 +41,9 @@ final class RatisServerFactory {
         .setServerId(RaftPeerId.valueOf(identity.member()))
         .setGroup(RaftGroup.valueOf(identity.groupId(), initialMembers(identity)))
         .setStateMachine(stateMachine)
-        .setProperties(RatisSettings.of(MemberIdentity.logDirectory(directory), limits, isAlone))
+        .setProperties(
+            RatisSettings.of(
+                MemberIdentity.logDirectory(directory), limits, isAlone, electionTimeout))
         .setParameters(parameters)
         .setOption(exists ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
         .build();

@@ -1,12 +1,13 @@
 package io.binnacle.backend.raft.peer;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -16,17 +17,27 @@ final class RatisSettings {
   /// smaller, even with its conditions.
   static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("12MB");
 
+  /// Members wait for different times, so that they do not all ask for votes at once.
+  private static final Duration ELECTION_SPREAD = Duration.ofMillis(600);
+
   private static final SizeInBytes WRITE_BUFFER = SizeInBytes.valueOf("13MB");
   private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf("8MB");
 
   private RatisSettings() {}
 
-  /// @param isAlone whether the member knows no other members, so that it can be elected at once
   static RaftProperties of(Path directory, LogLimits limits, boolean isAlone) {
+    return of(directory, limits, isAlone, RaftMember.ELECTION_TIMEOUT);
+  }
+
+  /// @param isAlone whether the member knows no other members, so that it can be elected at once
+  /// @param electionTimeout the minimum time that a follower waits for the leader before it asks
+  ///   for votes. An idle leader sends heartbeats at half this interval
+  static RaftProperties of(
+      Path directory, LogLimits limits, boolean isAlone, Duration electionTimeout) {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     RaftConfigKeys.Rpc.setType(properties, new RatisTransportType());
-    configureElections(properties, isAlone);
+    configureElections(properties, isAlone, electionTimeout);
     // How long a new member may be silent, for example while its connection is opened again.
     RaftServerConfigKeys.setStagingTimeout(properties, seconds(30));
     configureLog(properties, limits);
@@ -41,9 +52,11 @@ final class RatisSettings {
     return properties;
   }
 
-  private static void configureElections(RaftProperties properties, boolean isAlone) {
-    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(900));
-    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(1500));
+  private static void configureElections(
+      RaftProperties properties, boolean isAlone, Duration electionTimeout) {
+    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(electionTimeout.toMillis()));
+    RaftServerConfigKeys.Rpc.setTimeoutMax(
+        properties, millis(electionTimeout.plus(ELECTION_SPREAD).toMillis()));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(isAlone ? 20 : 300));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(isAlone ? 40 : 900));
     RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(3));
@@ -61,6 +74,9 @@ final class RatisSettings {
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setSegmentSizeMax(
         properties, SizeInBytes.valueOf(limits.segmentBytes()));
+    // The entries of the open file and of this number of closed files stay in memory. Others are
+    // read from the disk when a follower needs them.
+    RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, PREALLOCATED);
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, WRITE_BUFFER);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);

@@ -124,6 +124,22 @@ final class RatisSnapshotStorage implements StateMachineStorage {
     }
   }
 
+  /// Returns whether the log file to which entries are appended has entries up to this index.
+  boolean appendsToFileFrom(long index) throws IOException {
+    return logFiles().stream().anyMatch(file -> file.last().isEmpty() && file.first() <= index);
+  }
+
+  /// Returns whether any log file or snapshot is from this index or before it.
+  boolean hasFilesFrom(long index) throws IOException {
+    return logFiles().stream().anyMatch(file -> file.first() <= index)
+        || store().files().stream().anyMatch(file -> file.index() <= index);
+  }
+
+  private List<LogFile> logFiles() throws IOException {
+    File log = logDirectory;
+    return log == null ? List.of() : logFiles(log.toPath());
+  }
+
   private Optional<SnapshotFile> newestFile() {
     try {
       List<SnapshotFile> files = store().files();

@@ -4,8 +4,10 @@ import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.snapshot.EntryPlacement;
 import io.binnacle.backend.raft.snapshot.SnapshotStore;
 import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
+import io.binnacle.mvcc.LargeValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -50,6 +52,7 @@ final class RatisStateMachine extends BaseStateMachine {
   /// Held while an entry changes the state, and while the state is read for a snapshot.
   private final ReentrantLock lock = new ReentrantLock();
 
+  private volatile LargeValues largeValues = LargeValues.inHeap();
   private volatile StoreStateMachine store = new StoreStateMachine(StoreStateMachine.emptyState());
   private volatile Listener listener = new Listener() {};
   private volatile boolean isLoadingSnapshot;
@@ -80,7 +83,9 @@ final class RatisStateMachine extends BaseStateMachine {
     default void onAppliedUpTo(long index) {}
 
     /// A leader's snapshot has replaced the state.
-    default void onStateReplaced(StoreStateMachine replaced) {}
+    ///
+    /// @param previous the state machine with the state before
+    default void onStateReplaced(StoreStateMachine previous) {}
   }
 
   /// Sets the listener, before the start.
@@ -94,6 +99,11 @@ final class RatisStateMachine extends BaseStateMachine {
 
   SnapshotTransferState transfers() {
     return transfers;
+  }
+
+  /// Returns whether this member is starting and reads its own newest snapshot.
+  boolean isOpening() {
+    return getLifeCycleState() == LifeCycle.State.STARTING && !isLoadingSnapshot;
   }
 
   /// Returns whether a leader's snapshot was received and is not loaded yet.
@@ -122,6 +132,16 @@ final class RatisStateMachine extends BaseStateMachine {
     super.initialize(server, group, storage);
     logDirectory.init(storage.getStorageDir().getCurrentDir().toPath());
     snapshots.init(storage);
+    largeValues =
+        LargeValues.in(
+            storage.getStorageDir().getRoot().toPath(),
+            reason ->
+                LOG.atWarn()
+                    .addKeyValue("reason", reason)
+                    .log(
+                        "large values stay in the heap until the disk has space; free some, or"
+                            + " enlarge it"));
+    store = new StoreStateMachine(StoreStateMachine.emptyState(), largeValues);
     getLifeCycle().startAndTransition(this::loadNewestSnapshot, IOException.class);
     snapshots.deleteCoveredLogFiles();
   }
@@ -142,11 +162,11 @@ final class RatisStateMachine extends BaseStateMachine {
   /// Loads a leader's snapshot, which Ratis has put in place, and resumes.
   @Override
   public void reinitialize() throws IOException {
-    StoreStateMachine replaced = store;
+    StoreStateMachine previous = store;
     snapshots.forceSnapshots();
     DurableFile.forceDirectory(logDirectory.groupDirectory());
     loadNewestSnapshot();
-    listener.onStateReplaced(replaced);
+    listener.onStateReplaced(previous);
     isLoadingSnapshot = false;
     getLifeCycle().transition(LifeCycle.State.STARTING);
     getLifeCycle().transition(LifeCycle.State.RUNNING);
@@ -154,10 +174,14 @@ final class RatisStateMachine extends BaseStateMachine {
 
   private void loadNewestSnapshot() throws IOException {
     Optional<SnapshotStore.LoadedSnapshot> loaded =
-        snapshots.store().loadNewest(SnapshotThrottle.reportingProgress(loadedBytes::addAndGet));
+        snapshots
+            .store()
+            .loadNewest(
+                SnapshotThrottle.reportingProgress(loadedBytes::addAndGet),
+                EntryPlacement.sharing(store.timeline().newest().state(), largeValues));
     writer.readExistingSnapshots();
     if (loaded.isPresent()) {
-      store = new StoreStateMachine(loaded.get().state());
+      store = new StoreStateMachine(loaded.get().state(), largeValues);
       setLastAppliedTermIndex(TermIndex.valueOf(loaded.get().term(), loaded.get().index()));
       listener.onSnapshotLoaded(loaded.get().index());
     }
@@ -236,6 +260,11 @@ final class RatisStateMachine extends BaseStateMachine {
     if (writer.isDue(getLastAppliedTermIndex().getIndex())) {
       snapshot();
     }
+  }
+
+  /// The snapshots and the log.
+  RatisSnapshotStorage files() {
+    return snapshots;
   }
 
   /// Starts a snapshot, unless no entry was applied since the last one.

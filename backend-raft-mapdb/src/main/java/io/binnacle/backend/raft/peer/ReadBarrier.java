@@ -19,10 +19,13 @@ final class ReadBarrier {
     this.applied = applied;
   }
 
+  /// @return the index of the last log entry that was acknowledged
   /// @throws StorageException `NO_LEADER` when no leader could prove that it is the leader,
   ///   `TIMEOUT` when this member did not catch up before the deadline
-  void await(Deadline deadline) throws StorageException {
-    applied.await(findReadIndex(deadline), deadline);
+  long await(Deadline deadline) throws StorageException {
+    long index = findReadIndex(deadline);
+    applied.await(index, deadline);
+    return index;
   }
 
   private long findReadIndex(Deadline deadline) throws StorageException {
@@ -42,11 +45,9 @@ final class ReadBarrier {
       } catch (InterruptedException e) {
         throw interrupted(e);
       }
-      if (deadline.passed()) {
-        throw new StorageException(StorageException.Code.TIMEOUT, failure);
-      }
-      if (System.nanoTime() - began
-          > TimeUnit.MILLISECONDS.toNanos(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS)) {
+      if (deadline.passed()
+          || System.nanoTime() - began
+              > TimeUnit.MILLISECONDS.toNanos(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS)) {
         throw new StorageException(
             StorageException.Code.NO_LEADER, "no leader with a quorum: " + failure);
       }

@@ -27,11 +27,13 @@ final class ReadIndex {
 
   private final RaftStatus status;
   private final PeerConnections connections;
+  private final LeaderCalls leaderCalls;
   private final ReadIndexRounds rounds = new ReadIndexRounds(this::startRound);
 
-  ReadIndex(RaftStatus status, PeerConnections connections) {
+  ReadIndex(RaftStatus status, PeerConnections connections, LeaderCalls leaderCalls) {
     this.status = status;
     this.connections = connections;
+    this.leaderCalls = leaderCalls;
   }
 
   /// Finds the index, from any member. Fails when the leader cannot be reached, or cannot prove
@@ -63,8 +65,8 @@ final class ReadIndex {
     if (leader.isEmpty()) {
       return CompletableFuture.failedFuture(new NoQuorumException("there is no leader"));
     }
-    return connections
-        .call(leader.get(), ConnectionType.REQUESTS, CallKind.READ_INDEX.code(), new byte[0])
+    return leaderCalls
+        .call(leader.get(), CallKind.READ_INDEX, new byte[0])
         .thenApply(body -> ByteBuffer.wrap(body).getLong())
         .orTimeout(ROUND_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }

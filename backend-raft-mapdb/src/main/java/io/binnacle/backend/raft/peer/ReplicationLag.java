@@ -1,32 +1,49 @@
 package io.binnacle.backend.raft.peer;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
-/// Measures how long this member has been behind the log entries that it knows to be committed.
+/// Measures for how long this member has not applied a log entry that it knows to be committed.
 /// Thread-safe.
 final class ReplicationLag {
-  private final AppliedIndex applied;
-  private final RaftStatus status;
-  private volatile long caughtUpAt = System.nanoTime();
+  private final LongSupplier applied;
+  private final LongSupplier committed;
+  private final LongSupplier nanoTime;
 
-  ReplicationLag(AppliedIndex applied, RaftStatus status) {
+  /// An index that was committed but not applied at `since`; zero if the member had caught up.
+  /// Guarded by `this`.
+  private long awaited;
+
+  /// Guarded by `this`.
+  private long since;
+
+  /// @param applied the index of the last entry that this member has applied
+  /// @param committed the index of the last entry that it knows to be committed
+  /// @param nanoTime as [System#nanoTime]
+  ReplicationLag(LongSupplier applied, LongSupplier committed, LongSupplier nanoTime) {
     this.applied = applied;
-    this.status = status;
+    this.committed = committed;
+    this.nanoTime = nanoTime;
   }
 
   /// Called whenever this member has applied entries.
   void update() {
-    if (applied.get() >= status.commitIndex()) {
-      caughtUpAt = System.nanoTime();
-    }
+    get();
   }
 
   /// Returns the current lag; zero if this member has caught up.
-  Duration get() {
-    if (applied.get() >= status.commitIndex()) {
-      caughtUpAt = System.nanoTime();
+  synchronized Duration get() {
+    long appliedIndex = applied.getAsLong();
+    long committedIndex = committed.getAsLong();
+    if (appliedIndex >= committedIndex) {
+      awaited = 0;
       return Duration.ZERO;
     }
-    return Duration.ofNanos(System.nanoTime() - caughtUpAt);
+    long now = nanoTime.getAsLong();
+    if (appliedIndex >= awaited) {
+      awaited = committedIndex;
+      since = now;
+    }
+    return Duration.ofNanos(now - since);
   }
 }

@@ -2,9 +2,13 @@ package io.binnacle.backend.raft.peer;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.NoSuchElementException;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.server.storage.FileChunkReader;
@@ -15,10 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// Reads a snapshot's file in the chunks that a receiver's Ratis expects. Replaces the reader of
 /// Ratis, which reads the whole file again for each chunk.
 ///
-/// The file is read and hashed only once. It stays open, so it can be read to its end even when
-/// newer snapshots have replaced it in the directory. Used by one thread.
+/// The file is read and hashed only once, each chunk while the previous one is on its way. It stays
+/// open, so it can be read to its end even when newer snapshots have replaced it in the directory.
+/// Used by one thread.
 final class SnapshotChunks implements Closeable {
   private static final int CHUNK_BYTES = 4 << 20;
+
+  private static final Executor VIRTUAL_THREADS =
+      task -> Thread.ofVirtual().name("raft-snapshot-read").start(task);
 
   /// The directory for the file at the receiver, inside the directory of its Raft group.
   private static final String TARGET_DIRECTORY = "sm";
@@ -27,10 +35,13 @@ final class SnapshotChunks implements Closeable {
   private final String id = UUID.randomUUID().toString();
   private final FileInfo file;
   private final FileChunkReader reader;
-  private long bytesRead;
+  private long bytesTaken;
   private @Nullable SnapshotChunkProto current;
-  private int nextIndex;
-  private boolean done;
+
+  /// The chunk after the current one. Only one is read at a time.
+  private CompletableFuture<SnapshotChunkProto> upcoming;
+
+  private boolean reachedEnd;
 
   SnapshotChunks(SnapshotInfo snapshot) throws IOException {
     this.snapshot = snapshot;
@@ -39,6 +50,7 @@ final class SnapshotChunks implements Closeable {
     this.reader =
         FileChunkReader.newInstance(
             file, Path.of(TARGET_DIRECTORY, file.getPath().getFileName().toString()));
+    this.upcoming = readAhead(0);
   }
 
   SnapshotInfo snapshot() {
@@ -54,13 +66,13 @@ final class SnapshotChunks implements Closeable {
     return file.getFileSize();
   }
 
-  /// Returns the number of bytes in the chunks read so far.
-  long bytesRead() {
-    return bytesRead;
+  /// Returns the number of bytes in the chunks that [#next] has returned.
+  long bytesTaken() {
+    return bytesTaken;
   }
 
   boolean hasNext() {
-    return current != null || !done;
+    return current != null || !reachedEnd;
   }
 
   /// Returns the next chunk to send: the same one until [#advance] is called.
@@ -69,12 +81,26 @@ final class SnapshotChunks implements Closeable {
     if (unsent != null) {
       return unsent;
     }
-    if (done) {
+    if (reachedEnd) {
       throw new NoSuchElementException("the snapshot has no more chunks");
     }
-    SnapshotChunkProto chunk = read();
+    SnapshotChunkProto chunk = take(upcoming);
     current = chunk;
+    bytesTaken += chunk.getFileChunks(0).getData().size();
+    reachedEnd = chunk.getDone();
+    if (!reachedEnd) {
+      upcoming = readAhead(chunk.getRequestIndex() + 1);
+    }
     return chunk;
+  }
+
+  private static SnapshotChunkProto take(CompletableFuture<SnapshotChunkProto> read)
+      throws IOException {
+    try {
+      return read.join();
+    } catch (CompletionException e) {
+      throw new IOException("the snapshot cannot be read: " + e.getCause(), e);
+    }
   }
 
   /// Moves to the next chunk, after the current one was received.
@@ -82,18 +108,24 @@ final class SnapshotChunks implements Closeable {
     current = null;
   }
 
-  private SnapshotChunkProto read() throws IOException {
-    FileChunkProto chunk = reader.readFileChunk(CHUNK_BYTES);
-    bytesRead += chunk.getData().size();
-    done = chunk.getDone();
-    return SnapshotChunkProto.newBuilder()
-        .setRequestId(id)
-        .setRequestIndex(nextIndex++)
-        .setTermIndex(snapshot.getTermIndex().toProto())
-        .addFileChunks(chunk)
-        .setTotalSize(file.getFileSize())
-        .setDone(done)
-        .build();
+  private CompletableFuture<SnapshotChunkProto> readAhead(int index) {
+    return CompletableFuture.supplyAsync(() -> read(index), VIRTUAL_THREADS);
+  }
+
+  private SnapshotChunkProto read(int index) {
+    try {
+      FileChunkProto chunk = reader.readFileChunk(CHUNK_BYTES);
+      return SnapshotChunkProto.newBuilder()
+          .setRequestId(id)
+          .setRequestIndex(index)
+          .setTermIndex(snapshot.getTermIndex().toProto())
+          .addFileChunks(chunk)
+          .setTotalSize(file.getFileSize())
+          .setDone(chunk.getDone())
+          .build();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -2,10 +2,12 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.CallHandler.Answer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -44,7 +46,7 @@ final class SnapshotReceiver {
 
   /// Installs one chunk, and answers the leader.
   interface Installer {
-    void install(byte[] body, Answer answer) throws IOException;
+    void install(InstallSnapshotRequestProto request, Answer answer) throws IOException;
   }
 
   /// @param installer passes the chunks to Ratis
@@ -62,7 +64,8 @@ final class SnapshotReceiver {
     private volatile long receivedBytes;
     private volatile boolean isComplete;
     private volatile long lastProgressAt = System.nanoTime();
-    private long forcedBytes;
+    private final AtomicBoolean isForcing = new AtomicBoolean();
+    private volatile long forcedBytes;
     private int lastChunk = -1;
     private byte[] lastAnswer = new byte[0];
 
@@ -106,13 +109,14 @@ final class SnapshotReceiver {
   ///
   /// @param from the leader's id
   void receive(String from, byte[] body, Answer answer) {
-    SnapshotChunkProto chunk;
+    InstallSnapshotRequestProto request;
     try {
-      chunk = InstallSnapshotRequestProto.parseFrom(body).getSnapshotChunk();
+      request = InstallSnapshotRequestProto.parseFrom(body);
     } catch (InvalidProtocolBufferException e) {
       answer.fail("the chunk of a snapshot cannot be read: " + e.getMessage());
       return;
     }
+    SnapshotChunkProto chunk = request.getSnapshotChunk();
     lock.lock();
     try {
       Transfer transfer = current;
@@ -126,8 +130,8 @@ final class SnapshotReceiver {
         answer.send(transfer.lastAnswer);
         return;
       }
-      install(transfer, chunk, body, answer);
-      force(transfer);
+      install(transfer, request, answer);
+      forceIfDue(transfer);
     } finally {
       lock.unlock();
     }
@@ -145,10 +149,10 @@ final class SnapshotReceiver {
     return transfer;
   }
 
-  private void install(Transfer transfer, SnapshotChunkProto chunk, byte[] body, Answer answer) {
-    Answer recordingAnswer = recordingAnswer(transfer, chunk, answer);
+  private void install(Transfer transfer, InstallSnapshotRequestProto request, Answer answer) {
+    Answer recordingAnswer = recordingAnswer(transfer, request.getSnapshotChunk(), answer);
     try {
-      installer.install(body, recordingAnswer);
+      installer.install(request, recordingAnswer);
     } catch (IOException | RuntimeException e) {
       recordingAnswer.fail(PeerCallHandler.reason(e));
     }
@@ -187,20 +191,29 @@ final class SnapshotReceiver {
     }
   }
 
-  private void force(Transfer transfer) {
-    if (transfer.isComplete
-        || transfer.receivedBytes - transfer.forcedBytes < FORCE_INTERVAL_BYTES) {
-      return;
+  /// Forces received data to the disk from time to time, while more arrives.
+  private void forceIfDue(Transfer transfer) {
+    if (!transfer.isComplete
+        && transfer.receivedBytes - transfer.forcedBytes >= FORCE_INTERVAL_BYTES
+        && transfer.isForcing.compareAndSet(false, true)) {
+      transfer.forcedBytes = transfer.receivedBytes;
+      Thread.ofVirtual().name("raft-snapshot-force").start(() -> force(transfer));
     }
-    transfer.forcedBytes = transfer.receivedBytes;
+  }
+
+  private void force(Transfer transfer) {
     try {
       files.force();
-    } catch (IOException e) {
-      // All files are forced again before the snapshot is put in place.
-      LOG.atWarn()
-          .setCause(e)
-          .log(
-              "failed to force a received part of a snapshot to the disk; trying again at its end");
+    } catch (IOException | UncheckedIOException e) {
+      // All files are forced again before the snapshot is put in place. The transfer may have ended
+      // meanwhile, which moves or removes its files.
+      if (current == transfer && !transfer.isComplete) {
+        LOG.atWarn()
+            .setCause(e)
+            .log("failed to force a received part of a snapshot to the disk; trying again later");
+      }
+    } finally {
+      transfer.isForcing.set(false);
     }
   }
 

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// Sends snapshots to one follower, and keeps the log entries that the follower needs after a
 /// snapshot.
 ///
-/// A transfer may take any time, as long as the follower makes progress. It is resumed when the
+/// A transfer has no time limit while the follower makes progress. It is resumed when the
 /// connection breaks, or when the leader steps down and is elected again. Used by one thread.
 final class SnapshotSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
@@ -168,7 +168,7 @@ final class SnapshotSender implements AutoCloseable {
   private void logProgress(String message, SnapshotChunks chunks) {
     LOG.atInfo()
         .addKeyValue("member", member)
-        .addKeyValue("sent", Megabytes.format(chunks.bytesRead(), chunks.size()))
+        .addKeyValue("sent", Megabytes.format(chunks.bytesTaken(), chunks.size()))
         .log(message);
   }
 
@@ -271,7 +271,9 @@ final class SnapshotSender implements AutoCloseable {
       // send only that.
       answer.getLong();
       return Optional.of(
-          answer.hasRemaining() ? new Progress(true, answer.getLong()) : new Progress(false, 0));
+          answer.hasRemaining()
+              ? new Progress(/* known= */ true, answer.getLong())
+              : new Progress(/* known= */ false, 0));
     } catch (ExecutionException | TimeoutException e) {
       LOG.atDebug().setCause(e).log("no answer from a member about its progress with a snapshot");
       return Optional.empty();

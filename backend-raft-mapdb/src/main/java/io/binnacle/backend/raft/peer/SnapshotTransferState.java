@@ -78,7 +78,7 @@ final class SnapshotTransferState {
     }
   }
 
-  /// Ends a transfer whose time has run out. Returns false if that suspension is over.
+  /// Ends a suspended transfer. Returns false if it was resumed meanwhile.
   boolean endUnlessResumed(String member, Suspension suspension) {
     boolean ended = suspended.remove(member, suspension);
     if (ended) {

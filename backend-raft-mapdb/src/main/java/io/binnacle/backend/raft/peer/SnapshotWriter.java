@@ -111,9 +111,9 @@ final class SnapshotWriter {
     if (beginIndex < index && !thread.isShutdown() && busy.compareAndSet(false, true)) {
       beginIndex = index;
       bytes = 0;
-      StoreState frozen = state.get();
-      throttle = SnapshotThrottle.withRests();
-      thread.execute(() -> write(term, index, frozen));
+      StoreState stateToWrite = state.get();
+      throttle = SnapshotThrottle.withPauses();
+      thread.execute(() -> write(term, index, stateToWrite));
     }
   }
 

@@ -5,8 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.util.AwaitForSignal;
 
-/// Wakes the thread of a log appender when there is work for it. Unlike with Ratis' own signal, a
-/// signal that arrives just before the thread waits is not lost. Thread-safe.
+/// Wakes the thread of a log appender, but only when there is work for it. Thread-safe.
 final class WorkSignal extends AwaitForSignal {
   private final Semaphore signalled = new Semaphore(0);
   private final BooleanSupplier hasWork;

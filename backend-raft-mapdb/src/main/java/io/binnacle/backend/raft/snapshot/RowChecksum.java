@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /// Counts rows and computes a checksum over them in order, independent of the layout of the file.
-/// It shows whether the rows that are read are those that were written.
+/// Reader and writer compute the same checksum unless the rows have changed.
 final class RowChecksum {
   private final CRC32C checksum = new CRC32C();
   private final ByteBuffer lengths = ByteBuffer.allocate(2 * Integer.BYTES);

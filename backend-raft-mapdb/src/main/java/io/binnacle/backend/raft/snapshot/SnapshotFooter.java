@@ -75,7 +75,7 @@ final class SnapshotFooter {
       buffer.clear().limit((int) Math.min(BUFFER_BYTES, length - at));
       read(file, at, buffer);
       checksum.update(buffer.duplicate());
-      throttle.countAndRest(buffer.limit());
+      throttle.countAndPause(buffer.limit());
     }
     return checksum.getValue();
   }

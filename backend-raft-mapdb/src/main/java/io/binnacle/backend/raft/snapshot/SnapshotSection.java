@@ -63,14 +63,14 @@ enum SnapshotSection {
     return ByteBuffer.allocate(9).put(code).putLong(number).array();
   }
 
-  /// Returns the key of one part under a number. It sorts after the key of the number alone, and by
-  /// part.
+  /// Returns the key of one part of a numbered item. It sorts after the key of the item itself, in
+  /// the order of the parts.
   byte[] key(long number, int part) {
     return ByteBuffer.allocate(13).put(code).putLong(number).putInt(part).array();
   }
 
-  byte[] key(byte[] rest) {
-    return ByteBuffer.allocate(1 + rest.length).put(code).put(rest).array();
+  byte[] key(byte[] suffix) {
+    return ByteBuffer.allocate(1 + suffix.length).put(code).put(suffix).array();
   }
 
   /// Returns the key without the code.

@@ -85,18 +85,21 @@ public final class SnapshotStore {
   /// @throws DamagedSnapshotException when all snapshots are damaged. The exception is that of the
   ///   newest, with those of the others as suppressed exceptions
   public Optional<LoadedSnapshot> loadNewest() throws IOException {
-    return loadNewest(SnapshotThrottle.none());
+    return loadNewest(SnapshotThrottle.none(), EntryPlacement.IN_HEAP);
   }
 
   /// The same, with a throttle that slows down the reading or reports its progress.
-  public Optional<LoadedSnapshot> loadNewest(SnapshotThrottle throttle) throws IOException {
+  ///
+  /// @param placement decides in which form the entries are kept
+  public Optional<LoadedSnapshot> loadNewest(SnapshotThrottle throttle, EntryPlacement placement)
+      throws IOException {
     lock.lock();
     try {
       removeUnfinished();
       List<DamagedSnapshotException> failures = new ArrayList<>();
       for (SnapshotFile file : allFiles().reversed()) {
         try {
-          return Optional.of(load(file, throttle));
+          return Optional.of(load(file, throttle, placement));
         } catch (DamagedSnapshotException e) {
           LOG.atError()
               .setCause(e)
@@ -117,9 +120,10 @@ public final class SnapshotStore {
     }
   }
 
-  static LoadedSnapshot load(SnapshotFile file, SnapshotThrottle throttle) throws IOException {
+  static LoadedSnapshot load(SnapshotFile file, SnapshotThrottle throttle, EntryPlacement placement)
+      throws IOException {
     try (TableReader table = new TableReader(file.path(), throttle)) {
-      StateReader reader = new StateReader(file.path(), table);
+      StateReader reader = new StateReader(file.path(), table, placement);
       StateReader.Head head = reader.readHead();
       if (head.term() != file.term() || head.index() != file.index()) {
         throw new DamagedSnapshotException(
@@ -133,7 +137,7 @@ public final class SnapshotStore {
 
   private static void verify(Path path, SnapshotThrottle throttle) throws IOException {
     try (TableReader table = new TableReader(path, throttle)) {
-      new StateReader(path, table).readHead();
+      new StateReader(path, table, EntryPlacement.NO_VALUES).readHead();
       while (!table.isIn(SnapshotSection.END)) {
         table.advance();
       }

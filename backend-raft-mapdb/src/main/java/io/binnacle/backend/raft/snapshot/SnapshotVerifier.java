@@ -25,7 +25,8 @@ public final class SnapshotVerifier {
   /// Reads every row of every snapshot.
   public static List<CheckedSnapshot> verifyRows(Path directory) throws IOException {
     return check(
-        files(directory).stream(), file -> SnapshotStore.load(file, SnapshotThrottle.none()));
+        files(directory).stream(),
+        file -> SnapshotStore.load(file, SnapshotThrottle.none(), EntryPlacement.NO_VALUES));
   }
 
   /// Compares every snapshot with its checksum. Files are large, so they are read in parallel.

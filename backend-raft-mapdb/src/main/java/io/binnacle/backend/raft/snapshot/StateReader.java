@@ -43,13 +43,15 @@ final class StateReader {
 
   private final Path path;
   private final TableReader table;
+  private final EntryPlacement placement;
 
   /// The values that were stored in pieces. Entries refer to them by their position in this list.
   private final List<Bytes> splitValues = new ArrayList<>();
 
-  StateReader(Path path, TableReader table) {
+  StateReader(Path path, TableReader table, EntryPlacement placement) {
     this.path = path;
     this.table = table;
+    this.placement = placement;
   }
 
   /// @throws DamagedSnapshotException also when the snapshot has a later format version
@@ -97,7 +99,10 @@ final class StateReader {
     List<StoreRevision> revisions = new ArrayList<>();
     revisions.add(new StoreRevision(head.oldestRevision(), EntryTree.of(entries), List.of()));
     while (table.isIn(SnapshotSection.REVISIONS)) {
-      revisions.add(readRevision(revisions.getLast().state()));
+      StoreRevision last = revisions.getLast();
+      StoreRevision next = readRevision(last.state());
+      last.saveMemory(next);
+      revisions.add(next);
     }
     table.verifyRows();
     return new StoreState(
@@ -133,7 +138,7 @@ final class StateReader {
       System.arraycopy(piece, 0, value, offset, piece.length);
       offset += piece.length;
     }
-    return Bytes.wrap(value);
+    return placement.keep(Bytes.wrap(value));
   }
 
   /// @param before the state before the revision
@@ -170,8 +175,8 @@ final class StateReader {
     Bytes value =
         inPieces
             ? splitValues.get(Math.toIntExact(row.getLong()))
-            : Bytes.wrap(readBytes(row, row.remaining()));
-    return new Entry(key, value, createRevision, modRevision, version, leaseId);
+            : placement.keep(Bytes.wrap(readBytes(row, row.remaining())));
+    return placement.keep(new Entry(key, value, createRevision, modRevision, version, leaseId));
   }
 
   private static byte[] readBytes(ByteBuffer row, int length) {

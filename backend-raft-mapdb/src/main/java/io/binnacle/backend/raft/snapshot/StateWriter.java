@@ -112,13 +112,13 @@ final class StateWriter {
                 }
                 return true;
               });
+      for (StoreRevision revision : state.revisions().subList(1, state.revisions().size())) {
+        for (int i = 0; i < revision.events().size(); i++) {
+          events.visit(revision, i, revision.events().get(i));
+        }
+      }
     } catch (UncheckedIOException e) {
       throw e.getCause();
-    }
-    for (StoreRevision revision : state.revisions().subList(1, state.revisions().size())) {
-      for (int i = 0; i < revision.events().size(); i++) {
-        events.visit(revision, i, revision.events().get(i));
-      }
     }
   }
 
@@ -137,12 +137,12 @@ final class StateWriter {
     long number = nextSplitValue++;
     row.writeInt(value.length());
     endRow(SnapshotSection.LONG_VALUES.key(number));
+    byte[] array = value.unsafeArray(); // Once: it may have to be loaded.
     int piece = 0;
     for (int from = 0; from < value.length(); from += SnapshotSection.PIECE_BYTES) {
       int to = Math.min(value.length(), from + SnapshotSection.PIECE_BYTES);
       table.put(
-          SnapshotSection.LONG_VALUES.key(number, piece++),
-          Arrays.copyOfRange(value.unsafeArray(), from, to));
+          SnapshotSection.LONG_VALUES.key(number, piece++), Arrays.copyOfRange(array, from, to));
     }
   }
 

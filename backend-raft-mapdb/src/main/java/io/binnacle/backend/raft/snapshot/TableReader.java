@@ -64,7 +64,7 @@ final class TableReader implements AutoCloseable {
   /// Moves to the next row.
   void advance() throws IOException {
     checksum.add(key(), value());
-    throttle.countAndRest(key().length + value().length);
+    throttle.countAndPause(key().length + value().length);
     try {
       row = rows.next();
     } catch (RuntimeException e) {
@@ -77,7 +77,7 @@ final class TableReader implements AutoCloseable {
   /// @throws DamagedSnapshotException when rows were changed, added or removed
   void verifyRows() throws DamagedSnapshotException {
     if (!Arrays.equals(key(), SnapshotSection.END.key()) || rows.hasNext()) {
-      throw new DamagedSnapshotException(path, "it holds rows that do not belong there");
+      throw new DamagedSnapshotException(path, "it has unexpected rows");
     }
     if (checksum.rows() + 1 != size || !Arrays.equals(value(), checksum.toBytes())) {
       throw new DamagedSnapshotException(path, "its rows do not match their count or checksum");

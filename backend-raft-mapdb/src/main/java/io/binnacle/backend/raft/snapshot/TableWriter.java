@@ -67,7 +67,7 @@ final class TableWriter implements AutoCloseable {
     try {
       sink.put(key, value);
       // Syncs after each step: one long sync at the end would delay the syncs of the log.
-      throttle.countAndRest(key.length + value.length, volume::sync);
+      throttle.countAndPause(key.length + value.length, volume::sync);
     } catch (DBException e) {
       throw toIoException(path, e);
     }

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.mvcc.EntryTree;
+import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +54,34 @@ class EntryTreeTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> EntryTree.of(List.of(entry(1), entry(1))))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  /// Most revisions are computed from later ones.
+  @Test
+  void everyRevisionKeepsItsEntriesWhenOthersFollow() {
+    Random random = new Random(3);
+    StoreRevision newest = new StoreRevision(1, EntryTree.empty(), List.of());
+    RevisionTimeline timeline = new RevisionTimeline(List.of(newest), 0);
+    List<List<Entry>> expected = new ArrayList<>(List.of(List.of()));
+    for (long number = 2; number < 500; number++) {
+      Entry entry = entry(random.nextInt(40));
+      Optional<Entry> previous = newest.state().get(entry.key());
+      boolean deletion = previous.isPresent() && random.nextInt(3) == 0;
+      EntryTree state = deletion ? newest.state().without(entry.key()) : newest.state().with(entry);
+      expected.add(entries(state));
+      Event event =
+          deletion ? new Event.Deleted(entry.key(), previous) : new Event.Put(entry, previous);
+      newest = new StoreRevision(number, state, List.of(event));
+      timeline.publish(List.of(newest));
+    }
+    List<StoreRevision> revisions = timeline.revisions();
+    assertThat(revisions).hasSameSizeAs(expected);
+    for (int i = 0; i < expected.size(); i++) {
+      assertThat(entries(revisions.get(i).state()))
+          .as("revision %d", i + 1)
+          .isEqualTo(expected.get(i));
+      assertThat(revisions.get(i).state().size()).isEqualTo(expected.get(i).size());
+    }
   }
 
   private static List<Entry> entries(EntryTree tree) {

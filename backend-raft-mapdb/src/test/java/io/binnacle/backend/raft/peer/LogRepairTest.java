@@ -184,7 +184,8 @@ class LogRepairTest {
             StorageException.class,
             e -> assertThat(e.reason()).isEqualTo(StorageException.Code.CORRUPT))
         .hasMessageContaining(open.toString());
-    assertThat(open).as(how).hasBinaryContent(padded(bytes));
+    // Several times as fast as AssertJ compares a file.
+    assertThat(Files.readAllBytes(open)).as(how).isEqualTo(padded(bytes));
   }
 
   /// Puts bytes into the file, and behind them the zeros that a running member fills it with.
@@ -259,7 +260,9 @@ class LogRepairTest {
         byte[] value = new byte[SMALLEST_VALUE + random.nextInt(1000)];
         random.nextBytes(value);
         Change put = new Change.Put(Bytes.utf8("/key/" + i), Bytes.wrap(value), 0);
-        peer.propose(id -> new Operation.Write(id, List.of(), List.of(put)), Deadline.usual());
+        peer.propose(
+            id -> new Operation.Write(id, List.of(), List.of(put)),
+            Deadline.after(Duration.ofMinutes(1)));
       }
     } finally {
       peer.close();

@@ -35,7 +35,7 @@ class SnapshotChunksTest {
         assertThat(chunkMessage.getTotalSize()).isEqualTo(SIZE);
         assertThat(chunk.getOffset()).isEqualTo(at);
         at += chunk.getData().size();
-        assertThat(chunks.bytesRead()).isEqualTo(at);
+        assertThat(chunks.bytesTaken()).isEqualTo(at);
         assertThat(chunkMessage.getDone()).isEqualTo(at == SIZE);
         assertThat(chunks.next()).isSameAs(chunkMessage);
         chunks.advance();

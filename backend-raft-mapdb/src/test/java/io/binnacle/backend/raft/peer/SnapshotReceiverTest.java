@@ -82,9 +82,9 @@ class SnapshotReceiverTest {
   }
 
   /// Stands in for the log's library, which gathers the pieces in a directory of the transfer's.
-  private void take(byte[] body, CallHandler.Answer answer) {
+  private void take(InstallSnapshotRequestProto request, CallHandler.Answer answer) {
     try {
-      SnapshotChunkProto piece = InstallSnapshotRequestProto.parseFrom(body).getSnapshotChunk();
+      SnapshotChunkProto piece = request.getSnapshotChunk();
       if (full) {
         answer.fail("No space left on device");
         return;

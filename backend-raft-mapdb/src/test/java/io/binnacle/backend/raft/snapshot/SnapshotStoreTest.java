@@ -13,6 +13,7 @@ import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.RegisteredMember;
 import io.binnacle.backend.raft.machine.StoreState;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.mvcc.LargeValues;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
@@ -400,6 +401,20 @@ class SnapshotStoreTest {
                           Bytes.utf8("/key-" + i), Bytes.utf8("the value of " + i), 0)))));
     }
     return machine.currentState();
+  }
+
+  /// A member that catches up need not hold both states in full.
+  @Test
+  void whatAnOlderStateHasIsNotKeptTwice(@TempDir Path largeValues) throws IOException {
+    StoreState older = state(2);
+    store.write(1, 3, state(3));
+    EntryPlacement keeper =
+        EntryPlacement.sharing(older.newest().state(), LargeValues.in(largeValues, reason -> {}));
+    StoreState loaded = store.loadNewest(SnapshotThrottle.none(), keeper).orElseThrow().state();
+    assertSame(loaded, state(3));
+    for (Entry entry : entries(older.newest())) {
+      assertThat(loaded.newest().state().get(entry.key()).orElseThrow()).isSameAs(entry);
+    }
   }
 
   private static void assertSame(StoreState actual, StoreState expected) {

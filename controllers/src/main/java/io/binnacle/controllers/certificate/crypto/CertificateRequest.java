@@ -66,8 +66,8 @@ public final class CertificateRequest {
     return alternativeNames;
   }
 
-  /// Whether the sender has the private key.
-  boolean isSigned() {
+  /// Whether the request is signed with the private key that belongs to its public key.
+  boolean hasValidSignature() {
     try {
       return request.isSignatureValid(
           new JcaContentVerifierProviderBuilder().build(request.getSubjectPublicKeyInfo()));

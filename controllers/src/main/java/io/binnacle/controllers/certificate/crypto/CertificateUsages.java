@@ -9,7 +9,7 @@ import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 
-/// The usages of a certificate, which the API names in words.
+/// The key usages of a certificate.
 ///
 /// @param keyUsage the bits of the extension `keyUsage`
 /// @param purposes the items of the extension `extendedKeyUsage`

@@ -19,7 +19,7 @@ public enum NameKind {
     this.tag = tag;
   }
 
-  /// The word for it in messages.
+  /// Returns the name of the kind in messages.
   public String text() {
     return text;
   }

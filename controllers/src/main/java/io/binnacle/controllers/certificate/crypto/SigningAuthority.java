@@ -1,13 +1,11 @@
 package io.binnacle.controllers.certificate.crypto;
 
+import io.binnacle.controllers.meta.crypto.PrivateKeyFile;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
@@ -17,10 +15,6 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.ASN1Sequence;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -30,13 +24,9 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.CertException;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -59,7 +49,7 @@ public final class SigningAuthority {
   /// @throws SpiException when they are not one certificate and one private key
   public static SigningAuthority read(Path certificateFile, Path keyFile) throws SpiException {
     List<X509CertificateHolder> certificates = new ArrayList<>();
-    for (Object item : objects(certificateFile)) {
+    for (Object item : PrivateKeyFile.objects(certificateFile)) {
       if (item instanceof X509CertificateHolder certificate) {
         certificates.add(certificate);
       }
@@ -67,57 +57,13 @@ public final class SigningAuthority {
     if (certificates.size() != 1) {
       throw SpiException.misconfigured(
           certificateFile
-              + ": it must have one certificate, the one that signs, not "
+              + ": it must contain exactly one certificate, not "
               + certificates.size());
     }
-    return new SigningAuthority(certificates.getFirst(), readKey(keyFile));
+    return new SigningAuthority(certificates.getFirst(), PrivateKeyFile.read(keyFile));
   }
 
-  private static PrivateKey readKey(Path file) throws SpiException {
-    JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
-    for (Object item : objects(file)) {
-      try {
-        if (item instanceof PEMKeyPair pair) {
-          return converter.getPrivateKey(withoutOptionalParts(pair.getPrivateKeyInfo()));
-        }
-        if (item instanceof PrivateKeyInfo key) {
-          return converter.getPrivateKey(key);
-        }
-      } catch (IOException e) {
-        throw SpiException.misconfigured(
-            file + ": the private key cannot be used (" + e.getMessage() + ")");
-      }
-    }
-    throw SpiException.misconfigured(file + ": it has no private key");
-  }
-
-  /// Removes the curve and the public key that openssl writes into a key of an elliptic curve,
-  /// since the JDK rejects keys that have them.
-  private static PrivateKeyInfo withoutOptionalParts(PrivateKeyInfo info) throws IOException {
-    if (!info.getPrivateKeyAlgorithm().getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)) {
-      return info;
-    }
-    ASN1Sequence key = ASN1Sequence.getInstance(info.parsePrivateKey());
-    int length = ASN1OctetString.getInstance(key.getObjectAt(1)).getOctets().length;
-    return new PrivateKeyInfo(
-        info.getPrivateKeyAlgorithm(),
-        new ECPrivateKey(length * Byte.SIZE, ECPrivateKey.getInstance(key).getKey()));
-  }
-
-  private static List<Object> objects(Path file) throws SpiException {
-    List<Object> objects = new ArrayList<>();
-    try (PEMParser parser =
-        new PEMParser(new StringReader(Files.readString(file, StandardCharsets.ISO_8859_1)))) {
-      for (Object item = parser.readObject(); item != null; item = parser.readObject()) {
-        objects.add(item);
-      }
-      return objects;
-    } catch (IOException | RuntimeException e) {
-      throw SpiException.misconfigured(file + ": it cannot be read (" + e.getMessage() + ")");
-    }
-  }
-
-  /// Returns when the authority's own certificate ends.
+  /// Returns when the authority's own certificate expires.
   public Instant end() {
     return certificate.getNotAfter().toInstant();
   }
@@ -125,7 +71,7 @@ public final class SigningAuthority {
   /// Signs a certificate.
   ///
   /// @param usages the `spec.usages` of the CertificateSigningRequest
-  /// @param random makes the serial number
+  /// @param random generates the serial number
   /// @return the certificate as PEM
   public String sign(
       CertificateRequest request,
@@ -134,7 +80,7 @@ public final class SigningAuthority {
       Instant end,
       RandomGenerator random)
       throws SpiException {
-    if (!request.isSigned()) {
+    if (!request.hasValidSignature()) {
       throw new SpiException(
           ErrorKind.CALLER, "SIGNATURE", "the signature of the certificate request is wrong");
     }
@@ -146,7 +92,7 @@ public final class SigningAuthority {
             new BigInteger(1, serialNumber),
             Date.from(begin),
             Date.from(end),
-            request.subject().certified(),
+            request.subject().forCertificate(),
             request.request().getSubjectPublicKeyInfo());
     try {
       addExtensions(builder, request, CertificateUsages.of(usages));
@@ -189,7 +135,7 @@ public final class SigningAuthority {
     if (!request.alternativeNames().isEmpty()) {
       builder.addExtension(
           Extension.subjectAlternativeName,
-          request.subject().certified().getRDNs().length == 0,
+          request.subject().forCertificate().getRDNs().length == 0,
           new GeneralNames(request.alternativeNames().toArray(GeneralName[]::new)));
     }
   }

@@ -64,9 +64,9 @@ record Subject(X500Name requested) {
     return texts.isEmpty() ? "" : texts.getLast();
   }
 
-  /// Returns the subject of the certificate. Attributes that Go does not know are missing: one of
-  /// them would be the UID of a user, which nobody has checked.
-  X500Name certified() {
+  /// Returns the subject for the certificate. Omits attributes that Go does not know, such as the
+  /// UID of a user, since no controller has verified them.
+  X500Name forCertificate() {
     List<RDN> parts = new ArrayList<>();
     for (ASN1ObjectIdentifier type : REPEATABLE) {
       addPart(type, texts(type), parts);

@@ -15,8 +15,8 @@ interface Console {
   /// Reads a line with its end; empty at the end of the input.
   Optional<String> readLine() throws IOException;
 
-  /// Waits.
+  /// Waits for a time.
   ///
-  /// @return false if the client has left meanwhile
+  /// @return false if the client has closed the connection
   boolean pause(Duration time) throws IOException;
 }

@@ -44,15 +44,15 @@ record Container(ObjectValue pod, ObjectValue spec, boolean isMain, Optional<Obj
 
   /// Returns the id of the current run.
   Optional<String> id() {
-    return status.flatMap(known -> known.text("containerID"));
+    return status.flatMap(present -> present.text("containerID"));
   }
 
   boolean isRunning() {
-    return status.flatMap(known -> known.object("state", "running")).isPresent();
+    return status.flatMap(present -> present.object("state", "running")).isPresent();
   }
 
-  /// Returns what an annotation of the pod says about the container: `binnacle.io/NAME.CONTAINER`,
-  /// or `binnacle.io/NAME` for all but init containers.
+  /// Returns the value of an annotation of the pod for this container:
+  /// `binnacle.io/NAME.CONTAINER`, or else `binnacle.io/NAME` if the container is a regular one.
   Optional<String> annotation(String name) {
     String annotation = "binnacle.io/" + name;
     return ObjectMeta.annotation(pod, annotation + "." + name())

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a container has written: its text when it starts, and again after each interval. The lines
-/// are made when they are read, so that a log takes no memory, however long it is.
+/// The simulated log of a container: a text that it writes when it starts, and again after each
+/// interval. The lines are generated when they are read, so that a long log takes no memory.
 ///
 /// @param end when the container has ended; empty if it runs
 record ContainerLog(
@@ -50,7 +50,7 @@ record ContainerLog(
                 Timestamps.parse(status.text(state, "terminated", "finishedAt"))));
   }
 
-  /// Returns how many lines there are at a time.
+  /// Returns how many lines the log has at a given time.
   long count(Instant now) {
     Instant until = end.filter(time -> time.isBefore(now)).orElse(now);
     return text.size() * (1 + repetitions(until));
@@ -64,7 +64,7 @@ record ContainerLog(
 
   Line line(long index) {
     long repetition = index / text.size();
-    Instant time = interval.map(each -> start.plus(each.multipliedBy(repetition))).orElse(start);
+    Instant time = interval.map(step -> start.plus(step.multipliedBy(repetition))).orElse(start);
     int number = (int) (index % text.size());
     return new Line(time.plusNanos(1_000L * number), text.get(number));
   }

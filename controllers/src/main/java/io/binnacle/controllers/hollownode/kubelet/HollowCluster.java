@@ -5,7 +5,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
-/// The hollow nodes and their pods, as the kubelet sees them. Thread-safe.
+/// Looks up hollow nodes and their pods for the kubelet. Thread-safe.
 public interface HollowCluster {
 
   /// Returns the hollow nodes whose kubelet listens at a port.

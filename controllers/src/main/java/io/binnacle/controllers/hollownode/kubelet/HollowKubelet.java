@@ -1,8 +1,8 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.hollownode.endpoint.HttpExchange;
-import io.binnacle.controllers.hollownode.endpoint.HttpRequest;
-import io.binnacle.controllers.hollownode.endpoint.RequestHandler;
+import io.binnacle.controllers.hollownode.https.HttpExchange;
+import io.binnacle.controllers.hollownode.https.HttpRequest;
+import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
@@ -16,7 +16,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/// Answers what the kubelets of all hollow nodes are asked. Thread-safe.
+/// Serves the API of the kubelets of all hollow nodes: logs, `exec`, `attach`, pods and metrics.
+/// Thread-safe.
 public final class HollowKubelet implements RequestHandler {
   private static final String PLAIN = "text/plain; charset=utf-8";
   private static final String JSON = "application/json";
@@ -24,13 +25,13 @@ public final class HollowKubelet implements RequestHandler {
 
   private final HollowCluster cluster;
   private final KubeletAccess access;
-  private final Usage usage;
+  private final ContainerUsage usage;
   private final Clock clock;
 
   public HollowKubelet(HollowCluster cluster, KubeletAccess access, Clock clock) {
     this.cluster = cluster;
     this.access = access;
-    this.usage = new Usage(clock);
+    this.usage = new ContainerUsage(clock);
     this.clock = clock;
   }
 
@@ -64,8 +65,8 @@ public final class HollowKubelet implements RequestHandler {
     }
   }
 
-  /// Returns the name of the node that a request is about. If several share the port, the answer is
-  /// about all of them: it is empty, which stands for all nodes.
+  /// Returns the name of the node that a request is about. If several nodes share the port, returns
+  /// an empty name, which stands for all nodes.
   private static String nameOf(List<ObjectValue> nodes) {
     return nodes.size() == 1 ? ObjectMeta.name(nodes.getFirst()) : "";
   }
@@ -105,13 +106,14 @@ public final class HollowKubelet implements RequestHandler {
         .build();
   }
 
-  /// Answers `/WHAT/NAMESPACE/POD/CONTAINER`; the uid of the pod may stand before the container.
+  /// Answers `/OPERATION/NAMESPACE/POD/CONTAINER`; the uid of the pod may come before the
+  /// container.
   private void answerAboutContainer(
       HttpExchange exchange, List<String> path, Optional<ObjectValue> pod)
       throws IOException, InterruptedException {
-    String what = path.getFirst();
+    String operation = path.getFirst();
     String name = path.getLast();
-    if (!List.of("containerLogs", "exec", "attach").contains(what) || path.size() > 5) {
+    if (!List.of("containerLogs", "exec", "attach").contains(operation) || path.size() > 5) {
       exchange.respond(404, PLAIN, "404 page not found\n");
       return;
     }
@@ -119,13 +121,13 @@ public final class HollowKubelet implements RequestHandler {
       exchange.respond(
           404,
           PLAIN,
-          what.equals("containerLogs")
+          operation.equals("containerLogs")
               ? "pod \"" + path.get(2) + "\" does not exist"
               : "pod does not exist");
       return;
     }
     Optional<Container> container = Container.find(pod.get(), name);
-    if (what.equals("containerLogs")) {
+    if (operation.equals("containerLogs")) {
       if (container.isEmpty()) {
         exchange.respond(
             404, PLAIN, "container \"%s\" not found in pod \"%s\"".formatted(name, path.get(2)));
@@ -139,7 +141,7 @@ public final class HollowKubelet implements RequestHandler {
       return;
     }
     new StreamRequest(exchange, () -> findAgain(container.get()), clock)
-        .serve(container.get(), what.equals("attach"));
+        .serve(container.get(), operation.equals("attach"));
   }
 
   private Optional<Container> findAgain(Container container) {

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.hollownode.endpoint.HttpRequest;
-import io.binnacle.controllers.hollownode.tls.ClientAuthority;
+import io.binnacle.controllers.hollownode.https.HttpRequest;
+import io.binnacle.controllers.hollownode.tls.ClientCertificateAuthenticator;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Who may ask a kubelet for what: client certificates and tokens tell the user, and the API server
-/// decides about rights on the node's subresources. Thread-safe.
+/// Authenticates and authorizes requests to the kubelet, as kubelets do: by client certificates or
+/// TokenReviews, then by SubjectAccessReviews for the subresources of the node. Thread-safe.
 public record KubeletAccess(ControllerClient client, Clock clock) {
   private static final GroupVersionResource TOKEN_REVIEWS =
       new GroupVersionResource("authentication.k8s.io", "v1", "tokenreviews");
@@ -29,7 +29,7 @@ public record KubeletAccess(ControllerClient client, Clock clock) {
       new ObjectKey("kube-system", "extension-apiserver-authentication");
   private static final String BEARER = "bearer ";
 
-  /// Returns the user of a request; empty if it proves none.
+  /// Returns the user of a request; empty if it has no valid credentials.
   Optional<UserInfo> authenticate(HttpRequest request) throws SpiException {
     if (!request.certificates().isEmpty()) {
       Optional<UserInfo> user =
@@ -38,7 +38,8 @@ public record KubeletAccess(ControllerClient client, Clock clock) {
               .flatMap(map -> map.text("data", "client-ca-file"))
               .flatMap(
                   bundle ->
-                      new ClientAuthority(bundle).user(request.certificates(), clock.instant()));
+                      new ClientCertificateAuthenticator(bundle)
+                          .authenticate(request.certificates(), clock.instant()));
       if (user.isPresent()) {
         return user;
       }
@@ -106,7 +107,7 @@ public record KubeletAccess(ControllerClient client, Clock clock) {
             .formatted(user.name(), verb, "[" + String.join(" ", subresources) + "]"));
   }
 
-  /// Returns the subresources of the node of which one must be allowed.
+  /// Returns the subresources of the node for a path. The user needs permission for one of them.
   static List<String> subresources(String path) {
     List<String> subresources = new ArrayList<>();
     String first = path.split("/", -1).length > 1 ? path.split("/", -1)[1] : "";

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.hollownode.endpoint.HttpExchange;
-import io.binnacle.controllers.hollownode.endpoint.HttpRequest;
+import io.binnacle.controllers.hollownode.https.HttpExchange;
+import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.kubelet.ContainerLog.Line;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
@@ -27,7 +27,7 @@ record LogRequest(HttpExchange exchange, Supplier<Optional<Container>> current, 
     String state = request.flag("previous") ? "lastState" : "state";
     Optional<ContainerLog> log = logOf(container, state);
     if (log.isEmpty()) {
-      exchange.respond(400, PLAIN, whyNot(container, state));
+      exchange.respond(400, PLAIN, unavailableMessage(container, state));
       return;
     }
     try (OutputStream output = exchange.respondInParts(PLAIN)) {
@@ -37,15 +37,15 @@ record LogRequest(HttpExchange exchange, Supplier<Optional<Container>> current, 
     }
   }
 
-  /// Returns a log. That of a container that waits for its restart is what it wrote before.
+  /// Returns the log of a container. If it waits for its restart, returns the log of its last run.
   private static Optional<ContainerLog> logOf(Container container, String state) {
     Optional<ObjectValue> status = container.status();
     return status
-        .flatMap(known -> ContainerLog.of(container, known, state))
-        .or(() -> status.flatMap(known -> ContainerLog.of(container, known, "lastState")));
+        .flatMap(present -> ContainerLog.of(container, present, state))
+        .or(() -> status.flatMap(present -> ContainerLog.of(container, present, "lastState")));
   }
 
-  private static String whyNot(Container container, String state) {
+  private static String unavailableMessage(Container container, String state) {
     String name =
         "container \"%s\" in pod \"%s\""
             .formatted(container.name(), ObjectMeta.name(container.pod()));
@@ -116,7 +116,7 @@ record LogRequest(HttpExchange exchange, Supplier<Optional<Container>> current, 
         .orElse(first);
   }
 
-  /// Returns a number; empty for one that is larger than any log or time.
+  /// Parses a number; empty if it is malformed or too large for a log or a time.
   private static Optional<Long> number(String text) {
     return text.matches("\\d{1,15}") ? Optional.of(Long.parseLong(text)) : Optional.empty();
   }

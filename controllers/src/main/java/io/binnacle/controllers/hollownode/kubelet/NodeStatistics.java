@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.hollownode.kubelet.Usage.Sample;
+import io.binnacle.controllers.hollownode.kubelet.ContainerUsage.Sample;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ListValue;
@@ -12,23 +12,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a node and its pods use, in the two formats of kubelets.
+/// Reports the resource usage of a node and its pods in the two formats of kubelets: Prometheus
+/// metrics and `/stats/summary`.
 final class NodeStatistics {
-  /// The processors and the bytes that the system of a node uses itself.
+  /// The processors that the system of a node uses.
   private static final double SYSTEM_CPU = 0.05;
 
+  /// The bytes that the system of a node uses.
   private static final long SYSTEM_MEMORY = 256L << 20;
 
   private final ObjectValue node;
-  private final int sharers;
-  private final Usage usage;
+  private final int nodesAtPort;
+  private final ContainerUsage usage;
   private final Instant now;
   private final Map<ObjectValue, Map<String, Sample>> pods = new LinkedHashMap<>();
 
-  /// @param nodes the nodes that share the kubelet's port: what they use is divided among them
-  NodeStatistics(List<ObjectValue> nodes, List<ObjectValue> podsOfNodes, Usage usage, Instant now) {
+  /// @param nodes the nodes that share the port of the kubelet; their usage is divided evenly among
+  ///   them
+  NodeStatistics(
+      List<ObjectValue> nodes, List<ObjectValue> podsOfNodes, ContainerUsage usage, Instant now) {
     this.node = nodes.getFirst();
-    this.sharers = nodes.size();
+    this.nodesAtPort = nodes.size();
     this.usage = usage;
     this.now = now;
     for (ObjectValue pod : podsOfNodes) {
@@ -43,19 +47,19 @@ final class NodeStatistics {
   }
 
   /// @param containers at least one
-  private static Sample ofPod(Map<String, Sample> containers) {
+  private static Sample sumOfPod(Map<String, Sample> containers) {
     return containers.values().stream().reduce(Sample::plus).orElseThrow();
   }
 
-  private Sample ofNode() {
+  private Sample sumOfNode() {
     Instant start = ObjectMeta.created(node).orElse(now);
     double cpu = SYSTEM_CPU;
     long memory = SYSTEM_MEMORY;
     for (Map<String, Sample> containers : pods.values()) {
-      cpu += ofPod(containers).cpu() / sharers;
-      memory += ofPod(containers).memory() / sharers;
+      cpu += sumOfPod(containers).cpu() / nodesAtPort;
+      memory += sumOfPod(containers).memory() / nodesAtPort;
     }
-    // Not the sum of the containers' time, which shrinks when one ends.
+    // Not the sum over the containers, which would decrease when a container ends.
     double seconds = usage.cpuSeconds(ObjectMeta.uid(node), start, now, cpu);
     return new Sample(now, start, cpu, seconds, memory);
   }
@@ -97,11 +101,11 @@ final class NodeStatistics {
                 memoryOfContainers.add(all, sample.memory(), now);
                 starts.add(all, sample.start().getEpochSecond());
               });
-          Sample sum = ofPod(containers);
+          Sample sum = sumOfPod(containers);
           cpuOfPods.add(labels, sum.cpuSeconds(), now);
           memoryOfPods.add(labels, sum.memory(), now);
         });
-    Sample sum = ofNode();
+    Sample sum = sumOfNode();
     Family cpu =
         new Family(
             "node_cpu_usage_seconds_total",
@@ -177,11 +181,11 @@ final class NodeStatistics {
                   .put("uid", ObjectMeta.uid(pod))
                   .build();
           podStats.add(
-              stats("podRef", reference, ofPod(containers))
+              stats("podRef", reference, sumOfPod(containers))
                   .with("containers", new ListValue(containerStats)));
         });
     return ObjectValue.builder()
-        .put("node", stats("nodeName", Value.of(ObjectMeta.name(node)), ofNode()))
+        .put("node", stats("nodeName", Value.of(ObjectMeta.name(node)), sumOfNode()))
         .put("pods", new ListValue(podStats))
         .build();
   }

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.hollownode.endpoint.WebSocket;
+import io.binnacle.controllers.hollownode.https.WebSocket;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,15 +9,15 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
-/// The standard streams of a command: channels in a WebSocket, whose number is the first byte of
-/// each message. Confined to one thread.
+/// The standard streams of a command, sent through a WebSocket. The first byte of each message is
+/// the number of the stream. Confined to one thread.
 final class RemoteConsole implements Console {
   private static final int STDIN = 0;
   private static final int STDOUT = 1;
   private static final int STDERR = 2;
   private static final int ERROR = 3;
 
-  /// Since version 5, the client says by this channel which of its streams has ended.
+  /// The channel by which the client closes one of its streams, since version 5 of the protocol.
   private static final int CLOSE = 255;
 
   private static final int END_OF_TEXT = 0x03;
@@ -28,7 +28,7 @@ final class RemoteConsole implements Console {
   /// A longer line is read in parts: a client may send data without any line end.
   private static final int MAX_LINE_BYTES = 1 << 20;
 
-  /// How much input may wait for a command that does not read it.
+  /// The maximum length of the input that the command has not read yet.
   private static final int MAX_WAITING_BYTES = 1 << 21;
 
   private final WebSocket socket;
@@ -46,7 +46,7 @@ final class RemoteConsole implements Console {
     this.isTerminal = isTerminal;
   }
 
-  /// Tells the client that the streams are there.
+  /// Tells the client that the streams are open.
   void begin() throws IOException {
     send(hasOutput ? STDOUT : hasErrors ? STDERR : ERROR, new byte[0]);
   }
@@ -73,8 +73,8 @@ final class RemoteConsole implements Console {
   @Override
   public void out(String text) throws IOException {
     if (hasOutput && !text.isEmpty()) {
-      String shown = isTerminal ? text.replace("\n", "\r\n") : text;
-      send(STDOUT, shown.getBytes(StandardCharsets.UTF_8));
+      String output = isTerminal ? text.replace("\n", "\r\n") : text;
+      send(STDOUT, output.getBytes(StandardCharsets.UTF_8));
     }
   }
 

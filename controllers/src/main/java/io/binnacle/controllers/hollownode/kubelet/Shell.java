@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The few commands that containers of hollow nodes know. Confined to one thread.
+/// Runs the few shell commands that containers of hollow nodes support. Confined to one thread.
 final class Shell {
   private static final int NOT_FOUND = 127;
   private static final int KILLED = 137;
@@ -27,7 +27,7 @@ final class Shell {
     this.clock = clock;
   }
 
-  /// Runs a command as the process of its own.
+  /// Runs a command that `exec` has requested.
   ///
   /// @return the exit code; empty if there is no such command
   Optional<Integer> start(List<String> command) throws IOException {

@@ -7,13 +7,13 @@ import java.util.function.Function;
 /// A line of a shell script, split into commands. Confined to one thread.
 final class ShellLine {
 
-  /// A command and what stands before it.
+  /// A command and the operator before it.
   ///
   /// @param connector `;`, `&&` or `||`
   record Command(String connector, List<String> words) {}
 
-  /// How many characters of variables a line can have; the rest is left out. Otherwise a short line
-  /// could take all memory.
+  /// The maximum total length of the values of variables in a line; later values are omitted.
+  /// Without it, a short line could take all memory.
   private static final long MAX_VALUES = 1 << 20;
 
   private final String text;

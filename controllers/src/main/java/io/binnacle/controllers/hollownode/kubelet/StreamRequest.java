@@ -1,8 +1,8 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.hollownode.endpoint.HttpExchange;
-import io.binnacle.controllers.hollownode.endpoint.HttpRequest;
-import io.binnacle.controllers.hollownode.endpoint.WebSocket;
+import io.binnacle.controllers.hollownode.https.HttpExchange;
+import io.binnacle.controllers.hollownode.https.HttpRequest;
+import io.binnacle.controllers.hollownode.https.WebSocket;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Serves `/exec` and `/attach`: a command in a container, with its streams in a WebSocket.
+/// Serves `/exec` and `/attach`: runs a simulated command in a container, with its standard streams
+/// in a WebSocket.
 ///
 /// @param current looks the container up again, since its status changes while a client is attached
 record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> current, Clock clock) {
@@ -33,7 +34,7 @@ record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> curren
         request.header("upgrade").filter("websocket"::equalsIgnoreCase).isPresent();
     if (!isWebSocket || protocol.isEmpty()) {
       exchange.respond(
-          400, "text/plain", "hollow nodes speak the WebSocket protocols " + PROTOCOLS + " alone");
+          400, "text/plain", "hollow nodes support only the WebSocket protocols " + PROTOCOLS);
       return;
     }
     try (WebSocket socket = exchange.upgrade(protocol.get(), IDLE_TIMEOUT)) {
@@ -49,14 +50,17 @@ record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> curren
       List<String> command = isAttachment ? List.of("sh") : request.parameters("command");
       Shell shell = new Shell(console, Environment.of(container), clock);
       console.finish(
-          shell.start(command).map(StreamRequest::status).orElseGet(() -> unknown(command)));
+          shell
+              .start(command)
+              .map(StreamRequest::status)
+              .orElseGet(() -> commandNotFound(command)));
     }
   }
 
   /// Shows what the container writes from now on, until it ends.
   private void follow(Container container, RemoteConsole console) throws IOException {
     Optional<ContainerLog> log = log(container);
-    long next = log.map(known -> known.count(clock.instant())).orElse(0L);
+    long next = log.map(existing -> existing.count(clock.instant())).orElse(0L);
     while (log.isPresent() && console.pause(FOLLOW_INTERVAL)) {
       for (; next < log.get().count(clock.instant()); next++) {
         console.out(log.get().line(next).text() + "\n");
@@ -95,7 +99,7 @@ record StreamRequest(HttpExchange exchange, Supplier<Optional<Container>> curren
     return ObjectValue.of("causes", ListValue.of(cause));
   }
 
-  private static ObjectValue unknown(List<String> command) {
+  private static ObjectValue commandNotFound(List<String> command) {
     String message =
         "error executing command in container: exec: \"%s\": executable file not found in $PATH"
             .formatted(command.isEmpty() ? "" : command.getFirst());

@@ -1,4 +1,4 @@
-/// What the kubelets of hollow nodes answer: logs, commands, metrics.
+/// Serves the API of the kubelets of hollow nodes: logs, commands, metrics.
 @NullMarked
 package io.binnacle.controllers.hollownode.kubelet;
 

@@ -6,8 +6,8 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Accepts any client certificate in the handshake. Whom it proves is decided for each request, as
-/// kubelets do, since a client may have a token instead.
+/// Accepts any client certificate in the handshake. As in kubelets, the certificate is verified for
+/// each request, since a client can also authenticate by a token.
 final class AnyClientTrustManager extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

@@ -31,17 +31,17 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// The TLS of the kubelet's server, with a self-signed certificate, as kubelets make one for
-/// themselves.
+/// Creates the TLS context of the kubelet's server, with a self-signed certificate as kubelets have
+/// by default.
 public final class ServingTls {
   private static final char[] NO_PASSWORD = new char[0];
-  private static final Duration LIFE = Duration.ofDays(365);
+  private static final Duration VALIDITY = Duration.ofDays(365);
   private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
 
   private ServingTls() {}
 
-  /// Creates a key, a certificate for an address, and the context to serve with them. Clients may
-  /// show any certificate: see [ClientAuthority].
+  /// Creates a key, a certificate for an address, and the context to serve with them. Accepts any
+  /// client certificate, which [ClientCertificateAuthenticator] verifies for each request.
   public static SSLContext create(String address, Clock clock) throws SpiException {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -61,7 +61,7 @@ public final class ServingTls {
       return context;
     } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
       throw new SpiException(
-          ErrorKind.INTERNAL, "TLS", "the certificate of hollow nodes cannot be made", e);
+          ErrorKind.INTERNAL, "TLS", "cannot create the certificate of the hollow nodes", e);
     }
   }
 
@@ -74,7 +74,7 @@ public final class ServingTls {
                 name,
                 new BigInteger(127, new SecureRandom()),
                 Date.from(now.minus(CLOCK_TOLERANCE)),
-                Date.from(now.plus(LIFE)),
+                Date.from(now.plus(VALIDITY)),
                 name,
                 pair.getPublic())
             .addExtension(

@@ -15,7 +15,7 @@ import java.util.Set;
 /// @param namespaces the namespaces of the other pods
 /// @param namespaceSelector selects more namespaces
 /// @param selector selects the other pods
-/// @param topologyKey the label of nodes whose value says what is near
+/// @param topologyKey the label of nodes whose value is the topology domain
 /// @param weight how much a preference counts; 0 for a requirement
 public record AffinityTerm(
     Set<String> namespaces,
@@ -59,7 +59,7 @@ public record AffinityTerm(
         weight);
   }
 
-  /// Whether the term is about a pod.
+  /// Whether the term selects a pod.
   ///
   /// @param namespaceLabels the labels of the pod's namespace
   public boolean matches(PodInfo pod, ObjectValue namespaceLabels) {
@@ -67,11 +67,13 @@ public record AffinityTerm(
         && selector.matches(pod.labels());
   }
 
-  /// Returns a selector of the pods that the term is about at the moment.
+  /// Returns the selector of the term, with the names of the namespaces that it selects at the
+  /// moment.
   ///
   /// @param allNamespaces the informer of the namespaces
   public PodSelector podSelector(Informer allNamespaces) {
-    boolean hasAll = namespaceSelector.isEmpty() && namespaceSelector.matches(ObjectValue.empty());
+    boolean selectsAll =
+        namespaceSelector.isEmpty() && namespaceSelector.matches(ObjectValue.empty());
     Set<String> names = new HashSet<>(namespaces);
     if (!namespaceSelector.isEmpty()) {
       allNamespaces.list("").stream()
@@ -79,6 +81,6 @@ public record AffinityTerm(
           .map(ObjectMeta::name)
           .forEach(names::add);
     }
-    return new PodSelector(names, hasAll, List.of(selector));
+    return new PodSelector(names, selectsAll, List.of(selector));
   }
 }

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// All nodes with their pods, among them pods whose assignment is not written yet. Not thread-safe.
+/// The scheduler's cache of nodes with their pods, including pods whose binding is not written yet.
+/// Not thread-safe.
 ///
-/// It is changed with each change of a node or pod, and never computed anew.
+/// It is updated with each change of a node or pod instead of being computed for each search.
 public final class Cluster {
   private final OrderedNodes nodes = new OrderedNodes();
   private final Map<String, PodInfo> podsByUid = new HashMap<>();
@@ -114,9 +115,9 @@ public final class Cluster {
 
   /// Returns how many pods all selectors select, by the names of the nodes that have any.
   ///
-  /// @param hasTerminating whether pods that are being deleted count
-  public Map<String, Integer> podsByNode(List<PodSelector> selectors, boolean hasTerminating) {
-    return counts.byNode(selectors, hasTerminating, podsByUid.values());
+  /// @param includesTerminating whether pods that are being deleted count
+  public Map<String, Integer> podsByNode(List<PodSelector> selectors, boolean includesTerminating) {
+    return counts.byNode(selectors, includesTerminating, podsByUid.values());
   }
 
   public Nominations nominations() {

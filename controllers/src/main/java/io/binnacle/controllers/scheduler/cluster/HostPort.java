@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A port of a node that a pod takes.
+/// A port of its node that a pod uses (`hostPort`).
 ///
 /// @param address `0.0.0.0` for all addresses of the node
 public record HostPort(String address, String protocol, int port) {

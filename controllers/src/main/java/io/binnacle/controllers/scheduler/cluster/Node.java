@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A node with what is compared often.
+/// A node with those of its fields parsed that plugins read often.
 ///
 /// @param isUnschedulable whether it was cordoned
 /// @param allocatable the resources that it has for pods
 /// @param maxPods the number of pods that it can run
 /// @param images the sizes of the images that it has, by their names
-/// @param zone the zone together with its region: those of different regions may have equal names
+/// @param zone the region and zone, since zones of different regions may have equal names
 public record Node(
     ObjectValue object,
     String name,

@@ -3,11 +3,11 @@ package io.binnacle.controllers.scheduler.cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A node together with the pods that are assigned to it. Immutable, so that it can be tried out
-/// what would be if pods were added or removed.
+/// A node together with the pods that are assigned to it. Immutable, so that plugins can try out
+/// what happens if pods are added or removed.
 ///
-/// @param requested what the pods request in sum
-/// @param assumedRequested the sum of what they count with when nodes are scored
+/// @param requested the sum of what the pods request
+/// @param assumedRequested the sum of their [PodInfo#assumedRequests]
 public record NodeInfo(
     Node node, List<PodInfo> pods, Resources requested, Resources assumedRequested) {
 

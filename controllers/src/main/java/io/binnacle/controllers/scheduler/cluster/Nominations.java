@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The waiting pods that have been promised a node, on which other pods make room for them. Not
+/// The waiting pods with a nominated node, on which other pods are evicted for them. Not
 /// thread-safe.
 public final class Nominations {
   private final Map<String, String> nodesByUid = new HashMap<>();
   private final Map<String, Map<String, PodInfo>> podsByNode = new HashMap<>();
 
-  /// Promises a node to a pod, instead of the one that it was promised before.
+  /// Sets the nominated node of a pod.
   public void put(PodInfo pod, String node) {
     var _ = remove(pod.uid());
     nodesByUid.put(pod.uid(), node);
     podsByNode.computeIfAbsent(node, _ -> new LinkedHashMap<>()).put(pod.uid(), pod);
   }
 
-  /// @return the pod, if it had been promised a node
+  /// @return the pod, if it had a nominated node
   public Optional<PodInfo> remove(String uid) {
     String node = nodesByUid.remove(uid);
     if (node == null) {
@@ -35,7 +35,7 @@ public final class Nominations {
     return Optional.ofNullable(removed);
   }
 
-  /// Returns the pods that have been promised a node.
+  /// Returns the pods that have a certain nominated node.
   public Collection<PodInfo> on(String node) {
     Map<String, PodInfo> pods = podsByNode.get(node);
     return pods == null ? List.of() : pods.values();

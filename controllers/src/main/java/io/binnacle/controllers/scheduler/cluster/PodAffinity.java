@@ -3,12 +3,12 @@ package io.binnacle.controllers.scheduler.cluster;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
-/// Near which other pods a pod wants to be, and near which not.
+/// The affinity and anti-affinity of a pod to other pods.
 ///
-/// @param required it must be near to such pods
-/// @param requiredAnti it must not be near to such pods
-/// @param preferred it is better near to such pods
-/// @param preferredAnti it is worse near to such pods
+/// @param required the terms of the required affinity
+/// @param requiredAnti the terms of the required anti-affinity
+/// @param preferred the terms of the preferred affinity
+/// @param preferredAnti the terms of the preferred anti-affinity
 public record PodAffinity(
     List<AffinityTerm> required,
     List<AffinityTerm> requiredAnti,

@@ -9,24 +9,24 @@ import java.util.Map;
 
 /// Counts the pods that selectors select on each node. Not thread-safe.
 ///
-/// Pods of the same workload ask the same questions one after the other. So the counts are kept for
-/// a while, and changed with each pod that comes or goes.
+/// Pods of the same workload need the same counts one after the other. So the latest counts are
+/// cached, and updated with each pod that is added or removed.
 final class PodCounts {
-  /// The number of questions whose answers are kept.
-  private static final int MAX_QUERIES = 128;
+  /// The maximum number of cached counts.
+  private static final int MAX_CACHED = 128;
 
-  private final Map<String, Answer> answers =
+  private final Map<String, CachedCount> cache =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Answer> eldest) {
-          return size() > MAX_QUERIES;
+        protected boolean removeEldestEntry(Map.Entry<String, CachedCount> eldest) {
+          return size() > MAX_CACHED;
         }
       };
 
-  private record Answer(
-      List<PodSelector> selectors, boolean hasTerminating, Map<String, Integer> byNode) {
+  private record CachedCount(
+      List<PodSelector> selectors, boolean includesTerminating, Map<String, Integer> byNode) {
     void count(PodInfo pod, int change) {
-      if (!hasTerminating && pod.isBeingDeleted()) {
+      if (!includesTerminating && pod.isBeingDeleted()) {
         return;
       }
       for (PodSelector selector : selectors) {
@@ -41,27 +41,27 @@ final class PodCounts {
 
   /// Returns how many pods all selectors select, by the names of the nodes that have any.
   ///
-  /// @param hasTerminating whether pods that are being deleted count
+  /// @param includesTerminating whether pods that are being deleted count
   /// @param pods all pods with a node
   Map<String, Integer> byNode(
-      List<PodSelector> selectors, boolean hasTerminating, Collection<PodInfo> pods) {
-    String question = hasTerminating + selectors.toString();
-    Answer known = answers.get(question);
-    if (known == null) {
-      known = new Answer(List.copyOf(selectors), hasTerminating, new HashMap<>());
+      List<PodSelector> selectors, boolean includesTerminating, Collection<PodInfo> pods) {
+    String key = includesTerminating + selectors.toString();
+    CachedCount cached = cache.get(key);
+    if (cached == null) {
+      cached = new CachedCount(List.copyOf(selectors), includesTerminating, new HashMap<>());
       for (PodInfo pod : pods) {
-        known.count(pod, 1);
+        cached.count(pod, 1);
       }
-      answers.put(question, known);
+      cache.put(key, cached);
     }
-    return Collections.unmodifiableMap(known.byNode());
+    return Collections.unmodifiableMap(cached.byNode());
   }
 
   void add(PodInfo pod) {
-    answers.values().forEach(answer -> answer.count(pod, 1));
+    cache.values().forEach(cached -> cached.count(pod, 1));
   }
 
   void remove(PodInfo pod) {
-    answers.values().forEach(answer -> answer.count(pod, -1));
+    cache.values().forEach(cached -> cached.count(pod, -1));
   }
 }

@@ -12,12 +12,13 @@ import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.List;
 
-/// A pod with what is compared often.
+/// A pod with those of its fields parsed that plugins read often.
 ///
 /// @param node the node that it is assigned to; empty if there is none yet
 /// @param requests the resources that it needs
-/// @param assumedRequests the resources with which it counts when nodes are scored
-/// @param ports the ports of the node that it takes
+/// @param assumedRequests the same for the scores of nodes, with an assumed amount for each
+///   container without requests
+/// @param ports the host ports that it uses
 public record PodInfo(
     ObjectValue object,
     ObjectKey key,
@@ -51,18 +52,17 @@ public record PodInfo(
     return key.namespace();
   }
 
-  /// The scheduler that the pod asks for.
+  /// The name of the scheduler that must schedule the pod.
   public String schedulerName() {
     return object.text("spec", "schedulerName").orElse("default-scheduler");
   }
 
-  /// The node that the pod has been promised, because other pods make room for it there; empty if
-  /// there is none.
+  /// The node on which other pods are evicted for this one; empty if there is none.
   public String nominatedNode() {
     return object.text("status", "nominatedNodeName").orElse("");
   }
 
-  /// When its kubelet first saw the pod; the end of time if it has not yet.
+  /// When its kubelet first saw the pod; [Instant#MAX] if it has not yet.
   public Instant started() {
     return Timestamps.parse(object.text("status", "startTime")).orElse(Instant.MAX);
   }
@@ -79,7 +79,7 @@ public record PodInfo(
   }
 
   /// Returns the pod as it will be when it is assigned to a node.
-  public PodInfo on(String nodeName) {
+  public PodInfo assignedTo(String nodeName) {
     return new PodInfo(
         object.withAt(Value.of(nodeName), "spec", "nodeName"),
         key,
@@ -94,10 +94,10 @@ public record PodInfo(
         affinity);
   }
 
-  /// Returns the pod as it will be when it has been promised a node.
+  /// Returns the pod with another nominated node.
   ///
-  /// @param nodeName empty if it is promised none any more
-  public PodInfo nominatedTo(String nodeName) {
+  /// @param nodeName empty for none
+  public PodInfo withNominatedNode(String nodeName) {
     return new PodInfo(
         nodeName.isEmpty()
             ? object.withoutAt("status", "nominatedNodeName")

@@ -8,15 +8,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Adds up what a pod requests, as the scheduler and kubelets must agree on it.
+/// Computes the resource requests of a whole pod in the same way as kubelets, which would reject it
+/// otherwise.
 ///
-/// A container that is being resized counts with the largest of what it has and what it wants.
+/// For a container that is being resized, the larger of its present and its future requests counts.
 final class PodRequests {
   private static final String REQUESTS = "requests";
   private static final String RESOURCES = "resources";
 
-  /// What a container without requests counts with when nodes are scored, so that many of them do
-  /// not gather on one node: a tenth of a CPU and 200 MiB.
+  /// The assumed requests of a container without any, used for the scores of nodes, so that such
+  /// containers are spread as well.
   private static final ObjectValue ASSUMED =
       ObjectValue.builder().put(Resources.CPU, "100m").put(Resources.MEMORY, "200Mi").build();
 
@@ -41,8 +42,7 @@ final class PodRequests {
     }
   }
 
-  /// Returns the requests of a whole pod that its specification may have: for CPU, memory and huge
-  /// pages.
+  /// Returns the pod-level requests that Kubernetes supports: for CPU, memory and huge pages.
   private static ObjectValue supported(ObjectValue requests) {
     ObjectValue supported = requests;
     for (String name : requests.names()) {
@@ -60,7 +60,7 @@ final class PodRequests {
     return total(ObjectValue.empty());
   }
 
-  /// Returns what the pod counts with when nodes are scored.
+  /// Returns what the pod requests, with an assumed amount for each container without requests.
   Resources assumedTotal() {
     ObjectValue assumed = ASSUMED;
     for (String name : podLevel.names()) {
@@ -72,7 +72,7 @@ final class PodRequests {
   private Resources total(ObjectValue assumed) {
     Resources sum = Resources.NONE;
     for (ObjectValue container : FieldValues.objects(pod, "spec", "containers")) {
-      sum = sum.plus(of(container, assumed, true));
+      sum = sum.plus(of(container, assumed, /* usesStatus= */ true));
     }
     // Init containers run one after the other, beside the sidecars that were started before them.
     Resources sidecars = Resources.NONE;

@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 
 /// Selects pods of certain namespaces by their labels.
 ///
-/// @param hasAllNamespaces whether `namespaces` does not matter
+/// @param hasAllNamespaces whether pods of all namespaces are selected, and not only those of
+///   `namespaces`
 /// @param labels selectors that must all match
 public record PodSelector(
     Set<String> namespaces, boolean hasAllNamespaces, List<LabelSelector> labels) {

@@ -3,7 +3,7 @@ package io.binnacle.controllers.scheduler.cluster;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// The nodes that a pod asks for: by `nodeSelector` and by the required part of its node affinity.
+/// The nodes on which a pod may run by its `nodeSelector` and its required node affinity.
 ///
 /// @param labels the labels that a node must have
 public record RequiredNodes(ObjectValue labels, Optional<NodeSelector> affinity) {
@@ -20,12 +20,12 @@ public record RequiredNodes(ObjectValue labels, Optional<NodeSelector> affinity)
             .map(NodeSelector::of));
   }
 
-  /// Whether the pod asks for nothing.
-  public boolean areAll() {
+  /// Whether the pod has neither, so that it may run on all nodes.
+  public boolean isUnrestricted() {
     return labels.isEmpty() && affinity.isEmpty();
   }
 
-  public boolean include(Node node) {
+  public boolean includes(Node node) {
     for (int i = 0; i < labels.size(); i++) {
       if (!node.labels().get(labels.nameAt(i)).equals(Optional.of(labels.valueAt(i)))) {
         return false;

@@ -32,7 +32,7 @@ public record Resources(
     others = Map.copyOf(others);
   }
 
-  /// Parses a `v1.ResourceList`. The number of pods is no resource that pods request.
+  /// Parses a `v1.ResourceList`. Ignores the number of pods, which pods do not request.
   public static Resources of(Optional<ObjectValue> list) {
     if (list.isEmpty() || list.get().isEmpty()) {
       return NONE;
@@ -103,7 +103,7 @@ public record Resources(
     return combined;
   }
 
-  /// Whether a resource is an extended one or another that counts whole units.
+  /// Whether a resource is neither CPU, memory nor ephemeral storage, for example an extended one.
   public static boolean isScalar(String name) {
     return !name.equals(CPU) && !name.equals(MEMORY) && !name.equals(EPHEMERAL_STORAGE);
   }

@@ -1,4 +1,4 @@
-/// What the scheduler knows of nodes and pods, in a form that is fast to compare.
+/// The scheduler's cache of nodes and pods, with their fields parsed.
 @NullMarked
 package io.binnacle.controllers.scheduler.cluster;
 

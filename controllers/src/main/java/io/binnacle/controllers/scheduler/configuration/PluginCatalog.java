@@ -34,21 +34,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Creates the plugins by their names.
+/// Creates the scheduling plugins by their names.
 final class PluginCatalog {
   static final String PREEMPTION = "DefaultPreemption";
 
-  /// The plugins that are always in force, or whose work other parts of the scheduler do.
-  static final Set<String> IMPLIED = Set.of("SchedulingGates", "PrioritySort", "DefaultBinder");
+  /// The plugins that cannot be disabled, since other parts of the scheduler do their work.
+  static final Set<String> ALWAYS_ENABLED =
+      Set.of("SchedulingGates", "PrioritySort", "DefaultBinder");
 
   private final WorkloadSelectors workloads;
   private final Informer namespaces;
   private final VolumeObjects volumes;
 
-  /// It remembers which volumes are taken, and so serves all profiles.
+  /// All profiles share it, since it keeps track of the volumes that are reserved for pods.
   private final VolumeBinding volumeBinding;
 
-  /// It remembers which devices are taken.
+  /// All profiles share it, since it keeps track of the devices that are reserved for pods.
   private final DynamicResources devices;
 
   private final Preemption preemption;
@@ -101,7 +102,7 @@ final class PluginCatalog {
   /// @param arguments the `args` in the profile's `pluginConfig`; may be empty
   /// @return empty for a plugin that neither excludes nor compares nodes
   Optional<SchedulingPlugin> plugin(String name, ObjectValue arguments) throws SpiException {
-    if (IMPLIED.contains(name) || name.equals(PREEMPTION)) {
+    if (ALWAYS_ENABLED.contains(name) || name.equals(PREEMPTION)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Plugins that a profile enables and disables.
+/// The plugins that a profile enables and disables, for one extension point or for all
+/// (`multiPoint`).
 ///
 /// @param enabled the weights by the names of the plugins, in order; 0 for none
 /// @param disabled the names of plugins, or `*` for all defaults
@@ -38,8 +39,8 @@ record PluginSet(Map<String, Integer> enabled, Set<String> disabled) {
     return disabled.contains(ALL) || disabled.contains(plugin);
   }
 
-  /// Returns the default plugins as this set changes them: those that it enables as well keep their
-  /// places, others come last.
+  /// Returns the default plugins without those that this set disables. The plugins that it enables
+  /// replace defaults of the same name or come last.
   Map<String, Integer> appliedTo(Map<String, Integer> defaults) {
     Map<String, Integer> result = new LinkedHashMap<>();
     defaults.forEach(
@@ -52,12 +53,12 @@ record PluginSet(Map<String, Integer> enabled, Set<String> disabled) {
     return result;
   }
 
-  /// Returns the plugins of one extension point: first those that this set enables for it.
+  /// Returns the plugins of the extension point of this set: first those that the set enables.
   ///
-  /// @param everywhere the plugins that are enabled for all extension points
-  Map<String, Integer> before(Map<String, Integer> everywhere) {
+  /// @param multiPoint the plugins that are enabled for all extension points
+  Map<String, Integer> combinedWith(Map<String, Integer> multiPoint) {
     Map<String, Integer> result = new LinkedHashMap<>(enabled);
-    everywhere.forEach(
+    multiPoint.forEach(
         (name, weight) -> {
           if (!disables(name)) {
             result.putIfAbsent(name, weight);

@@ -32,7 +32,8 @@ public final class Profiles {
 
   /// Returns the profiles by their `schedulerName`.
   ///
-  /// @param configuration empty for the default profile alone
+  /// @param configuration the `KubeSchedulerConfiguration`; if it is empty, only the default
+  ///   profile exists
   /// @throws SpiException when the configuration is invalid, or needs what this scheduler lacks
   public static Map<String, Profile> of(ObjectValue configuration, PluginContext context)
       throws SpiException {
@@ -41,9 +42,9 @@ public final class Profiles {
         new Profiles(
             new PluginCatalog(context),
             FieldValues.number(configuration, "percentageOfNodesToScore"));
-    List<ObjectValue> described = FieldValues.objects(configuration, "profiles");
+    List<ObjectValue> configured = FieldValues.objects(configuration, "profiles");
     Map<String, Profile> byName = new LinkedHashMap<>();
-    for (ObjectValue value : described.isEmpty() ? List.of(ObjectValue.empty()) : described) {
+    for (ObjectValue value : configured.isEmpty() ? List.of(ObjectValue.empty()) : configured) {
       Profile profile = profiles.create(value);
       if (byName.put(profile.schedulerName(), profile) != null) {
         throw SpiException.misconfigured(
@@ -71,10 +72,10 @@ public final class Profiles {
       arguments.put(
           plugin.text("name").orElse(""), plugin.object("args").orElse(ObjectValue.empty()));
     }
-    Map<String, Integer> everywhere =
+    Map<String, Integer> multiPoint =
         PluginSet.of(plugins, "multiPoint").appliedTo(PluginCatalog.defaults());
-    Map<String, Integer> filters = PluginSet.of(plugins, "filter").before(everywhere);
-    Map<String, Integer> scores = PluginSet.of(plugins, "score").before(everywhere);
+    Map<String, Integer> filters = PluginSet.of(plugins, "filter").combinedWith(multiPoint);
+    Map<String, Integer> scores = PluginSet.of(plugins, "score").combinedWith(multiPoint);
     Map<String, SchedulingPlugin> created = new HashMap<>();
     for (Map<String, Integer> names : List.of(filters, scores)) {
       for (String name : names.keySet()) {
@@ -89,7 +90,7 @@ public final class Profiles {
         profile.text("schedulerName").orElse(DEFAULT_NAME),
         filters.keySet().stream().flatMap(name -> stream(created, name)).toList(),
         weighted(scores, created),
-        postFilters(PluginSet.of(plugins, "postFilter").before(everywhere)),
+        postFilters(PluginSet.of(plugins, "postFilter").combinedWith(multiPoint)),
         profile
             .integer("percentageOfNodesToScore")
             .map(Long::intValue)

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Refuses what a `KubeSchedulerConfiguration` asks for and would have no effect.
+/// Rejects a `KubeSchedulerConfiguration` with fields or plugins that this scheduler does not
+/// support.
 final class SupportedFields {
   private static final String PERCENTAGE = "percentageOfNodesToScore";
   private static final Set<String> OF_CONFIGURATION =
@@ -31,7 +32,7 @@ final class SupportedFields {
 
   static void check(ObjectValue configuration) throws SpiException {
     if (!FieldValues.objects(configuration, "extenders").isEmpty()) {
-      throw SpiException.misconfigured("the scheduler calls no extenders");
+      throw SpiException.misconfigured("the scheduler does not support extenders");
     }
     check(configuration.without("extenders"), "a KubeSchedulerConfiguration", OF_CONFIGURATION);
     for (ObjectValue profile : FieldValues.objects(configuration, "profiles")) {
@@ -63,15 +64,15 @@ final class SupportedFields {
       PluginSet chosen = PluginSet.of(plugins, point);
       if (!POINTS.contains(point) && !chosen.isEmpty()) {
         throw SpiException.misconfigured(
-            "the scheduler cannot choose plugins for the extension point \"" + point + "\"");
+            "the scheduler does not support plugins for the extension point \"" + point + "\"");
       }
       for (String name : chosen.enabled().keySet()) {
         checkName(name);
       }
       for (String name : chosen.disabled()) {
-        if (PluginCatalog.IMPLIED.contains(name)) {
+        if (PluginCatalog.ALWAYS_ENABLED.contains(name)) {
           throw SpiException.misconfigured(
-              "the scheduler cannot do without the plugin \"" + name + "\"");
+              "the scheduler's plugin \"" + name + "\" cannot be disabled");
         }
         if (!name.equals(PluginSet.ALL)) {
           checkName(name);

@@ -36,8 +36,8 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
     }
   }
 
-  /// Returns the devices of the newest generation of each pool, without those that others must
-  /// prepare or that are parts of the same hardware.
+  /// Returns the devices of the newest generation of each pool. Leaves out devices with
+  /// `bindingConditions` or `consumesCounters`, which are not supported.
   static List<Device> of(List<ObjectValue> slices) {
     Map<Pool, Long> generations = new HashMap<>();
     List<ObjectValue> specs =
@@ -54,10 +54,10 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
       Pool pool = Pool.of(spec);
       long expected = spec.integer("pool", "resourceSliceCount").orElse(1L);
       if (sizes.getOrDefault(pool, 0L) < expected) {
-        continue; // Its driver is still writing the others.
+        continue; // Its driver is still writing the other slices.
       }
       for (ObjectValue device : FieldValues.objects(spec, "devices")) {
-        if (isIndependent(device)) {
+        if (isSupported(device)) {
           devices.add(
               new Device(
                   new Id(pool.driver(), pool.name(), device.text("name").orElse("")),
@@ -69,7 +69,7 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
     return devices;
   }
 
-  private static boolean isIndependent(ObjectValue device) {
+  private static boolean isSupported(ObjectValue device) {
     return device.items("consumesCounters").isEmpty()
         && device.items("bindingConditions").isEmpty();
   }
@@ -78,19 +78,20 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
     return spec.integer("pool", "generation").orElse(0L);
   }
 
-  private ObjectValue place() {
+  /// Returns the object with the fields that say which nodes can reach the device.
+  private ObjectValue topology() {
     return slice.flag("perDeviceNodeSelection") ? device : slice;
   }
 
   /// Returns the only node that has the device; empty if several can reach it.
   String nodeName() {
-    return place().text("nodeName").orElse("");
+    return topology().text("nodeName").orElse("");
   }
 
   boolean isReachableFrom(Node node) {
-    return place().flag("allNodes")
+    return topology().flag("allNodes")
         || nodeName().equals(node.name())
-        || place()
+        || topology()
             .object("nodeSelector")
             .map(NodeSelector::of)
             .filter(selector -> selector.selects(node))
@@ -112,10 +113,12 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
   Optional<Value> attribute(String domain, String name) {
     Optional<ObjectValue> attributes = device.object("attributes");
     return attributes
-        .flatMap(all -> all.object(domain + "/" + name))
+        .flatMap(values -> values.object(domain + "/" + name))
         .or(
             () ->
-                attributes.filter(_ -> domain.equals(id.driver())).flatMap(all -> all.object(name)))
+                attributes
+                    .filter(_ -> domain.equals(id.driver()))
+                    .flatMap(values -> values.object(name)))
         .filter(attribute -> !attribute.isEmpty())
         .map(attribute -> attribute.valueAt(0));
   }

@@ -21,10 +21,10 @@ record DeviceRequest(
     List<DeviceSelector> selectors,
     List<Toleration> tolerations) {
 
-  /// Returns the alternatives of a request, the best first.
+  /// Returns the alternatives of a request, the preferred one first.
   ///
   /// @param classes the informer of the DeviceClasses
-  /// @return no alternatives if none can be understood
+  /// @return an empty list if this scheduler supports none of them
   static List<DeviceRequest> alternatives(ObjectValue request, Informer classes) {
     String name = request.text("name").orElse("");
     Optional<ObjectValue> exactly = request.object("exactly");

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A CEL expression that selects devices, of the simple form that most have: comparisons of the
-/// driver and of attributes with constants, all of which must be true.
+/// A CEL expression that selects devices. Only the most common form is supported: comparisons of
+/// the driver and of attributes with constants, joined by `&&`.
 ///
 /// ```
 /// device.driver == "gpu.example.com" && device.attributes["gpu.example.com"].model == "A100"

@@ -11,7 +11,7 @@ import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Decision;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.PreBind;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.PluginContext;
@@ -27,23 +27,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Gives pods the devices that they claim, and nodes that have them. Not thread-safe, as all
-/// plugins.
+/// Keeps pods on nodes that have the devices for their ResourceClaims, and allocates these devices.
+/// Not thread-safe, as all plugins.
 public final class DynamicResources implements SchedulingPlugin, PostFilter {
   static final GroupVersionResource CLAIMS = resource("resourceclaims");
   private static final GroupVersionResource SLICES = resource("resourceslices");
   private static final GroupVersionResource CLASSES = resource("deviceclasses");
 
-  /// The resources whose changes can help pods that wait for devices.
+  /// The resources whose changes can make pods schedulable that wait for devices.
   public static final List<GroupVersionResource> RESOURCES = List.of(CLAIMS, SLICES, CLASSES);
 
   /// The number of pods that can use a claim together.
-  private static final int MAX_USERS = 256;
+  private static final int MAX_CONSUMERS = 256;
 
   private static final Optional<Rejection> NO_DEVICES =
-      Optional.of(Rejection.byNode("cannot allocate all claims"));
-  private static final Optional<Rejection> ELSEWHERE =
-      Optional.of(Rejection.byNode("resourceclaim not available on the node"));
+      Optional.of(Rejection.unresolvable("cannot allocate all claims"));
+  private static final Optional<Rejection> NOT_AVAILABLE =
+      Optional.of(Rejection.unresolvable("resourceclaim not available on the node"));
 
   private final Informer claims;
   private final Informer slices;
@@ -67,29 +67,30 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return "DynamicResources";
   }
 
-  /// Returns the names of the claims of a pod. Those that are made for it are in its status.
+  /// Returns the names of the claims of a pod. Its status has the names of those that are created
+  /// from templates.
   ///
-  /// @return empty if one is not made yet
+  /// @return empty if one is not created yet
   private static Optional<List<String>> claimNames(PodInfo pod) {
     List<String> names = new ArrayList<>();
     for (ObjectValue reference : FieldValues.objects(pod.object(), "spec", "resourceClaims")) {
       Optional<String> direct = reference.text("resourceClaimName");
-      Optional<ObjectValue> made =
+      Optional<ObjectValue> created =
           FieldValues.objects(pod.object(), "status", "resourceClaimStatuses").stream()
               .filter(status -> status.text("name").equals(reference.text("name")))
               .findFirst();
-      if (direct.isEmpty() && made.isEmpty()) {
+      if (direct.isEmpty() && created.isEmpty()) {
         return Optional.empty();
       }
       direct
-          .or(() -> made.flatMap(status -> status.text("resourceClaimName")))
+          .or(() -> created.flatMap(status -> status.text("resourceClaimName")))
           .ifPresent(names::add);
     }
     return Optional.of(names);
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Optional<List<String>> names = claimNames(pod);
     if (names.isEmpty()) {
       return rejected("pod \"" + pod.key() + "\": ResourceClaim not created yet");
@@ -110,24 +111,24 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
                 + ObjectMeta.key(claim.get())
                 + " is in the process of being allocated");
       }
-      if (FieldValues.objects(claim.get(), "status", "reservedFor").size() >= MAX_USERS) {
+      if (FieldValues.objects(claim.get(), "status", "reservedFor").size() >= MAX_CONSUMERS) {
         return rejected("resourceclaim in use");
       }
       found.add(claim.get());
     }
     if (found.isEmpty()) {
-      return Preparation.skip();
+      return PreFilterResult.skip();
     }
-    Allocation allocation = Allocation.of(slices.list(""), classes);
+    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes);
     Set<Device.Id> taken = taken();
-    return Preparation.filter(node -> check(found, node.node(), allocation, taken));
+    return PreFilterResult.filter(node -> check(found, node.node(), allocator, taken));
   }
 
-  private static Preparation rejected(String why) {
-    return new Preparation.Rejected(Rejection.byNode(why));
+  private static PreFilterResult rejected(String reason) {
+    return new PreFilterResult.Rejected(Rejection.unresolvable(reason));
   }
 
-  /// Returns the devices that claims have or are about to get.
+  /// Returns the devices that are allocated to claims, or are about to be.
   private Set<Device.Id> taken() {
     Set<Device.Id> taken = new HashSet<>();
     for (ObjectValue claim : claims.list("")) {
@@ -144,8 +145,8 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   private static Optional<Rejection> check(
-      List<ObjectValue> claims, Node node, Allocation allocation, Set<Device.Id> taken) {
-    Set<Device.Id> takenThen = new HashSet<>(taken);
+      List<ObjectValue> claims, Node node, DeviceAllocator allocator, Set<Device.Id> taken) {
+    Set<Device.Id> takenWithPod = new HashSet<>(taken);
     for (ObjectValue claim : claims) {
       Optional<ObjectValue> allocated = claim.object("status", "allocation");
       if (allocated.isPresent()) {
@@ -157,9 +158,9 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
                 .filter(selector -> !selector.selects(node))
                 .isPresent();
         if (isElsewhere) {
-          return ELSEWHERE;
+          return NOT_AVAILABLE;
         }
-      } else if (allocation.allocate(claim, node, takenThen).isEmpty()) {
+      } else if (allocator.allocate(claim, node, takenWithPod).isEmpty()) {
         return NO_DEVICES;
       }
     }
@@ -172,25 +173,25 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     if (names.isEmpty()) {
       return Optional.empty();
     }
-    Allocation allocation = Allocation.of(slices.list(""), classes);
+    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes);
     Set<Device.Id> taken = taken();
-    List<ResourceClaimBinding.Claim> work = new ArrayList<>();
+    List<ResourceClaimPreBind.Claim> work = new ArrayList<>();
     for (String name : names) {
       Optional<ObjectValue> claim = claims.get(new ObjectKey(pod.namespace(), name));
       if (claim.isPresent()) {
         Optional<ObjectValue> allocated =
             claim.get().object("status", "allocation").isPresent()
                 ? Optional.empty()
-                : allocation.allocate(claim.get(), node.node(), taken);
+                : allocator.allocate(claim.get(), node.node(), taken);
         allocated.ifPresent(value -> pending.put(ObjectMeta.uid(claim.get()), value));
-        work.add(new ResourceClaimBinding.Claim(claim.get(), allocated));
+        work.add(new ResourceClaimPreBind.Claim(claim.get(), allocated));
       }
     }
-    return Optional.of(new ResourceClaimBinding(pod, claims, work, () -> release(work)));
+    return Optional.of(new ResourceClaimPreBind(pod, claims, work, () -> release(work)));
   }
 
-  private void release(List<ResourceClaimBinding.Claim> work) {
-    for (ResourceClaimBinding.Claim claim : work) {
+  private void release(List<ResourceClaimPreBind.Claim> work) {
+    for (ResourceClaimPreBind.Claim claim : work) {
       claim
           .allocation()
           .ifPresent(allocated -> pending.remove(ObjectMeta.uid(claim.object()), allocated));
@@ -198,14 +199,15 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   @Override
-  public Result help(PodInfo pod, Decision.Unschedulable failure, Cluster cluster) {
+  public Result postFilter(PodInfo pod, Decision.Unschedulable failure, Cluster cluster) {
     boolean hasClaims = claimNames(pod).filter(List::isEmpty).isEmpty();
     return new Result.Fails(
-        hasClaims ? "still not schedulable" : "no new claims to deallocate", false);
+        hasClaims ? "still not schedulable" : "no new claims to deallocate",
+        /* endsNomination= */ false);
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
           after.isPresent() && !before.map(Node::labels).equals(after.map(Node::labels));

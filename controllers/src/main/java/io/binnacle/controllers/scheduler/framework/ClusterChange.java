@@ -6,7 +6,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// A change that may let a pod run that could not.
+/// A change of an object that may make a waiting pod schedulable.
 public sealed interface ClusterChange {
 
   /// A node was added, changed or removed.

@@ -1,12 +1,13 @@
 package io.binnacle.controllers.scheduler.framework;
 
-/// The result of looking for a node.
+/// The result of the search for a node.
 public sealed interface Decision {
   /// The best node for the pod.
   record Fits(String node) implements Decision {}
 
-  /// No node is possible now.
+  /// The pod fits on no node now.
   ///
-  /// @param filters tell what would have to change
+  /// @param filters the filters for this pod, by which preemption finds out whether evictions would
+  ///   help
   record Unschedulable(Diagnosis diagnosis, Filters filters) implements Decision {}
 }

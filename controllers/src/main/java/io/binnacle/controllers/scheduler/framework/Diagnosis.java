@@ -11,30 +11,32 @@ import java.util.TreeMap;
 /// Why a pod can run on no node.
 ///
 /// @param nodeCount the number of all nodes
-/// @param general what rules out all nodes at once
-/// @param byNode why single nodes are ruled out
-/// @param others the reason for the nodes that were not looked at
-/// @param plugins the names of the plugins that have objections
+/// @param rejectionOfAllNodes why the pod fits on no node, if the reason is not a single node
+/// @param rejectionsByNode why the pod does not fit on single nodes
+/// @param rejectionOfOtherNodes the reason for the nodes that were not checked
+/// @param plugins the names of the plugins that have rejected nodes
 public record Diagnosis(
     int nodeCount,
-    Optional<Rejection> general,
-    Map<String, Rejection> byNode,
-    Optional<Rejection> others,
+    Optional<Rejection> rejectionOfAllNodes,
+    Map<String, Rejection> rejectionsByNode,
+    Optional<Rejection> rejectionOfOtherNodes,
     Set<String> plugins) {
 
   /// Returns the reason for one node.
-  public Optional<Rejection> of(String node) {
-    return general.or(() -> Optional.ofNullable(byNode.get(node))).or(() -> others);
+  public Optional<Rejection> rejectionOf(String node) {
+    return rejectionOfAllNodes
+        .or(() -> Optional.ofNullable(rejectionsByNode.get(node)))
+        .or(() -> rejectionOfOtherNodes);
   }
 
-  /// Returns the message for people: how many nodes have which reason.
+  /// Returns the message for Events, which counts the nodes by reason.
   public String message() {
     if (nodeCount == 0) {
       return "no nodes available to schedule pods";
     }
     String start = "0/" + nodeCount + " nodes are available:";
-    if (general.isPresent()) {
-      return start + " " + String.join(", ", general.get().reasons()) + ".";
+    if (rejectionOfAllNodes.isPresent()) {
+      return start + " " + String.join(", ", rejectionOfAllNodes.get().reasons()) + ".";
     }
     String reasons = histogram();
     return reasons.isEmpty() ? start : start + " " + reasons + ".";
@@ -42,12 +44,15 @@ public record Diagnosis(
 
   private String histogram() {
     Map<String, Integer> counts = new TreeMap<>();
-    byNode.values().stream()
+    rejectionsByNode.values().stream()
         .flatMap(rejection -> rejection.reasons().stream())
         .forEach(reason -> counts.merge(reason, 1, Integer::sum));
-    int rest = nodeCount - byNode.size();
-    if (rest > 0 && others.isPresent()) {
-      others.get().reasons().forEach(reason -> counts.merge(reason, rest, Integer::sum));
+    int rest = nodeCount - rejectionsByNode.size();
+    if (rest > 0 && rejectionOfOtherNodes.isPresent()) {
+      rejectionOfOtherNodes
+          .get()
+          .reasons()
+          .forEach(reason -> counts.merge(reason, rest, Integer::sum));
     }
     List<String> texts = new ArrayList<>();
     counts.forEach((reason, count) -> texts.add(count + " " + reason));

@@ -13,74 +13,78 @@ import java.util.function.UnaryOperator;
 
 /// The filters of all plugins for one pod. Immutable.
 ///
-/// @param general why the pod can run nowhere
-/// @param filters those that look at single nodes
-/// @param nodes the names of the only nodes that are possible; empty if all are
-/// @param objectors the plugins that have ruled out nodes already
+/// @param rejectionOfAllNodes why the pod fits on no node, if the reason is not a single node
+/// @param filters the filters that check single nodes
+/// @param candidates the names of the only nodes that are possible; empty if all are
+/// @param rejectingPlugins the plugins that have excluded nodes already
 public record Filters(
-    Optional<Rejection> general,
+    Optional<Rejection> rejectionOfAllNodes,
     List<Named> filters,
-    Optional<Set<String>> nodes,
-    Set<String> objectors) {
+    Optional<Set<String>> candidates,
+    Set<String> rejectingPlugins) {
 
   /// A filter and the name of its plugin.
   public record Named(String plugin, NodeFilter filter) {}
 
-  public static Filters prepare(PodInfo pod, Profile profile, Cluster cluster) {
+  /// Calls the `PreFilter` extension point of all plugins.
+  public static Filters of(PodInfo pod, Profile profile, Cluster cluster) {
     List<Named> filters = new ArrayList<>();
-    Optional<Set<String>> nodes = Optional.empty();
-    Set<String> objectors = new HashSet<>();
-    Optional<Rejection> general = Optional.empty();
+    Optional<Set<String>> candidates = Optional.empty();
+    Set<String> rejectingPlugins = new HashSet<>();
+    Optional<Rejection> rejectionOfAllNodes = Optional.empty();
     for (SchedulingPlugin plugin : profile.filters()) {
-      switch (plugin.prepare(pod, cluster)) {
-        case Preparation.Skip() -> {}
-        case Preparation.Rejected(Rejection why) -> {
-          objectors.add(plugin.name());
-          if (why.isFinal()) {
-            return new Filters(Optional.of(why), List.of(), nodes, Set.of(plugin.name()));
+      switch (plugin.preFilter(pod, cluster)) {
+        case PreFilterResult.Skip() -> {}
+        case PreFilterResult.Rejected(Rejection rejection) -> {
+          rejectingPlugins.add(plugin.name());
+          if (rejection.isUnresolvable()) {
+            return new Filters(
+                Optional.of(rejection), List.of(), candidates, Set.of(plugin.name()));
           }
-          general = Optional.of(why); // The other filters tell whether preemption can help.
+          // The other filters are still needed to find out whether preemption can help.
+          rejectionOfAllNodes = Optional.of(rejection);
         }
-        case Preparation.Filter(NodeFilter filter, Optional<Set<String>> names) -> {
+        case PreFilterResult.Filter(NodeFilter filter, Optional<Set<String>> names) -> {
           filters.add(new Named(plugin.name(), filter));
           if (names.isPresent()) {
-            objectors.add(plugin.name());
-            nodes = Optional.of(intersection(nodes, names.get()));
+            rejectingPlugins.add(plugin.name());
+            candidates = Optional.of(intersection(candidates, names.get()));
           }
         }
       }
-      if (nodes.filter(Set::isEmpty).isPresent()) {
-        return new Filters(Optional.of(conflict(objectors)), List.of(), nodes, objectors);
+      if (candidates.filter(Set::isEmpty).isPresent()) {
+        return new Filters(
+            Optional.of(conflict(rejectingPlugins)), List.of(), candidates, rejectingPlugins);
       }
     }
-    return new Filters(general, List.copyOf(filters), nodes, objectors);
+    return new Filters(rejectionOfAllNodes, List.copyOf(filters), candidates, rejectingPlugins);
   }
 
-  private static Set<String> intersection(Optional<Set<String>> nodes, Set<String> names) {
+  private static Set<String> intersection(Optional<Set<String>> candidates, Set<String> names) {
     Set<String> common = new HashSet<>(names);
-    nodes.ifPresent(common::retainAll);
+    candidates.ifPresent(common::retainAll);
     return common;
   }
 
   private static Rejection conflict(Set<String> plugins) {
     String names = String.join(" ", new TreeSet<>(plugins));
-    return Rejection.byNode(
+    return Rejection.unresolvable(
         plugins.size() == 1
             ? "node(s) didn't satisfy plugin " + names
             : "node(s) didn't satisfy plugin(s) [" + names + "] simultaneously");
   }
 
   boolean isCandidate(String node) {
-    return nodes.isEmpty() || nodes.get().contains(node);
+    return candidates.isEmpty() || candidates.get().contains(node);
   }
 
-  /// Returns the reason for the nodes that are no candidates.
-  Optional<Rejection> reasonOfOthers() {
-    return nodes.map(
+  /// Returns the reason for the nodes that are not candidates.
+  Optional<Rejection> rejectionOfOtherNodes() {
+    return candidates.map(
         _ ->
-            Rejection.byNode(
+            Rejection.unresolvable(
                 "node(s) didn't satisfy plugin(s) ["
-                    + String.join(" ", new TreeSet<>(objectors))
+                    + String.join(" ", new TreeSet<>(rejectingPlugins))
                     + "]"));
   }
 
@@ -99,17 +103,17 @@ public record Filters(
     for (Named named : filters) {
       changed.add(new Named(named.plugin(), change.apply(named.filter())));
     }
-    return new Filters(general, List.copyOf(changed), nodes, objectors);
+    return new Filters(rejectionOfAllNodes, List.copyOf(changed), candidates, rejectingPlugins);
   }
 
-  /// Returns the objection of the first plugin that has one.
+  /// Returns the first rejection of a node.
   ///
-  /// @param rejecting gets the name of that plugin
-  Optional<Rejection> check(NodeInfo node, Set<String> rejecting) {
+  /// @param plugins receives the name of the plugin that has rejected it
+  Optional<Rejection> check(NodeInfo node, Set<String> plugins) {
     for (Named named : filters) {
       Optional<Rejection> rejection = named.filter().check(node);
       if (rejection.isPresent()) {
-        rejecting.add(named.plugin());
+        plugins.add(named.plugin());
         return rejection;
       }
     }

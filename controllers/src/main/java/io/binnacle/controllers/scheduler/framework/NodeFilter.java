@@ -4,7 +4,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.util.Optional;
 
-/// Tells on which nodes one pod can run, in the opinion of one plugin. Immutable.
+/// One plugin's check whether a certain pod can run on a node. Immutable.
 @FunctionalInterface
 public interface NodeFilter {
   /// @return empty if the pod can run there

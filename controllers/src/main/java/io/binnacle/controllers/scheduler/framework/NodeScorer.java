@@ -3,13 +3,14 @@ package io.binnacle.controllers.scheduler.framework;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import java.util.Arrays;
 
-/// Tells how well nodes suit one pod, in the opinion of one plugin.
+/// One plugin's scores of the nodes for a certain pod.
 @FunctionalInterface
 public interface NodeScorer {
   /// The score of the best node.
   long MAX_SCORE = 100;
 
-  /// Returns the score of a node: from 0 to [#MAX_SCORE] unless [#normalize] brings it there.
+  /// Returns the score of a node. It may only be outside of 0 to [#MAX_SCORE] if [#normalize]
+  /// scales the scores.
   long score(NodeInfo node);
 
   /// Brings the scores of all nodes into the range from 0 to [#MAX_SCORE], in place.

@@ -27,15 +27,15 @@ public final class NodeSearch {
   }
 
   public Decision search(PodInfo pod, Profile profile) {
-    Filters filters = Filters.prepare(pod, profile, cluster);
-    if (cluster.size() == 0 || filters.general().isPresent()) {
+    Filters filters = Filters.of(pod, profile, cluster);
+    if (cluster.size() == 0 || filters.rejectionOfAllNodes().isPresent()) {
       Diagnosis diagnosis =
           new Diagnosis(
               cluster.size(),
-              filters.general(),
+              filters.rejectionOfAllNodes(),
               Map.of(),
               Optional.empty(),
-              cluster.size() == 0 ? Set.of() : filters.objectors());
+              cluster.size() == 0 ? Set.of() : filters.rejectingPlugins());
       return new Decision.Unschedulable(diagnosis, filters);
     }
     Optional<NodeInfo> nominated =
@@ -48,31 +48,36 @@ public final class NodeSearch {
   }
 
   private Decision searchAll(PodInfo pod, Profile profile, Filters filters) {
-    List<NodeInfo> possible = new ArrayList<>();
+    List<NodeInfo> feasible = new ArrayList<>();
     Map<String, Rejection> rejections = new HashMap<>();
-    Set<String> objectors = new HashSet<>(filters.objectors());
-    int enough = profile.sampleSize(filters.nodes().map(Set::size).orElse(cluster.size()));
+    Set<String> rejectingPlugins = new HashSet<>(filters.rejectingPlugins());
+    int sampleSize = profile.sampleSize(filters.candidates().map(Set::size).orElse(cluster.size()));
     int checked = 0;
-    while (checked < cluster.size() && possible.size() < enough) {
+    while (checked < cluster.size() && feasible.size() < sampleSize) {
       NodeInfo node = cluster.at((start + checked) % cluster.size());
       checked++;
       if (filters.isCandidate(node.name())) {
-        Optional<Rejection> rejection = new Trial(pod, node, filters).check(cluster, objectors);
+        Optional<Rejection> rejection =
+            new Trial(pod, node, filters).check(cluster, rejectingPlugins);
         if (rejection.isEmpty()) {
-          possible.add(node);
+          feasible.add(node);
         } else {
           rejections.put(node.name(), rejection.get());
         }
       }
     }
     start = (start + checked) % cluster.size();
-    if (possible.isEmpty()) {
+    if (feasible.isEmpty()) {
       Diagnosis diagnosis =
           new Diagnosis(
-              cluster.size(), Optional.empty(), rejections, filters.reasonOfOthers(), objectors);
+              cluster.size(),
+              Optional.empty(),
+              rejections,
+              filters.rejectionOfOtherNodes(),
+              rejectingPlugins);
       return new Decision.Unschedulable(diagnosis, filters);
     }
-    return new Decision.Fits(best(pod, possible, profile).name());
+    return new Decision.Fits(best(pod, feasible, profile).name());
   }
 
   /// Returns one of the nodes with the highest score.
@@ -82,14 +87,14 @@ public final class NodeSearch {
     }
     long[] totals = totals(pod, nodes, profile);
     int best = 0;
-    int equals = 1;
+    int ties = 1;
     for (int i = 1; i < totals.length; i++) {
       if (totals[i] > totals[best]) {
         best = i;
-        equals = 1;
+        ties = 1;
       } else if (totals[i] == totals[best]) {
-        equals++;
-        if (random.nextInt(equals) == 0) {
+        ties++;
+        if (random.nextInt(ties) == 0) {
           best = i;
         }
       }

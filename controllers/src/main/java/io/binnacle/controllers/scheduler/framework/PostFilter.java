@@ -3,21 +3,21 @@ package io.binnacle.controllers.scheduler.framework;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 
-/// Looks for a way to help a pod that can run on no node. Called by one thread at a time; must not
-/// block.
+/// A plugin that tries to make a pod schedulable which fits on no node. Called by one thread at a
+/// time; must not block.
 public interface PostFilter {
 
-  /// What can be done.
+  /// What the plugin has found.
   sealed interface Result {
-    /// The pod gets a node when the victims have left it.
+    /// The pod gets a node when the victims have been evicted from it.
     record Preempts(Victims victims) implements Result {}
 
-    /// Nothing.
+    /// The plugin cannot make the pod schedulable.
     ///
-    /// @param message why, for people
-    /// @param endsNomination whether the pod can no longer count on the node that it was promised
+    /// @param message why, for the Event
+    /// @param endsNomination whether to clear the pod's nominated node
     record Fails(String message, boolean endsNomination) implements Result {}
   }
 
-  Result help(PodInfo pod, Decision.Unschedulable failure, Cluster cluster);
+  Result postFilter(PodInfo pod, Decision.Unschedulable failure, Cluster cluster);
 }

@@ -3,22 +3,23 @@ package io.binnacle.controllers.scheduler.framework;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 
-/// Work that must be done before a pod can be assigned to the node that was chosen, for example to
-/// get its volumes. Used by one thread at a time.
+/// Work that must be done before a pod can be bound to its node, for example the binding of its
+/// volumes. Used by one thread at a time.
 public interface PreBind {
 
   /// How far the work is.
   sealed interface Progress {
     record Done() implements Progress {}
 
-    /// Others must do something first. [PreBind#run] is called again when [PreBind#isDue] says so.
+    /// Another component must do something first. [PreBind#run] is called again when
+    /// [PreBind#isDue] returns true.
     record Waiting() implements Progress {}
 
-    /// The pod cannot have the node.
+    /// The pod cannot be bound to the node.
     record Failed(String message) implements Progress {}
   }
 
-  /// The name of the plugin that needs it.
+  /// The name of the plugin that does this work.
   String plugin();
 
   /// Does what can be done now. May block.
@@ -28,6 +29,7 @@ public interface PreBind {
   /// not block.
   boolean isDue();
 
-  /// Called in the end, whether the pod has got the node or not. Must not block.
+  /// Releases what was reserved for the pod. Called in the end, whether the pod was bound or not.
+  /// Must not block.
   void release();
 }

@@ -2,13 +2,13 @@ package io.binnacle.controllers.scheduler.framework;
 
 import java.util.List;
 
-/// A set of plugins under a `schedulerName`.
+/// The plugins for the pods with a certain `schedulerName`.
 ///
-/// @param filters the plugins that exclude nodes, in the order in which they are asked
-/// @param scores the plugins that compare nodes
-/// @param postFilters the plugins that help pods which fit nowhere
-/// @param percentageOfNodesToScore how many possible nodes are enough, in percent of all; 0 to
-///   decide by the size of the cluster
+/// @param filters the plugins that exclude nodes, in the order in which they are called
+/// @param scores the plugins that score nodes
+/// @param postFilters the plugins that are called for pods which fit on no node
+/// @param percentageOfNodesToScore after how many feasible nodes the search ends, in percent of all
+///   nodes; 0 to choose it by the size of the cluster
 public record Profile(
     String schedulerName,
     List<SchedulingPlugin> filters,
@@ -27,7 +27,7 @@ public record Profile(
     postFilters = List.copyOf(postFilters);
   }
 
-  /// Returns the number of possible nodes after which the search ends.
+  /// Returns the number of feasible nodes after which the search ends.
   int sampleSize(int nodeCount) {
     if (nodeCount < MIN_NODES) {
       return nodeCount;

@@ -6,18 +6,19 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.util.List;
 import java.util.Optional;
 
-/// One of the criteria by which a node is chosen for a pod. Called by one thread at a time; must
-/// not block.
+/// A plugin that excludes or scores nodes for a pod. Called by one thread at a time; must not
+/// block.
 public interface SchedulingPlugin {
   /// The name in a KubeSchedulerConfiguration.
   String name();
 
-  /// Returns the nodes on which a pod can run.
-  default Preparation prepare(PodInfo pod, Cluster cluster) {
-    return Preparation.skip();
+  /// Returns the filter for a pod (`PreFilter` and `Filter` in upstream).
+  default PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
+    return PreFilterResult.skip();
   }
 
-  /// Returns how well nodes suit a pod; empty if they are all the same to this plugin.
+  /// Returns the scores of nodes for a pod; empty if they are equal for this plugin (`PreScore` and
+  /// `Score` in upstream).
   ///
   /// @param nodes those on which the pod can run
   default Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
@@ -26,13 +27,14 @@ public interface SchedulingPlugin {
 
   /// Reserves what the pod needs on the node that was chosen.
   ///
-  /// @return what must be done before it is assigned
+  /// @return what must be done before the pod is bound
   default Optional<PreBind> reserve(PodInfo pod, NodeInfo node, Cluster cluster) {
     return Optional.empty();
   }
 
-  /// Whether a change could let a pod run that this plugin has rejected. If in doubt it could.
-  default boolean mayHelp(PodInfo pod, ClusterChange change) {
+  /// Whether a change may make a pod schedulable that this plugin has rejected; true if in doubt.
+  /// Upstream calls this a queueing hint.
+  default boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return true;
   }
 }

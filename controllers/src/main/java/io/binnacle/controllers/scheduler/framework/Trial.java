@@ -7,7 +7,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Tries out whether a pod could run on a node, also for the case that other pods were there.
+/// Checks whether a pod could run on a node, also after other pods are added to the node or removed
+/// from it.
 ///
 /// @param pod the pod that waits
 public record Trial(PodInfo pod, NodeInfo node, Filters filters) {
@@ -26,20 +27,20 @@ public record Trial(PodInfo pod, NodeInfo node, Filters filters) {
     return check(cluster, new HashSet<>());
   }
 
-  /// Returns why the pod cannot run on the node. It must be possible both with and without the pods
-  /// that have been promised the node, unless they are less important.
+  /// Returns why the pod cannot run on the node. It must fit both with and without the pods that
+  /// have this nominated node and at least the same priority.
   ///
-  /// @param rejecting gets the name of the plugin that has an objection
-  Optional<Rejection> check(Cluster cluster, Set<String> rejecting) {
-    Trial crowded = this;
-    boolean isCrowded = false;
+  /// @param plugins receives the name of the plugin that has rejected the node
+  Optional<Rejection> check(Cluster cluster, Set<String> plugins) {
+    Trial withNominated = this;
+    boolean hasNominated = false;
     for (PodInfo nominated : cluster.nominations().on(node.name())) {
       if (nominated.priority() >= pod.priority() && !nominated.isSame(pod)) {
-        crowded = crowded.with(nominated);
-        isCrowded = true;
+        withNominated = withNominated.with(nominated);
+        hasNominated = true;
       }
     }
-    Optional<Rejection> rejection = crowded.filters.check(crowded.node, rejecting);
-    return rejection.isPresent() || !isCrowded ? rejection : filters.check(node, rejecting);
+    Optional<Rejection> rejection = withNominated.filters.check(withNominated.node, plugins);
+    return rejection.isPresent() || !hasNominated ? rejection : filters.check(node, plugins);
   }
 }

@@ -5,16 +5,16 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 
-/// The pods that must leave a node to make room for a more important one.
+/// The pods to evict from a node for one with a higher priority.
 ///
-/// @param pods the most important first; never empty
-/// @param violations how many of them a PodDisruptionBudget protects
+/// @param pods those with the highest priority first; never empty
+/// @param violations for how many of them a PodDisruptionBudget is violated
 public record Victims(String node, List<PodInfo> pods, int violations) {
   /// Added to priorities so that a sum of them grows with each pod, even if they are negative.
   private static final long OFFSET = 1L + Integer.MAX_VALUE;
 
-  /// The victims whose loss matters least come first.
-  public static final Comparator<Victims> BY_DAMAGE =
+  /// Orders victims of several nodes: first those whose eviction matters least.
+  public static final Comparator<Victims> LEAST_IMPORTANT_FIRST =
       Comparator.comparingInt(Victims::violations)
           .thenComparingInt(victims -> victims.pods().getFirst().priority())
           .thenComparingLong(Victims::sumOfPriorities)
@@ -25,7 +25,7 @@ public record Victims(String node, List<PodInfo> pods, int violations) {
     return pods.stream().mapToLong(pod -> pod.priority() + OFFSET).sum();
   }
 
-  /// Returns when the first of the most important pods started.
+  /// Returns when the first pod with the highest priority started.
   private Instant earliestStart() {
     int highest = pods.getFirst().priority();
     return pods.stream()

@@ -6,8 +6,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The versions of objects that were written, to tell when the informers have received them. Not
-/// thread-safe.
+/// The resourceVersions of objects that were written, to find out whether an informer has received
+/// them. Not thread-safe.
 public final class WrittenVersions {
   private final Map<ObjectKey, Long> versions = new HashMap<>();
 

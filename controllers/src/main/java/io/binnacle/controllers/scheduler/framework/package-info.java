@@ -1,4 +1,5 @@
-/// How scheduling plugins decide on nodes together.
+/// The scheduling framework: the extension points of scheduling plugins, and the search for a node
+/// that calls them.
 @NullMarked
 package io.binnacle.controllers.scheduler.framework;
 

@@ -13,25 +13,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Sums up the preferences of pods to be near to each other. Not thread-safe.
+/// Scores nodes by the preferred affinity and anti-affinity between a waiting pod and others. Not
+/// thread-safe.
 final class AffinityScores implements NodeScorer {
   private final Cluster cluster;
 
-  /// The sums by the values of labels, by the names of the labels.
+  /// The sums of the weights by topology key, then by the value of this label.
   private final Map<String, Map<String, Long>> sums = new HashMap<>();
 
   AffinityScores(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  /// Adds the weight of a term of the waiting pod for each pod that the term is about.
+  /// Adds the weight of a term of the waiting pod for each pod that the term selects.
   void add(AffinityTerm term, List<PodSelector> selectors, int weight) {
     cluster
-        .podsByNode(selectors, true)
+        .podsByNode(selectors, /* includesTerminating= */ true)
         .forEach((node, count) -> add(node, term.topologyKey(), (long) weight * count));
   }
 
-  /// Adds the weight of a term of another pod if the term is about the waiting pod.
+  /// Adds the weight of a term of another pod if the term selects the waiting pod.
   void addIfMatching(
       AffinityTerm term, PodInfo other, PodInfo pod, ObjectValue namespaceLabels, int weight) {
     if (weight != 0 && term.matches(pod, namespaceLabels)) {

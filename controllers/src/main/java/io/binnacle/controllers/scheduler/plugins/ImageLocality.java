@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class ImageLocality implements SchedulingPlugin {
   private static final long MEBIBYTE = 1024 * 1024;
 
-  /// Images that are smaller in sum make no difference.
+  /// If the images are smaller in sum, the score is 0.
   private static final long SMALL = 23 * MEBIBYTE;
 
   /// An image that is larger counts as one of this size.
@@ -50,8 +50,8 @@ public final class ImageLocality implements SchedulingPlugin {
     return image.lastIndexOf(':') <= image.lastIndexOf('/') ? image + ":latest" : image;
   }
 
-  /// An image counts the more, the more nodes have it; otherwise the first node to have an image
-  /// would get all its pods.
+  /// The more nodes have an image, the more it counts. Otherwise the first node with an image would
+  /// get all pods that use it.
   private static long score(List<String> images, int containers, NodeInfo node, Cluster cluster) {
     long sum = 0;
     for (String image : images) {

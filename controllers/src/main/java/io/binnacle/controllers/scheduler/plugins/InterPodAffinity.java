@@ -9,7 +9,7 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodSelector;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.plugins.TopologyCounts.Domain;
 import io.binnacle.spi.controller.Informer;
@@ -21,10 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Brings pods near to each other, or keeps them apart.
+/// Places pods by their affinity and anti-affinity to other pods.
 ///
 /// @param namespaces the informer of the namespaces
-/// @param requirementWeight how much it counts that another pod must be near to the one that waits
+/// @param requirementWeight the weight of another pod's required affinity to the waiting pod
+///   (`hardPodAffinityWeight`)
 public record InterPodAffinity(Informer namespaces, int requirementWeight)
     implements SchedulingPlugin {
   /// The resource whose labels `namespaceSelector` selects.
@@ -47,55 +48,57 @@ public record InterPodAffinity(Informer namespaces, int requirementWeight)
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<AffinityTerm> required = pod.affinity().required();
     List<AffinityTerm> anti = pod.affinity().requiredAnti();
     if (required.isEmpty() && anti.isEmpty() && cluster.podsWithAffinity().isEmpty()) {
-      return Preparation.skip();
+      return PreFilterResult.skip();
     }
     ObjectValue labels = namespaceLabels(pod);
-    Map<Domain, Integer> hostile = hostileDomains(pod, labels, cluster);
-    if (required.isEmpty() && anti.isEmpty() && hostile.isEmpty()) {
-      return Preparation.skip();
+    Map<Domain, Integer> existing = existingAntiAffinityCounts(pod, labels, cluster);
+    if (required.isEmpty() && anti.isEmpty() && existing.isEmpty()) {
+      return PreFilterResult.skip();
     }
-    List<PodSelector> friends = selectors(required);
-    Map<Domain, Integer> friendly = new HashMap<>();
-    if (!friends.isEmpty()) {
-      Map<String, Integer> byNode = cluster.podsByNode(friends, true);
-      required.forEach(term -> TopologyCounts.add(byNode, term.topologyKey(), cluster, friendly));
+    List<PodSelector> affinitySelectors = selectors(required);
+    Map<Domain, Integer> affinity = new HashMap<>();
+    if (!affinitySelectors.isEmpty()) {
+      Map<String, Integer> byNode =
+          cluster.podsByNode(affinitySelectors, /* includesTerminating= */ true);
+      required.forEach(term -> TopologyCounts.add(byNode, term.topologyKey(), cluster, affinity));
     }
-    List<PodSelector> enemies = selectors(anti);
-    Map<Domain, Integer> avoided = new HashMap<>();
-    for (int i = 0; i < enemies.size(); i++) {
+    List<PodSelector> antiAffinitySelectors = selectors(anti);
+    Map<Domain, Integer> antiAffinity = new HashMap<>();
+    for (int i = 0; i < antiAffinitySelectors.size(); i++) {
       TopologyCounts.add(
-          cluster.podsByNode(List.of(enemies.get(i)), true),
+          cluster.podsByNode(
+              List.of(antiAffinitySelectors.get(i)), /* includesTerminating= */ true),
           anti.get(i).topologyKey(),
           cluster,
-          avoided);
+          antiAffinity);
     }
-    return Preparation.filter(
+    return PreFilterResult.filter(
         new InterPodAffinityFilter(
             pod,
             labels,
-            friends,
-            enemies,
-            TopologyCounts.of(friendly),
-            TopologyCounts.of(avoided),
-            TopologyCounts.of(hostile)));
+            affinitySelectors,
+            antiAffinitySelectors,
+            TopologyCounts.of(affinity),
+            TopologyCounts.of(antiAffinity),
+            TopologyCounts.of(existing)));
   }
 
-  /// Returns the domains whose pods do not want the waiting pod near to them.
-  private static Map<Domain, Integer> hostileDomains(
+  /// Counts the pods by domain whose required anti-affinity excludes the waiting pod.
+  private static Map<Domain, Integer> existingAntiAffinityCounts(
       PodInfo pod, ObjectValue namespaceLabels, Cluster cluster) {
-    Map<Domain, Integer> hostile = new HashMap<>();
+    Map<Domain, Integer> existing = new HashMap<>();
     for (PodInfo other : cluster.podsWithAffinity()) {
       for (AffinityTerm term : other.affinity().requiredAnti()) {
         if (term.matches(pod, namespaceLabels)) {
-          TopologyCounts.add(Map.of(other.node(), 1), term.topologyKey(), cluster, hostile);
+          TopologyCounts.add(Map.of(other.node(), 1), term.topologyKey(), cluster, existing);
         }
       }
     }
-    return hostile;
+    return existing;
   }
 
   @Override
@@ -126,57 +129,61 @@ public record InterPodAffinity(Informer namespaces, int requirementWeight)
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
-          after.filter(node -> mayHelp(pod, before, node)).isPresent();
-      case ClusterChange.OfPod changed -> mayHelp(pod, changed);
+          after.filter(node -> mayBeSchedulableAfter(pod, before, node)).isPresent();
+      case ClusterChange.OfPod changed -> mayBeSchedulableAfter(pod, changed);
       case ClusterChange.OfObject(var resource, var before, var after) ->
           resource.equals(NAMESPACES)
               && !before.map(ObjectMeta::labels).equals(after.map(ObjectMeta::labels));
     };
   }
 
-  private static boolean mayHelp(PodInfo pod, Optional<Node> before, Node after) {
+  private static boolean mayBeSchedulableAfter(PodInfo pod, Optional<Node> before, Node after) {
     if (before.isEmpty()) {
       return true;
     }
     return pod.affinity().required().stream()
-            .anyMatch(term -> moves(term, before.get(), after) && has(after, term))
+            .anyMatch(term -> changesDomain(term, before.get(), after) && has(after, term))
         || pod.affinity().requiredAnti().stream()
-            .anyMatch(term -> moves(term, before.get(), after) && has(before.get(), term));
+            .anyMatch(term -> changesDomain(term, before.get(), after) && has(before.get(), term));
   }
 
   private static boolean has(Node node, AffinityTerm term) {
     return node.labels().has(term.topologyKey());
   }
 
-  private static boolean moves(AffinityTerm term, Node before, Node after) {
+  private static boolean changesDomain(AffinityTerm term, Node before, Node after) {
     return !before
         .labels()
         .text(term.topologyKey())
         .equals(after.labels().text(term.topologyKey()));
   }
 
-  private boolean mayHelp(PodInfo pod, ClusterChange.OfPod change) {
+  private boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange.OfPod change) {
     if (change.isOf(pod)) {
       return true;
     }
-    boolean wasFriend = change.before().filter(other -> isFriend(pod, other)).isPresent();
-    boolean isFriend = change.after().filter(other -> isFriend(pod, other)).isPresent();
-    boolean wasEnemy = change.before().filter(other -> isEnemy(pod, other)).isPresent();
-    boolean isEnemy = change.after().filter(other -> isEnemy(pod, other)).isPresent();
-    return (!wasFriend && isFriend) || (wasEnemy && !isEnemy);
+    boolean matchedAffinity =
+        change.before().filter(other -> matchesAffinity(pod, other)).isPresent();
+    boolean matchesAffinity =
+        change.after().filter(other -> matchesAffinity(pod, other)).isPresent();
+    boolean violatedAntiAffinity =
+        change.before().filter(other -> violatesAntiAffinity(pod, other)).isPresent();
+    boolean violatesAntiAffinity =
+        change.after().filter(other -> violatesAntiAffinity(pod, other)).isPresent();
+    return (!matchedAffinity && matchesAffinity) || (violatedAntiAffinity && !violatesAntiAffinity);
   }
 
-  private boolean isFriend(PodInfo pod, PodInfo other) {
+  private boolean matchesAffinity(PodInfo pod, PodInfo other) {
     List<AffinityTerm> terms = pod.affinity().required();
     return !terms.isEmpty()
         && selectors(terms).stream().allMatch(selector -> selector.selects(other));
   }
 
-  /// Whether one of the pods does not want to be near to the other.
-  private boolean isEnemy(PodInfo pod, PodInfo other) {
+  /// Whether the required anti-affinity of one of the pods excludes the other.
+  private boolean violatesAntiAffinity(PodInfo pod, PodInfo other) {
     return selectors(pod.affinity().requiredAnti()).stream()
             .anyMatch(selector -> selector.selects(other))
         || other.affinity().requiredAnti().stream()

@@ -13,59 +13,61 @@ import java.util.Optional;
 
 /// Checks the required affinity and anti-affinity of a pod, and the anti-affinity of others to it.
 ///
-/// @param friends what the pod must be near to, by its terms
-/// @param enemies what it must not be near to, by its terms
-/// @param friendly where pods are that meet all requirements
-/// @param avoided where pods are that it must not be near to
-/// @param hostile where pods are that must not be near to it
+/// @param affinitySelectors select the pods of its required affinity, by its terms
+/// @param antiAffinitySelectors select the pods of its required anti-affinity, by its terms
+/// @param affinityCounts the numbers of pods that match all terms of its required affinity
+/// @param antiAffinityCounts the numbers of pods that match its required anti-affinity
+/// @param existingAntiAffinityCounts the numbers of pods whose required anti-affinity matches this
+///   pod
 record InterPodAffinityFilter(
     PodInfo pod,
     ObjectValue namespaceLabels,
-    List<PodSelector> friends,
-    List<PodSelector> enemies,
-    TopologyCounts friendly,
-    TopologyCounts avoided,
-    TopologyCounts hostile)
+    List<PodSelector> affinitySelectors,
+    List<PodSelector> antiAffinitySelectors,
+    TopologyCounts affinityCounts,
+    TopologyCounts antiAffinityCounts,
+    TopologyCounts existingAntiAffinityCounts)
     implements NodeFilter {
-  private static final Optional<Rejection> NOT_NEAR =
-      Optional.of(Rejection.byNode("node(s) didn't match pod affinity rules"));
-  private static final Optional<Rejection> NEAR_AVOIDED =
-      Optional.of(Rejection.byPods("node(s) didn't match pod anti-affinity rules"));
-  private static final Optional<Rejection> NEAR_HOSTILE =
-      Optional.of(Rejection.byPods("node(s) didn't satisfy existing pods anti-affinity rules"));
+  private static final Optional<Rejection> AFFINITY =
+      Optional.of(Rejection.unresolvable("node(s) didn't match pod affinity rules"));
+  private static final Optional<Rejection> ANTI_AFFINITY =
+      Optional.of(Rejection.resolvable("node(s) didn't match pod anti-affinity rules"));
+  private static final Optional<Rejection> EXISTING_ANTI_AFFINITY =
+      Optional.of(Rejection.resolvable("node(s) didn't satisfy existing pods anti-affinity rules"));
 
   @Override
   public Optional<Rejection> check(NodeInfo info) {
     Node node = info.node();
-    if (!isNearFriends(node)) {
-      return NOT_NEAR;
+    if (!satisfiesAffinity(node)) {
+      return AFFINITY;
     }
     for (AffinityTerm term : pod.affinity().requiredAnti()) {
-      if (avoided.has(node, term.topologyKey())) {
-        return NEAR_AVOIDED;
+      if (antiAffinityCounts.has(node, term.topologyKey())) {
+        return ANTI_AFFINITY;
       }
     }
-    return isHostile(node) ? NEAR_HOSTILE : Optional.empty();
+    return violatesExistingAntiAffinity(node) ? EXISTING_ANTI_AFFINITY : Optional.empty();
   }
 
-  private boolean isNearFriends(Node node) {
-    boolean areNear = true;
+  private boolean satisfiesAffinity(Node node) {
+    boolean hasMatchingPods = true;
     for (AffinityTerm term : pod.affinity().required()) {
       if (!node.labels().has(term.topologyKey())) {
         return false;
       }
-      areNear &= friendly.has(node, term.topologyKey());
+      hasMatchingPods &= affinityCounts.has(node, term.topologyKey());
     }
-    // The first of several pods that want to be near to each other can be anywhere.
-    return areNear || (friendly.isEmpty() && selectsAll(friends, pod));
+    // The first of several pods with affinity to each other may run in any domain.
+    return hasMatchingPods || (affinityCounts.isEmpty() && selectsAll(affinitySelectors, pod));
   }
 
-  private boolean isHostile(Node node) {
-    if (hostile.counts().isEmpty() && hostile.changes().isEmpty()) {
+  private boolean violatesExistingAntiAffinity(Node node) {
+    if (existingAntiAffinityCounts.counts().isEmpty()
+        && existingAntiAffinityCounts.changes().isEmpty()) {
       return false;
     }
     for (String label : node.labels().names()) {
-      if (hostile.has(node, label)) {
+      if (existingAntiAffinityCounts.has(node, label)) {
         return true;
       }
     }
@@ -87,26 +89,34 @@ record InterPodAffinityFilter(
   }
 
   private NodeFilter changed(PodInfo other, Node node, int change) {
-    TopologyCounts nowHostile = hostile;
+    TopologyCounts newExistingAntiAffinityCounts = existingAntiAffinityCounts;
     for (AffinityTerm term : other.affinity().requiredAnti()) {
       if (term.matches(pod, namespaceLabels)) {
-        nowHostile = nowHostile.plus(node, term.topologyKey(), change);
+        newExistingAntiAffinityCounts =
+            newExistingAntiAffinityCounts.plus(node, term.topologyKey(), change);
       }
     }
-    TopologyCounts nowFriendly = friendly;
-    if (selectsAll(friends, other)) {
+    TopologyCounts newAffinityCounts = affinityCounts;
+    if (selectsAll(affinitySelectors, other)) {
       for (AffinityTerm term : pod.affinity().required()) {
-        nowFriendly = nowFriendly.plus(node, term.topologyKey(), change);
+        newAffinityCounts = newAffinityCounts.plus(node, term.topologyKey(), change);
       }
     }
-    TopologyCounts nowAvoided = avoided;
-    for (int i = 0; i < enemies.size(); i++) {
-      if (enemies.get(i).selects(other)) {
-        nowAvoided =
-            nowAvoided.plus(node, pod.affinity().requiredAnti().get(i).topologyKey(), change);
+    TopologyCounts newAntiAffinityCounts = antiAffinityCounts;
+    for (int i = 0; i < antiAffinitySelectors.size(); i++) {
+      if (antiAffinitySelectors.get(i).selects(other)) {
+        newAntiAffinityCounts =
+            newAntiAffinityCounts.plus(
+                node, pod.affinity().requiredAnti().get(i).topologyKey(), change);
       }
     }
     return new InterPodAffinityFilter(
-        pod, namespaceLabels, friends, enemies, nowFriendly, nowAvoided, nowHostile);
+        pod,
+        namespaceLabels,
+        affinitySelectors,
+        antiAffinitySelectors,
+        newAffinityCounts,
+        newAntiAffinityCounts,
+        newExistingAntiAffinityCounts);
   }
 }

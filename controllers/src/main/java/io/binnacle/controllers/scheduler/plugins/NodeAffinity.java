@@ -8,7 +8,7 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.RequiredNodes;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.value.ObjectValue;
@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Keeps pods on the nodes that they ask for by labels.
+/// Keeps pods on the nodes that their `nodeSelector` and node affinity select.
 ///
 /// @param added a `v1.NodeAffinity` that all pods have in addition
 public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlugin {
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
   private static final Optional<Rejection> ENFORCED =
-      Optional.of(Rejection.byNode("node(s) didn't match scheduler-enforced node affinity"));
+      Optional.of(Rejection.unresolvable("node(s) didn't match scheduler-enforced node affinity"));
   private static final Optional<Rejection> MISMATCH =
-      Optional.of(Rejection.byNode("node(s) didn't match Pod's node affinity/selector"));
-  private static final Rejection CONFLICT = Rejection.byNode("pod affinity terms conflict");
+      Optional.of(Rejection.unresolvable("node(s) didn't match Pod's node affinity/selector"));
+  private static final Rejection CONFLICT = Rejection.unresolvable("pod affinity terms conflict");
 
   @Override
   public String name() {
@@ -35,21 +35,21 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     RequiredNodes required = RequiredNodes.of(pod);
     Optional<NodeSelector> enforced = enforced();
-    if (required.areAll() && enforced.isEmpty()) {
-      return Preparation.skip();
+    if (required.isUnrestricted() && enforced.isEmpty()) {
+      return PreFilterResult.skip();
     }
     Optional<Set<String>> names = required.affinity().flatMap(NodeSelector::nodeNames);
     return names.filter(Set::isEmpty).isPresent()
-        ? new Preparation.Rejected(CONFLICT)
-        : new Preparation.Filter(
+        ? new PreFilterResult.Rejected(CONFLICT)
+        : new PreFilterResult.Filter(
             node -> {
               if (enforced.filter(selector -> !selector.selects(node.node())).isPresent()) {
                 return ENFORCED;
               }
-              return required.include(node.node()) ? Optional.empty() : MISMATCH;
+              return required.includes(node.node()) ? Optional.empty() : MISMATCH;
             },
             names);
   }
@@ -96,12 +96,12 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     if (!(change instanceof ClusterChange.OfNode(var before, var after))) {
       return false;
     }
     RequiredNodes required = RequiredNodes.of(pod);
-    return after.filter(required::include).isPresent()
-        && before.filter(required::include).isEmpty();
+    return after.filter(required::includes).isPresent()
+        && before.filter(required::includes).isEmpty();
   }
 }

@@ -3,7 +3,7 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /// Keeps pods on the node that their specification names.
 public final class NodeName implements SchedulingPlugin {
   private static final Optional<Rejection> OTHER =
-      Optional.of(Rejection.byNode("node(s) didn't match the requested node name"));
+      Optional.of(Rejection.unresolvable("node(s) didn't match the requested node name"));
 
   @Override
   public String name() {
@@ -19,14 +19,14 @@ public final class NodeName implements SchedulingPlugin {
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return pod.node().isEmpty()
-        ? Preparation.skip()
-        : Preparation.filter(node -> node.name().equals(pod.node()) ? Optional.empty() : OTHER);
+        ? PreFilterResult.skip()
+        : PreFilterResult.filter(node -> node.name().equals(pod.node()) ? Optional.empty() : OTHER);
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return change instanceof ClusterChange.OfNode(var before, var after)
         && before.isEmpty()
         && after.filter(node -> node.name().equals(pod.node())).isPresent();

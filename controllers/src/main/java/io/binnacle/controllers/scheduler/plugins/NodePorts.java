@@ -5,15 +5,16 @@ import io.binnacle.controllers.scheduler.cluster.HostPort;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.Optional;
 
-/// Excludes nodes on which other pods have taken the ports that a pod needs.
+/// Excludes nodes on which other pods use the host ports that a pod needs.
 public final class NodePorts implements SchedulingPlugin {
   private static final Optional<Rejection> TAKEN =
-      Optional.of(Rejection.byPods("node(s) didn't have free ports for the requested pod ports"));
+      Optional.of(
+          Rejection.resolvable("node(s) didn't have free ports for the requested pod ports"));
 
   @Override
   public String name() {
@@ -21,10 +22,10 @@ public final class NodePorts implements SchedulingPlugin {
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return pod.ports().isEmpty()
-        ? Preparation.skip()
-        : Preparation.filter(node -> isFree(pod, node) ? Optional.empty() : TAKEN);
+        ? PreFilterResult.skip()
+        : PreFilterResult.filter(node -> isFree(pod, node) ? Optional.empty() : TAKEN);
   }
 
   private static boolean isFree(PodInfo pod, NodeInfo node) {
@@ -41,7 +42,7 @@ public final class NodePorts implements SchedulingPlugin {
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) -> before.isEmpty() && after.isPresent();
       case ClusterChange.OfPod changed ->

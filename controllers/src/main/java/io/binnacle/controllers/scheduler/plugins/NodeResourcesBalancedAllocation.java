@@ -9,7 +9,7 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.List;
 import java.util.Optional;
 
-/// Prefers nodes whose CPU and memory are then used to the same degree.
+/// Prefers nodes of which the pods would then request equal shares of the CPU and of the memory.
 public final class NodeResourcesBalancedAllocation implements SchedulingPlugin {
 
   @Override

@@ -7,7 +7,7 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.Resources;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.ArrayList;
@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Excludes nodes without enough free resources, and compares the others by what is in use.
+/// Excludes nodes without enough free resources, and scores the others by how much is in use.
 ///
-/// @param score what is best
-/// @param ignored extended resources, or their domains, for which others care
+/// @param score how the score depends on the resources in use
+/// @param ignored extended resources, or their domains, that this plugin does not check
 public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
     implements SchedulingPlugin {
 
@@ -30,13 +30,13 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
-    Resources requests = checked(pod);
-    return Preparation.filter(node -> check(requests, node));
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
+    Resources requests = checkedRequests(pod);
+    return PreFilterResult.filter(node -> check(requests, node));
   }
 
-  /// Returns the requests for which this plugin cares.
-  private Resources checked(PodInfo pod) {
+  /// Returns the requests without the ignored resources.
+  private Resources checkedRequests(PodInfo pod) {
     if (ignored.isEmpty() || pod.requests().others().isEmpty()) {
       return pod.requests();
     }
@@ -59,20 +59,20 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
                 allocatable.ephemeralStorage(),
                 requested.ephemeralStorage())
             && requests.others().isEmpty();
-    return fits ? Optional.empty() : explain(requests, node);
+    return fits ? Optional.empty() : rejection(requests, node);
   }
 
   private static boolean isFree(long request, long allocatable, long requested) {
     return request == 0 || request <= allocatable - requested;
   }
 
-  /// Returns all that the node lacks, if it lacks anything.
-  private static Optional<Rejection> explain(Resources requests, NodeInfo node) {
+  /// Returns all reasons why the pod does not fit on the node; empty if it fits.
+  private static Optional<Rejection> rejection(Resources requests, NodeInfo node) {
     List<String> reasons = new ArrayList<>();
     if (node.pods().size() >= node.node().maxPods()) {
       reasons.add("Too many pods");
     }
-    boolean isFinal = false;
+    boolean isUnresolvable = false;
     List<String> names =
         new ArrayList<>(List.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE));
     names.addAll(requests.others().keySet());
@@ -81,10 +81,12 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
       long allocatable = node.node().allocatable().get(name);
       if (!isFree(request, allocatable, node.requested().get(name))) {
         reasons.add("Insufficient " + name);
-        isFinal |= request > allocatable;
+        isUnresolvable |= request > allocatable;
       }
     }
-    return reasons.isEmpty() ? Optional.empty() : Optional.of(new Rejection(reasons, isFinal));
+    return reasons.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Rejection(reasons, isUnresolvable));
   }
 
   @Override
@@ -93,7 +95,7 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
           after.filter(node -> fitsEmpty(pod, node)).isPresent()
@@ -110,16 +112,16 @@ public record NodeResourcesFit(ResourceScore score, Set<String> ignored)
   }
 
   private boolean fitsEmpty(PodInfo pod, Node node) {
-    return check(checked(pod), NodeInfo.of(node, List.of())).isEmpty();
+    return check(checkedRequests(pod), NodeInfo.of(node, List.of())).isEmpty();
   }
 
-  /// Whether a node got more of something that is requested.
+  /// Whether a node has more than before of a resource that is requested.
   private static boolean hasMore(Resources requests, Node before, Node after) {
     return after.maxPods() > before.maxPods()
         || isAnyLess(requests, before.allocatable(), after.allocatable());
   }
 
-  /// Whether a pod needs less than before of something that is requested.
+  /// Whether a pod requests less than before of a resource that is requested.
   private static boolean frees(Resources requests, PodInfo before, PodInfo after) {
     return isAnyLess(requests, after.requests(), before.requests());
   }

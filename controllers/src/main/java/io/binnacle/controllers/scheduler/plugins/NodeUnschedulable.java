@@ -4,7 +4,7 @@ import io.binnacle.controllers.pod.Taint;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public final class NodeUnschedulable implements SchedulingPlugin {
   private static final Taint CORDONED =
       new Taint("node.kubernetes.io/unschedulable", "", Taint.NO_SCHEDULE);
   private static final Optional<Rejection> UNSCHEDULABLE =
-      Optional.of(Rejection.byNode("node(s) were unschedulable"));
+      Optional.of(Rejection.unresolvable("node(s) were unschedulable"));
 
   @Override
   public String name() {
@@ -22,15 +22,15 @@ public final class NodeUnschedulable implements SchedulingPlugin {
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return pod.tolerates(CORDONED)
-        ? Preparation.skip()
-        : Preparation.filter(
+        ? PreFilterResult.skip()
+        : PreFilterResult.filter(
             node -> node.node().isUnschedulable() ? UNSCHEDULABLE : Optional.empty());
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
           after.filter(node -> !node.isUnschedulable()).isPresent()

@@ -9,7 +9,7 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.RequiredNodes;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -21,12 +21,14 @@ import java.util.Optional;
 /// Spreads the pods of an application over nodes and zones.
 ///
 /// @param workloads selects the pods of a workload for the default constraints
-/// @param defaults the constraints of pods without own ones, as in a pod
-/// @param isSystemDefault whether nodes also count that do not have all labels of the constraints
+/// @param defaults the constraints for pods that have none, in the form of
+///   `topologySpreadConstraints`
+/// @param isSystemDefault whether `defaults` are the system defaults, which also count nodes
+///   without all topology labels
 public record PodTopologySpread(
     WorkloadSelectors workloads, List<ObjectValue> defaults, boolean isSystemDefault)
     implements SchedulingPlugin {
-  /// The defaults of upstream: a preference for many nodes and zones.
+  /// The system defaults of upstream, which prefer to spread pods over nodes and zones.
   public static final List<ObjectValue> SYSTEM_DEFAULTS =
       List.of(
           preference(SpreadConstraint.HOSTNAME, 3), preference("topology.kubernetes.io/zone", 5));
@@ -44,12 +46,12 @@ public record PodTopologySpread(
     return "PodTopologySpread";
   }
 
-  private static boolean hasOwn(PodInfo pod) {
+  private static boolean hasConstraints(PodInfo pod) {
     return !FieldValues.objects(pod.object(), "spec", "topologySpreadConstraints").isEmpty();
   }
 
   private List<SpreadConstraint> constraints(PodInfo pod, String action) {
-    if (hasOwn(pod)) {
+    if (hasConstraints(pod)) {
       return SpreadConstraint.of(pod, action);
     }
     List<SpreadConstraint> constraints = SpreadConstraint.of(defaults, pod, action);
@@ -63,10 +65,10 @@ public record PodTopologySpread(
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<SpreadConstraint> constraints = constraints(pod, SpreadConstraint.HARD);
     if (constraints.isEmpty()) {
-      return Preparation.skip();
+      return PreFilterResult.skip();
     }
     RequiredNodes required = RequiredNodes.of(pod);
     List<SpreadDomains> domains = new ArrayList<>();
@@ -84,7 +86,7 @@ public record PodTopologySpread(
       }
       domains.add(SpreadDomains.of(counts));
     }
-    return Preparation.filter(
+    return PreFilterResult.filter(
         new PodTopologySpreadFilter(pod, required, constraints, List.copyOf(domains)));
   }
 
@@ -95,11 +97,11 @@ public record PodTopologySpread(
         ? Optional.empty()
         : Optional.of(
             PodTopologySpreadScorer.of(
-                pod, constraints, hasOwn(pod) || !isSystemDefault, nodes, cluster));
+                pod, constraints, hasConstraints(pod) || !isSystemDefault, nodes, cluster));
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     List<SpreadConstraint> constraints = constraints(pod, SpreadConstraint.HARD);
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
@@ -119,11 +121,11 @@ public record PodTopologySpread(
 
   /// Returns the domains of a node; an empty list if it is in none.
   private static List<String> domains(Optional<Node> node, List<SpreadConstraint> constraints) {
-    return node.filter(known -> SpreadConstraint.hasAllLabels(known, constraints)).stream()
+    return node.filter(present -> SpreadConstraint.hasAllLabels(present, constraints)).stream()
         .flatMap(
-            known ->
+            present ->
                 constraints.stream()
-                    .map(constraint -> known.labels().text(constraint.topologyKey()).orElse("")))
+                    .map(constraint -> present.labels().text(constraint.topologyKey()).orElse("")))
         .toList();
   }
 }

@@ -20,9 +20,9 @@ record PodTopologySpreadFilter(
     List<SpreadDomains> domains)
     implements NodeFilter {
   private static final String MISMATCH = "node(s) didn't match pod topology spread constraints";
-  private static final Optional<Rejection> TOO_MANY = Optional.of(Rejection.byPods(MISMATCH));
+  private static final Optional<Rejection> TOO_MANY = Optional.of(Rejection.resolvable(MISMATCH));
   private static final Optional<Rejection> NO_LABEL =
-      Optional.of(Rejection.byNode(MISMATCH + " (missing required label)"));
+      Optional.of(Rejection.unresolvable(MISMATCH + " (missing required label)"));
 
   @Override
   public Optional<Rejection> check(NodeInfo node) {

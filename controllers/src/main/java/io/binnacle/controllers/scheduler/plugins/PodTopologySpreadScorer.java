@@ -15,7 +15,7 @@ import java.util.Set;
 
 /// Prefers nodes in domains with few pods of an application.
 ///
-/// @param hasAllLabels whether nodes without the labels of all constraints are ignored
+/// @param hasAllLabels whether nodes without the topology labels of all constraints are ignored
 record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implements NodeScorer {
   /// The score of a node that is in no domain.
   private static final long IGNORED = -1;
@@ -23,7 +23,8 @@ record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implement
   /// One constraint.
   ///
   /// @param counts the numbers of pods by domain, or by node for the label of the host's name
-  /// @param weight outweighs that few domains have more pods each than many
+  /// @param weight increases with the number of domains: the more there are, the fewer pods each of
+  ///   them has
   record Part(SpreadConstraint constraint, Map<String, Integer> counts, double weight) {}
 
   static PodTopologySpreadScorer of(

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/// A `scoringStrategy`: how good it is that certain shares of resources are in use.
+/// A `scoringStrategy`, which scores nodes by how much of their resources is in use.
 ///
 /// @param resources the resources that count
-/// @param shape the score by the share in use, in percent, rising; scores between two points are on
-///   the line between them
+/// @param shape the scores by utilization in percent, in rising order; scores between two points
+///   are interpolated
 /// @param ignoresZero whether a resource with the score 0 does not count
 public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean ignoresZero) {
   private static final int PERCENT = 100;
@@ -22,11 +22,12 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
   /// The largest score in a configuration.
   private static final long MAX_CONFIGURED_SCORE = 10;
 
-  /// A resource with its share in the score.
+  /// A resource with its weight in the score.
   ///
-  /// @param isBasic whether pods without requests count with an assumed amount
-  /// @param isScalar whether it does not count for pods that do not request it
-  record Weighted(ToLongFunction<Resources> amount, boolean isBasic, boolean isScalar, int weight) {
+  /// @param usesAssumedRequests whether containers without requests count with an assumed amount
+  /// @param isScalar whether the resource is ignored for pods that do not request it
+  record Weighted(
+      ToLongFunction<Resources> amount, boolean usesAssumedRequests, boolean isScalar, int weight) {
     static Weighted of(String resource, int weight) {
       return new Weighted(
           Resources.reader(resource),
@@ -77,19 +78,21 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
     return List.of(new Point(0, first), new Point(PERCENT, last));
   }
 
-  /// Returns the mean score of the resources if a pod was on a node.
+  /// Returns the weighted mean of the scores of the resources, as if the pod was on the node.
   long score(PodInfo pod, NodeInfo node) {
     long sum = 0;
     long weights = 0;
     for (Weighted weighted : resources) {
       ToLongFunction<Resources> amount = weighted.amount();
-      boolean isBasic = weighted.isBasic();
+      boolean usesAssumedRequests = weighted.usesAssumedRequests();
       long allocatable = amount.applyAsLong(node.node().allocatable());
-      long requested = amount.applyAsLong(isBasic ? pod.assumedRequests() : pod.requests());
+      long requested =
+          amount.applyAsLong(usesAssumedRequests ? pod.assumedRequests() : pod.requests());
       if (allocatable == 0 || (requested == 0 && weighted.isScalar())) {
         continue;
       }
-      long used = amount.applyAsLong(isBasic ? node.assumedRequested() : node.requested());
+      long used =
+          amount.applyAsLong(usesAssumedRequests ? node.assumedRequested() : node.requested());
       long score = score(used + requested, allocatable);
       if (score > 0 || !ignoresZero) {
         sum += score * weighted.weight();
@@ -105,10 +108,11 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
   private long score(long used, long allocatable) {
     long capped = Math.min(used, allocatable);
     if (!ignoresZero) {
-      // A line from end to end: computed at once, so that no precision is lost.
+      // `LeastAllocated` and `MostAllocated`: the score is proportional to the free or the used
+      // share, without rounding to whole percents.
       boolean prefersFree = shape.getFirst().score() > 0;
-      long part = prefersFree ? allocatable - capped : capped;
-      return part * NodeScorer.MAX_SCORE / allocatable;
+      long counted = prefersFree ? allocatable - capped : capped;
+      return counted * NodeScorer.MAX_SCORE / allocatable;
     }
     long utilization = capped * PERCENT / allocatable;
     Point before = shape.getFirst();

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A topology spread constraint: the pods that it selects are spread evenly over the domains that a
-/// label of the nodes makes.
+/// A topology spread constraint: the pods that it selects are spread evenly over topology domains,
+/// the groups of nodes with equal values of a label.
 ///
-/// @param maxSkew how many more pods a domain may have than the emptiest one
+/// @param maxSkew how many more pods a domain may have than the one with the fewest
 /// @param topologyKey the label
 /// @param pods selects the pods
-/// @param minDomains with fewer domains, the emptiest one counts as empty
+/// @param minDomains if there are fewer domains, the smallest number of pods counts as 0
 /// @param honorsAffinity whether nodes that the pod's node affinity excludes are ignored
 /// @param honorsTaints whether nodes with taints that the pod does not tolerate are ignored
 record SpreadConstraint(
@@ -60,26 +60,26 @@ record SpreadConstraint(
     return new SpreadConstraint(
         FieldValues.number(constraint, "maxSkew"),
         constraint.text("topologyKey").orElse(""),
-        new PodSelector(Set.of(pod.namespace()), false, selectors),
+        new PodSelector(Set.of(pod.namespace()), /* hasAllNamespaces= */ false, selectors),
         constraint.integer("minDomains").orElse(1L).intValue(),
         constraint.text("nodeAffinityPolicy").orElse("Honor").equals("Honor"),
         constraint.text("nodeTaintsPolicy").orElse("Ignore").equals("Honor"));
   }
 
-  /// Returns the constraint with another selector.
+  /// Returns the constraint with other selectors.
   SpreadConstraint selecting(List<LabelSelector> selectors) {
     return new SpreadConstraint(
         maxSkew,
         topologyKey,
-        new PodSelector(pods.namespaces(), false, selectors),
+        new PodSelector(pods.namespaces(), /* hasAllNamespaces= */ false, selectors),
         minDomains,
         honorsAffinity,
         honorsTaints);
   }
 
-  /// Whether a node belongs to a domain as far as a pod is concerned.
+  /// Whether the pods of a node count when a certain pod is scheduled.
   boolean includes(Node node, PodInfo pod, RequiredNodes required) {
-    return (!honorsAffinity || required.include(node))
+    return (!honorsAffinity || required.includes(node))
         && (!honorsTaints || TaintToleration.isTolerated(pod, node));
   }
 
@@ -92,11 +92,12 @@ record SpreadConstraint(
     return true;
   }
 
-  /// Returns the numbers of selected pods by nodes. A selector without requirements counts nothing.
+  /// Returns the numbers of selected pods by nodes. The result is empty for selectors without
+  /// requirements.
   Map<String, Integer> podsByNode(Cluster cluster) {
     boolean isEmpty =
         pods.labels().stream()
             .allMatch(selector -> selector.isEmpty() && selector.matches(ObjectValue.empty()));
-    return isEmpty ? Map.of() : cluster.podsByNode(List.of(pods), false);
+    return isEmpty ? Map.of() : cluster.podsByNode(List.of(pods), /* includesTerminating= */ false);
   }
 }

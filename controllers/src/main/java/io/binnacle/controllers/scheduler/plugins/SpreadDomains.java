@@ -4,14 +4,15 @@ import java.util.Map;
 
 /// How many pods each domain of a spread constraint has. Immutable.
 ///
-/// Pods are tried out on one node at a time, so that at most one domain changes.
+/// Pods are added and removed on one node at a time to try out changes, so at most one domain
+/// differs from `counts`.
 ///
-/// @param counts the numbers as they are; shared and never changed
-/// @param emptiest a domain with the smallest number
-/// @param min its number
+/// @param counts the present numbers; shared and never changed
+/// @param emptiest a domain with the smallest number of pods
+/// @param min the number of pods of this domain
 /// @param secondMin the smallest number of the other domains
-/// @param changed the domain to which pods were added; empty if there is none
-/// @param change how many
+/// @param changed the domain in which pods were added or removed; empty if there is none
+/// @param change how many pods were added; negative if they were removed
 record SpreadDomains(
     Map<String, Integer> counts,
     String emptiest,
@@ -45,7 +46,7 @@ record SpreadDomains(
     return counts.getOrDefault(domain, 0) + (domain.equals(changed) ? change : 0);
   }
 
-  /// Returns the smallest number.
+  /// Returns the smallest number of pods.
   int smallest() {
     if (change == 0) {
       return min;

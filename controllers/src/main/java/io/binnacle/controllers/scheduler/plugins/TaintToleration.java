@@ -7,7 +7,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class TaintToleration implements SchedulingPlugin {
   private static final String PREFER_NO_SCHEDULE = "PreferNoSchedule";
   private static final Optional<Rejection> UNTOLERATED =
-      Optional.of(Rejection.byNode("node(s) had untolerated taint(s)"));
+      Optional.of(Rejection.unresolvable("node(s) had untolerated taint(s)"));
 
   @Override
   public String name() {
@@ -25,8 +25,8 @@ public final class TaintToleration implements SchedulingPlugin {
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
-    return Preparation.filter(
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
+    return PreFilterResult.filter(
         node -> isTolerated(pod, node.node()) ? Optional.empty() : UNTOLERATED);
   }
 
@@ -39,7 +39,7 @@ public final class TaintToleration implements SchedulingPlugin {
     return true;
   }
 
-  /// Whether a taint forbids the node to pods, and does not only make it a worse choice.
+  /// Whether a taint excludes the node, and does not only lower its score.
   private static boolean isHard(Taint taint) {
     return taint.effect().equals(Taint.NO_SCHEDULE) || taint.effect().equals(Taint.NO_EXECUTE);
   }
@@ -49,7 +49,7 @@ public final class TaintToleration implements SchedulingPlugin {
     return Optional.of(new SoftTaints(pod));
   }
 
-  /// Prefers nodes with few taints that advise against them.
+  /// Prefers nodes with few `PreferNoSchedule` taints.
   private record SoftTaints(PodInfo pod) implements NodeScorer {
     @Override
     public long score(NodeInfo node) {
@@ -69,7 +69,7 @@ public final class TaintToleration implements SchedulingPlugin {
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
           after.filter(node -> isTolerated(pod, node)).isPresent()

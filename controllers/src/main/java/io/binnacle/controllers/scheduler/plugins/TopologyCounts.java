@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Numbers of pods by the groups of nodes that they are in. Immutable.
+/// Numbers of pods by topology domain. Immutable.
 ///
-/// @param counts the numbers as they are; shared and never changed
-/// @param changes what is added to them when other pods are tried out
+/// @param counts the present numbers; shared and never changed
+/// @param changes how the numbers change when pods are added or removed to try this out
 record TopologyCounts(Map<Domain, Integer> counts, Map<Domain, Integer> changes) {
 
   /// The nodes that have the same value of a label.

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Selects the pods that belong together with a pod, because they have the same Services or the
-/// same controller.
+/// Finds the selectors of the Services and of the controller of a pod, which select the pods of the
+/// same application.
 ///
 /// @param services the Services by one of the labels that they select
 /// @param controllers the informers of the controllers by their kinds
@@ -50,7 +50,7 @@ public record WorkloadSelectors(Informer.Index services, Map<String, Informer> c
     return namespace + "/" + labels.nameAt(position) + "=" + labels.valueAt(position);
   }
 
-  /// Returns selectors that must all match; an empty list if the pod belongs to nothing.
+  /// Returns selectors that must all match; an empty list if the pod has neither.
   List<LabelSelector> of(PodInfo pod) {
     List<LabelSelector> selectors = new ArrayList<>();
     for (int i = 0; i < pod.labels().size(); i++) {

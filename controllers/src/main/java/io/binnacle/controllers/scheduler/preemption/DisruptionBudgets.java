@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The PodDisruptionBudgets, which protect pods from eviction as far as possible.
+/// The PodDisruptionBudgets. Preemption violates them only if it must.
 final class DisruptionBudgets {
   private final List<Budget> budgets;
 
@@ -35,7 +35,8 @@ final class DisruptionBudgets {
             .toList();
   }
 
-  /// Returns the uids of the pods that the budgets protect if all of `pods` are evicted in order.
+  /// Returns the uids of the pods whose eviction violates a budget if all of `pods` are evicted in
+  /// this order.
   Set<String> violatedBy(List<PodInfo> pods) {
     int[] allowed = budgets.stream().mapToInt(Budget::allowed).toArray();
     Set<String> violated = new HashSet<>();

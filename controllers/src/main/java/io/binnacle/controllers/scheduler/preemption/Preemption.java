@@ -20,74 +20,85 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Looks for the node on which a pod can run with the least damage if less important pods leave it.
+/// Finds a node on which a pod can run after the eviction of pods with a lower priority. If there
+/// are several, it chooses the one whose victims matter least.
 ///
 /// @param budgets the informer of the PodDisruptionBudgets
 public record Preemption(Informer budgets, RandomGenerator random) implements PostFilter {
   private static final String PREFIX = "preemption: ";
 
-  /// The share of the nodes on which victims are looked for, in percent, but at least
+  /// The number of candidates after which the search ends, in percent of the nodes, but at least
   /// `MIN_CANDIDATES`.
   private static final int CANDIDATES_PERCENTAGE = 10;
 
   private static final int MIN_CANDIDATES = 100;
   private static final Rejection NOT_HELPFUL =
-      Rejection.byNode("Preemption is not helpful for scheduling");
+      Rejection.unresolvable("Preemption is not helpful for scheduling");
 
   @Override
-  public Result help(PodInfo pod, Decision.Unschedulable failure, Cluster cluster) {
-    Optional<String> objection = objection(pod, failure.diagnosis(), cluster);
-    if (objection.isPresent()) {
-      return new Result.Fails(PREFIX + objection.get(), false);
+  public Result postFilter(PodInfo pod, Decision.Unschedulable failure, Cluster cluster) {
+    Optional<String> ineligibility = ineligibility(pod, failure.diagnosis(), cluster);
+    if (ineligibility.isPresent()) {
+      return new Result.Fails(PREFIX + ineligibility.get(), /* endsNomination= */ false);
     }
     List<NodeInfo> nodes = new ArrayList<>();
     for (NodeInfo node : cluster.nodes()) {
-      if (failure.diagnosis().of(node.name()).filter(why -> !why.isFinal()).isPresent()) {
+      if (failure
+          .diagnosis()
+          .rejectionOf(node.name())
+          .filter(rejection -> !rejection.isUnresolvable())
+          .isPresent()) {
         nodes.add(node);
       }
     }
     VictimSelection selection =
         new VictimSelection(cluster, new DisruptionBudgets(budgets.list("")));
-    int enough = Math.max(nodes.size() * CANDIDATES_PERCENTAGE / 100, MIN_CANDIDATES);
+    int maxCandidates = Math.max(nodes.size() * CANDIDATES_PERCENTAGE / 100, MIN_CANDIDATES);
     int start = nodes.isEmpty() ? 0 : random.nextInt(nodes.size());
-    List<Victims> found = new ArrayList<>();
+    List<Victims> candidates = new ArrayList<>();
     Map<String, Rejection> rejections = new HashMap<>();
-    for (int i = 0; i < nodes.size() && !isEnough(found, enough); i++) {
+    for (int i = 0; i < nodes.size() && !isEnough(candidates, maxCandidates); i++) {
       NodeInfo node = nodes.get((start + i) % nodes.size());
       switch (selection.select(new Trial(pod, node, failure.filters()))) {
-        case Selection.Found(Victims victims) -> found.add(victims);
-        case Selection.Impossible(Rejection why) -> rejections.put(node.name(), why);
+        case Selection.Found(Victims victims) -> candidates.add(victims);
+        case Selection.Impossible(Rejection rejection) -> rejections.put(node.name(), rejection);
       }
     }
-    return found.stream()
-        .min(Victims.BY_DAMAGE)
+    return candidates.stream()
+        .min(Victims.LEAST_IMPORTANT_FIRST)
         .<Result>map(Result.Preempts::new)
-        .orElseGet(() -> new Result.Fails(PREFIX + message(rejections, cluster), true));
+        .orElseGet(
+            () ->
+                new Result.Fails(
+                    PREFIX + message(rejections, cluster), /* endsNomination= */ true));
   }
 
-  /// Whether there are enough candidates, at least one of them without a violated budget.
-  private static boolean isEnough(List<Victims> found, int enough) {
-    return found.size() >= enough && found.stream().anyMatch(victims -> victims.violations() == 0);
+  /// Whether there are enough candidates, and at least one violates no PodDisruptionBudget.
+  private static boolean isEnough(List<Victims> candidates, int maxCandidates) {
+    return candidates.size() >= maxCandidates
+        && candidates.stream().anyMatch(victims -> victims.violations() == 0);
   }
 
-  /// Returns why no pods may leave for this one.
-  private static Optional<String> objection(PodInfo pod, Diagnosis diagnosis, Cluster cluster) {
+  /// Returns why no pods may be evicted for this one.
+  private static Optional<String> ineligibility(PodInfo pod, Diagnosis diagnosis, Cluster cluster) {
     if (pod.object().text("spec", "preemptionPolicy").equals(Optional.of("Never"))) {
       return Optional.of("not eligible due to preemptionPolicy=Never.");
     }
-    boolean isHopeless = diagnosis.of(pod.nominatedNode()).filter(Rejection::isFinal).isPresent();
+    boolean isUnresolvable =
+        diagnosis.rejectionOf(pod.nominatedNode()).filter(Rejection::isUnresolvable).isPresent();
     boolean awaitsVictims =
-        !isHopeless
+        !isUnresolvable
             && cluster
                 .node(pod.nominatedNode())
-                .filter(node -> node.pods().stream().anyMatch(other -> isLeaving(other, pod)))
+                .filter(
+                    node -> node.pods().stream().anyMatch(other -> isBeingPreempted(other, pod)))
                 .isPresent();
     return awaitsVictims
         ? Optional.of("not eligible due to a terminating pod on the nominated node.")
         : Optional.empty();
   }
 
-  private static boolean isLeaving(PodInfo other, PodInfo pod) {
+  private static boolean isBeingPreempted(PodInfo other, PodInfo pod) {
     return other.priority() < pod.priority()
         && other.isBeingDeleted()
         && Conditions.isTrue(other.object(), "DisruptionTarget")

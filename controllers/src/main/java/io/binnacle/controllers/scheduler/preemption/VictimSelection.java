@@ -11,32 +11,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the smallest set of pods on a node that must leave for another one.
+/// Chooses the pods to evict from a node so that another pod can run there.
 ///
-/// Tries the node without any less important pod, then adds them again one by one as long as the
-/// waiting pod still fits: first those that a PodDisruptionBudget protects, and the most important
-/// first.
+/// It first removes all pods with a lower priority, then adds each one again with which the waiting
+/// pod still fits: first the pods whose PodDisruptionBudgets would be violated, then those with the
+/// highest priority. The others are the victims.
 record VictimSelection(Cluster cluster, DisruptionBudgets budgets) {
   private static final Rejection NONE =
-      Rejection.byNode("No preemption victims found for incoming pod");
+      Rejection.unresolvable("No preemption victims found for incoming pod");
 
-  private static final Comparator<PodInfo> BY_IMPORTANCE =
+  private static final Comparator<PodInfo> BY_PRIORITY =
       Comparator.comparingInt(PodInfo::priority).reversed().thenComparing(PodInfo::started);
 
   /// The result for a node.
   sealed interface Selection {
     record Found(Victims victims) implements Selection {}
 
-    /// The pod would not fit even without all less important ones.
-    record Impossible(Rejection why) implements Selection {}
+    /// The pod would not fit even without all pods of a lower priority.
+    record Impossible(Rejection rejection) implements Selection {}
   }
 
-  /// @param node the node as it is, with the pod that waits
+  /// @param node the waiting pod and the node with all its pods
   Selection select(Trial node) {
     List<PodInfo> candidates =
         node.node().pods().stream()
             .filter(other -> other.priority() < node.pod().priority())
-            .sorted(BY_IMPORTANCE)
+            .sorted(BY_PRIORITY)
             .toList();
     if (candidates.isEmpty()) {
       return new Selection.Impossible(NONE);
@@ -63,7 +63,7 @@ record VictimSelection(Cluster cluster, DisruptionBudgets budgets) {
         violations += violated.contains(candidate.uid()) ? 1 : 0;
       }
     }
-    victims.sort(BY_IMPORTANCE);
+    victims.sort(BY_PRIORITY);
     return victims.isEmpty()
         ? new Selection.Impossible(NONE)
         : new Selection.Found(new Victims(node.node().name(), List.copyOf(victims), violations));

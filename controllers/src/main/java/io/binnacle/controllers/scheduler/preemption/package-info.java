@@ -1,4 +1,4 @@
-/// Makes room for important pods by evicting less important ones.
+/// Preemption: evicts pods so that others with a higher priority can run.
 @NullMarked
 package io.binnacle.controllers.scheduler.preemption;
 

@@ -8,15 +8,16 @@ import java.util.Set;
 
 /// A pod that waits for a node.
 ///
-/// @param position rises with each pod that is added, so that older pods come first
-/// @param attempts how often a node was looked for
-/// @param lastAttempt when that was; the beginning of time if never
-/// @param rejectedBy the plugins because of which it has no node; empty if nothing is known
+/// @param position increases with each pod that is added, so that older pods come first
+/// @param attempts how often the scheduler looked for a node
+/// @param lastAttempt when it last did; [Instant#EPOCH] if never
+/// @param rejectedBy the plugins that have rejected nodes in the last attempt; empty if it failed
+///   otherwise
 public record QueuedPod(
     PodInfo pod, long position, int attempts, Instant lastAttempt, Set<String> rejectedBy) {
   private static final int MAX_BACKOFF_SECONDS = 10;
 
-  /// The most important pod first, then the oldest.
+  /// The pod with the highest priority first, then the oldest.
   static final Comparator<QueuedPod> BY_PRIORITY =
       Comparator.comparingInt((QueuedPod queued) -> queued.pod().priority())
           .reversed()

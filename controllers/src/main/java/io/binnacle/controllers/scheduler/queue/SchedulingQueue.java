@@ -13,25 +13,25 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The pods that wait for a node, the most important first. Not thread-safe.
+/// The pods that wait for a node, those with the highest priority first. Not thread-safe.
 ///
-/// A pod for which no node was found waits until a change could help it. If such changes come fast,
-/// it waits a little longer, unless there is nothing else to do.
+/// A pod for which no node was found waits for a change after which it may be schedulable. Then it
+/// also waits for the end of its backoff, unless no other pod can be tried.
 public final class SchedulingQueue {
   /// The pods for which a node can be looked for.
   private final TreeSet<QueuedPod> active = new TreeSet<>(QueuedPod.BY_PRIORITY);
 
-  /// The pods that were tried not long ago.
+  /// The pods whose backoff has not ended. They are tried earlier if no others are active.
   private final TreeSet<QueuedPod> backoff = new TreeSet<>(QueuedPod.BY_BACKOFF);
 
-  /// The pods that failed for a reason that time alone cures. They must wait.
+  /// The pods that are tried again after an error. They always wait for the end of their backoff.
   private final TreeSet<QueuedPod> failed = new TreeSet<>(QueuedPod.BY_BACKOFF);
 
-  /// The pods that nothing but a change can help, by their uids.
+  /// The pods that fit on no node until something changes, by their uids.
   private final Map<String, QueuedPod> unschedulable = new LinkedHashMap<>();
 
-  /// The unschedulable pods that must not be tried at the moment, by their uids, and whether a
-  /// change could have helped them since.
+  /// The unschedulable pods that must not be tried at the moment, by their uids. The value says
+  /// whether there was a change since after which they may be schedulable.
   private final Map<String, Boolean> held = new HashMap<>();
 
   private final Map<String, QueuedPod> byUid = new HashMap<>();
@@ -46,7 +46,7 @@ public final class SchedulingQueue {
     }
   }
 
-  /// Returns a pod that waits.
+  /// Returns the entry of a pod.
   public Optional<QueuedPod> find(String uid) {
     return Optional.ofNullable(byUid.get(uid));
   }
@@ -95,24 +95,24 @@ public final class SchedulingQueue {
     return Optional.of(next.tried(now));
   }
 
-  /// Whether [#poll] has a pod now, failures aside.
+  /// Whether [#poll] has a pod now. Pods that are tried again after an error do not count.
   public boolean hasNext() {
     return !active.isEmpty() || !backoff.isEmpty();
   }
 
-  /// Whether there are pods that a change could help.
+  /// Whether there are pods that wait for a change.
   public boolean hasUnschedulable() {
     return !unschedulable.isEmpty();
   }
 
-  /// Returns the pods that nothing but a change can help.
+  /// Returns the pods that fit on no node until something changes.
   public Collection<QueuedPod> unschedulable() {
     return unschedulable.values();
   }
 
-  /// Takes back a pod for which no node was found.
+  /// Adds a pod again for which no node was found.
   ///
-  /// @param plugins those that have ruled out nodes
+  /// @param plugins the plugins that have rejected nodes
   public void addUnschedulable(QueuedPod pod, Set<String> plugins) {
     QueuedPod queued = pod.rejected(plugins, nextPosition++);
     byUid.put(pod.pod().uid(), queued);
@@ -126,24 +126,25 @@ public final class SchedulingQueue {
 
   /// Lets a pod be tried again.
   ///
-  /// @return whether it will be tried now, because a change could have helped it meanwhile
+  /// @return whether it is tried now, because there was a change meanwhile after which it may be
+  ///   schedulable
   public boolean release(String uid, Instant now) {
-    Boolean wasHelped = held.remove(uid);
-    return wasHelped != null
-        && wasHelped
+    Boolean hasChanged = held.remove(uid);
+    return hasChanged != null
+        && hasChanged
         && !retry(queued -> queued.pod().uid().equals(uid), now).isEmpty();
   }
 
   /// Removes an unschedulable pod.
   public Optional<QueuedPod> takeUnschedulable(String uid) {
-    Optional<QueuedPod> found = Optional.ofNullable(unschedulable.get(uid));
-    found.ifPresent(_ -> remove(uid));
-    return found;
+    Optional<QueuedPod> removed = Optional.ofNullable(unschedulable.get(uid));
+    removed.ifPresent(_ -> remove(uid));
+    return removed;
   }
 
-  /// Takes back a pod after a failure, to try it again after a while.
+  /// Adds a pod again after an error, to try it after a backoff.
   ///
-  /// @return when
+  /// @return the end of the backoff
   public Instant addFailed(QueuedPod pod) {
     QueuedPod queued = pod.rejected(Set.of(), nextPosition++);
     byUid.put(pod.pod().uid(), queued);
@@ -151,20 +152,20 @@ public final class SchedulingQueue {
     return queued.backoffEnd();
   }
 
-  /// Queues again the unschedulable pods that a change could help.
+  /// Moves unschedulable pods to the active ones, or to those in backoff.
   ///
   /// @return these pods
-  public List<QueuedPod> retry(Predicate<QueuedPod> isHelped, Instant now) {
-    List<QueuedPod> helped = new ArrayList<>();
+  public List<QueuedPod> retry(Predicate<QueuedPod> condition, Instant now) {
+    List<QueuedPod> retried = new ArrayList<>();
     for (QueuedPod queued : unschedulable.values()) {
-      if (isHelped.test(queued) && held.replace(queued.pod().uid(), true) == null) {
-        helped.add(queued);
+      if (condition.test(queued) && held.replace(queued.pod().uid(), true) == null) {
+        retried.add(queued);
       }
     }
-    for (QueuedPod queued : helped) {
+    for (QueuedPod queued : retried) {
       unschedulable.remove(queued.pod().uid());
       (queued.backoffEnd().isAfter(now) ? backoff : active).add(queued);
     }
-    return helped;
+    return retried;
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// A PersistentVolumeClaim that a pod uses.
 ///
-/// @param isEphemeral whether it is created for the pod alone
+/// @param isEphemeral whether the claim is created for an ephemeral volume of the pod
 record ClaimReference(ObjectKey key, boolean isEphemeral) {
 
   static List<ClaimReference> of(PodInfo pod) {
@@ -32,7 +32,7 @@ record ClaimReference(ObjectKey key, boolean isEphemeral) {
   /// Returns why the pod cannot use its claim.
   ///
   /// @param claim empty if it does not exist
-  Optional<String> objection(Optional<ObjectValue> claim, PodInfo pod) {
+  Optional<String> rejectionReason(Optional<ObjectValue> claim, PodInfo pod) {
     String quoted = "\"" + key.name() + "\"";
     if (claim.isEmpty()) {
       return Optional.of(
@@ -49,7 +49,7 @@ record ClaimReference(ObjectKey key, boolean isEphemeral) {
     if (ObjectMeta.isBeingDeleted(claim.get())) {
       return Optional.of("persistentvolumeclaim " + quoted + " is being deleted");
     }
-    return isEphemeral && !PodClaims.wasMadeFor(pod.object(), claim.get())
+    return isEphemeral && !PodClaims.wasCreatedFor(pod.object(), claim.get())
         ? Optional.of(
             "PVC %s was not created for pod %s (pod is not owner)".formatted(key, pod.key()))
         : Optional.empty();

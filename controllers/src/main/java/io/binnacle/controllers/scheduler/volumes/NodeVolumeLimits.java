@@ -5,7 +5,7 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.ObjectKey;
@@ -19,7 +19,7 @@ import java.util.Set;
 /// Excludes nodes to which no more volumes of a CSI driver can be attached.
 public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugin {
   private static final Optional<Rejection> TOO_MANY =
-      Optional.of(Rejection.byPods("node(s) exceed max volume count"));
+      Optional.of(Rejection.resolvable("node(s) exceed max volume count"));
 
   /// A volume of a CSI driver.
   private record CsiVolume(String driver, String handle) {}
@@ -30,9 +30,11 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<CsiVolume> needed = volumes(pod);
-    return needed.isEmpty() ? Preparation.skip() : Preparation.filter(node -> check(needed, node));
+    return needed.isEmpty()
+        ? PreFilterResult.skip()
+        : PreFilterResult.filter(node -> check(needed, node));
   }
 
   private Set<CsiVolume> volumes(PodInfo pod) {
@@ -43,7 +45,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     return volumes;
   }
 
-  /// Returns the volume of a claim. One that does not exist yet counts as well.
+  /// Returns the volume of a claim, also if it is not created yet.
   private Optional<CsiVolume> volumeOf(ObjectValue claim) {
     Optional<ObjectValue> volume =
         claim
@@ -75,14 +77,14 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
     if (needed.stream().noneMatch(volume -> limits.containsKey(volume.driver()))) {
       return Optional.empty();
     }
-    Set<CsiVolume> all = new HashSet<>(needed);
-    node.pods().forEach(pod -> all.addAll(volumes(pod)));
+    Set<CsiVolume> attached = new HashSet<>(needed);
+    node.pods().forEach(pod -> attached.addAll(volumes(pod)));
     for (ObjectValue attachment : objects.attachments().get(node.name())) {
       attachment
           .text("spec", "source", "persistentVolumeName")
           .flatMap(name -> objects.volumes().get(new ObjectKey("", name)))
           .flatMap(NodeVolumeLimits::csiVolume)
-          .ifPresent(all::add);
+          .ifPresent(attached::add);
     }
     boolean isTooMuch =
         needed.stream()
@@ -90,7 +92,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
             .filter(limits::containsKey)
             .anyMatch(
                 driver ->
-                    all.stream().filter(volume -> volume.driver().equals(driver)).count()
+                    attached.stream().filter(volume -> volume.driver().equals(driver)).count()
                         > limits.getOrDefault(driver, Long.MAX_VALUE));
     return isTooMuch ? TOO_MANY : Optional.empty();
   }
@@ -104,7 +106,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) -> before.isEmpty() && after.isPresent();
       case ClusterChange.OfPod changed ->

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// A PersistentVolume, and which claims it can have.
+/// A PersistentVolume, with the rules by which it can be bound to a claim.
 record PersistentVolume(ObjectValue object) {
   private static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 
@@ -31,7 +31,7 @@ record PersistentVolume(ObjectValue object) {
         .isEmpty();
   }
 
-  /// Whether the volume belongs to a claim, or is kept for it.
+  /// Whether the `claimRef` of the volume refers to a claim.
   boolean isBoundTo(ObjectValue claim) {
     Optional<ObjectValue> reference = object.object("spec", "claimRef");
     return reference.isPresent()
@@ -56,19 +56,20 @@ record PersistentVolume(ObjectValue object) {
     return size(object, "spec", "capacity", "storage");
   }
 
-  /// Returns the smallest volume that a claim can have on a node; one that is kept for it first.
+  /// Returns the volume whose `claimRef` refers to the claim, or else the smallest one that the
+  /// claim can have on a node.
   ///
-  /// @param excluded the names of volumes that other claims of the pod get
+  /// @param excluded the names of the volumes that are chosen for other claims of the pod
   static Optional<PersistentVolume> match(
       ObjectValue claim, List<PersistentVolume> volumes, Node node, Set<String> excluded) {
     List<PersistentVolume> usable =
         volumes.stream()
             .filter(volume -> !excluded.contains(volume.name()) && volume.suits(claim))
             .toList();
-    Optional<PersistentVolume> own =
+    Optional<PersistentVolume> prebound =
         usable.stream().filter(volume -> volume.isBoundTo(claim)).findFirst();
-    return own.isPresent()
-        ? own.filter(volume -> volume.isReachableFrom(node))
+    return prebound.isPresent()
+        ? prebound.filter(volume -> volume.isReachableFrom(node))
         : usable.stream()
             .filter(volume -> volume.isAvailableTo(claim) && volume.isReachableFrom(node))
             .min(Comparator.comparing(PersistentVolume::capacity));
@@ -88,12 +89,12 @@ record PersistentVolume(ObjectValue object) {
         && !ObjectMeta.isBeingDeleted(object);
   }
 
-  private String field(String name, String otherwise) {
-    return field(object, name, otherwise);
+  private String field(String name, String defaultValue) {
+    return field(object, name, defaultValue);
   }
 
-  private static String field(ObjectValue object, String name, String otherwise) {
-    return object.text("spec", name).orElse(otherwise);
+  private static String field(ObjectValue object, String name, String defaultValue) {
+    return object.text("spec", name).orElse(defaultValue);
   }
 
   private boolean isAvailableTo(ObjectValue claim) {

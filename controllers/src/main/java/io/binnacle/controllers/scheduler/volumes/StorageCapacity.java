@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How large a new volume on certain nodes can be, as a CSI driver reports it.
+/// The size that a new volume on certain nodes can have, from a CSIStorageCapacity.
 record StorageCapacity(LabelSelector nodes, Quantity limit) {
 
-  /// Returns the capacities for claims by their StorageClasses. Classes are left out whose drivers
-  /// report none.
+  /// Returns the capacities by the names of the StorageClasses of claims. There is no entry for
+  /// classes whose drivers report no capacity.
   static Map<String, List<StorageCapacity>> of(List<ObjectValue> claims, VolumeObjects objects) {
     Map<String, List<StorageCapacity>> capacities = new HashMap<>();
     for (ObjectValue claim : claims) {

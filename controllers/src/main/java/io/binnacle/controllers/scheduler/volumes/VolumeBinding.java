@@ -6,7 +6,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.PreBind;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.ObjectKey;
@@ -19,17 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Keeps pods on nodes where their volumes are, and has volumes bound or created for the node that
-/// a pod gets. Not thread-safe, as all plugins.
+/// Keeps pods on nodes that can reach their volumes, and binds or provisions missing volumes when a
+/// pod has a node. Not thread-safe, as all plugins.
 public final class VolumeBinding implements SchedulingPlugin {
   private static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
 
   private final VolumeObjects objects;
 
-  /// The volumes as they will be when the writes for chosen nodes are done, by their names.
+  /// The volumes that are being bound to claims of pods with a node, in their new state, by their
+  /// names.
   private final Map<String, ObjectValue> reservedVolumes = new HashMap<>();
 
-  /// The claims as they will be then.
+  /// The claims for which volumes are being provisioned, in their new state.
   private final Map<ObjectKey, ObjectValue> reservedClaims = new HashMap<>();
 
   public VolumeBinding(VolumeObjects objects) {
@@ -42,28 +43,29 @@ public final class VolumeBinding implements SchedulingPlugin {
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<ClaimReference> references = ClaimReference.of(pod);
     if (references.isEmpty()) {
-      return Preparation.skip();
+      return PreFilterResult.skip();
     }
     List<ObjectValue> claims = new ArrayList<>();
     for (ClaimReference reference : references) {
       Optional<ObjectValue> claim = claim(reference.key());
-      Optional<String> objection = reference.objection(claim, pod);
-      if (objection.isPresent()) {
-        return rejected(objection.get());
+      Optional<String> rejectionReason = reference.rejectionReason(claim, pod);
+      if (rejectionReason.isPresent()) {
+        return rejected(rejectionReason.get());
       }
       claims.add(claim.orElseThrow());
     }
-    boolean isReady = claims.stream().allMatch(claim -> isBound(claim) || canBindNow(claim));
+    boolean isReady =
+        claims.stream().allMatch(claim -> isBound(claim) || waitsForFirstConsumer(claim));
     return isReady
-        ? Preparation.filter(needs(claims))
+        ? PreFilterResult.filter(filterOf(claims))
         : rejected("pod has unbound immediate PersistentVolumeClaims");
   }
 
-  private static Preparation rejected(String why) {
-    return new Preparation.Rejected(Rejection.byNode(why));
+  private static PreFilterResult rejected(String reason) {
+    return new PreFilterResult.Rejected(Rejection.unresolvable(reason));
   }
 
   private Optional<ObjectValue> claim(ObjectKey key) {
@@ -79,18 +81,18 @@ public final class VolumeBinding implements SchedulingPlugin {
     return current.text(version).equals(reserved.text(version)) ? reserved : current;
   }
 
-  /// Whether a claim has a volume, and the volume has the claim.
+  /// Whether a claim and its volume are bound to each other.
   static boolean isBound(ObjectValue claim) {
     return claim.text("spec", "volumeName").isPresent()
         && ObjectMeta.annotation(claim, BIND_COMPLETED).isPresent();
   }
 
-  /// Whether a claim without a volume waits for a pod, and not for a volume.
-  private boolean canBindNow(ObjectValue claim) {
+  /// Whether a claim has no volume because it waits for its first consumer.
+  private boolean waitsForFirstConsumer(ObjectValue claim) {
     return claim.text("spec", "volumeName").isEmpty() && objects.waitsForConsumer(claim);
   }
 
-  private VolumeNeeds needs(List<ObjectValue> claims) {
+  private VolumeBindingFilter filterOf(List<ObjectValue> claims) {
     List<PersistentVolume> bound = new ArrayList<>();
     boolean boundToMissingVolume = false;
     List<ObjectValue> unbound = new ArrayList<>();
@@ -117,7 +119,7 @@ public final class VolumeBinding implements SchedulingPlugin {
                                 reservedVolumes.getOrDefault(ObjectMeta.name(volume), volume))))
                 .filter(volume -> unbound.stream().anyMatch(volume::isCandidateFor))
                 .toList();
-    return new VolumeNeeds(
+    return new VolumeBindingFilter(
         objects,
         bound,
         boundToMissingVolume,
@@ -128,11 +130,12 @@ public final class VolumeBinding implements SchedulingPlugin {
 
   @Override
   public Optional<PreBind> reserve(PodInfo pod, NodeInfo node, Cluster cluster) {
-    if (!(prepare(pod, cluster) instanceof Preparation.Filter(VolumeNeeds needs, var _))
-        || needs.unbound().isEmpty()) {
+    if (!(preFilter(pod, cluster)
+            instanceof PreFilterResult.Filter(VolumeBindingFilter filter, var _))
+        || filter.unbound().isEmpty()) {
       return Optional.empty();
     }
-    VolumePlan plan = needs.plan(node.node());
+    VolumePlan plan = filter.plan(node.node());
     List<ObjectValue> volumes = new ArrayList<>();
     for (VolumePlan.Binding binding : plan.bindings()) {
       ObjectValue volume = binding.volume().boundTo(binding.claim());
@@ -143,13 +146,14 @@ public final class VolumeBinding implements SchedulingPlugin {
     for (ObjectValue provision : plan.provisions()) {
       ObjectValue claim =
           provision.withAt(
-              Value.of(node.name()), "metadata", "annotations", VolumeNeeds.SELECTED_NODE);
+              Value.of(node.name()), "metadata", "annotations", VolumeBindingFilter.SELECTED_NODE);
       reservedClaims.put(ObjectMeta.key(claim), claim);
       claims.add(claim);
     }
-    List<ObjectKey> all = needs.unbound().stream().map(ObjectMeta::key).toList();
+    List<ObjectKey> all = filter.unbound().stream().map(ObjectMeta::key).toList();
     return Optional.of(
-        new VolumeWork(objects, node.node(), volumes, claims, all, () -> release(volumes, claims)));
+        new VolumePreBind(
+            objects, node.node(), volumes, claims, all, () -> release(volumes, claims)));
   }
 
   private void release(List<ObjectValue> volumes, List<ObjectValue> claims) {
@@ -158,7 +162,7 @@ public final class VolumeBinding implements SchedulingPlugin {
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
           after

@@ -29,7 +29,7 @@ public record VolumeObjects(
   static final GroupVersionResource CAPACITIES = storage("csistoragecapacities");
   static final GroupVersionResource ATTACHMENTS = storage("volumeattachments");
 
-  /// The resources whose changes can help pods that wait because of their volumes.
+  /// The resources whose changes can make pods schedulable that wait because of their volumes.
   public static final List<GroupVersionResource> RESOURCES =
       List.of(CLAIMS, VOLUMES, CLASSES, CSI_NODES, CSI_DRIVERS, CAPACITIES, ATTACHMENTS);
 

@@ -7,7 +7,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.ObjectKey;
@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Keeps pods from using a volume together that allows one pod only.
+/// Excludes nodes if a volume of the pod is in use by another pod and can have only one user.
 public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlugin {
   private static final Optional<Rejection> DISK =
-      Optional.of(Rejection.byPods("node(s) had no available disk"));
+      Optional.of(Rejection.resolvable("node(s) had no available disk"));
   private static final Optional<Rejection> IN_USE =
       Optional.of(
-          Rejection.byPods(
+          Rejection.resolvable(
               "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
                   + " already in-use by another pod"));
   private static final List<String> DISKS =
@@ -36,17 +36,18 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<ObjectKey> exclusive = new HashSet<>();
     for (ClaimReference reference : ClaimReference.of(pod)) {
       Optional<ObjectValue> claim = objects.claims().get(reference.key());
       if (claim.isEmpty() && !reference.isEphemeral()) {
-        return new Preparation.Rejected(
-            Rejection.byNode(reference.objection(claim, pod).orElseThrow()));
+        return new PreFilterResult.Rejected(
+            Rejection.unresolvable(reference.rejectionReason(claim, pod).orElseThrow()));
       }
       if (claim
           .filter(
-              known -> FieldValues.texts(known, "spec", "accessModes").contains("ReadWriteOncePod"))
+              object ->
+                  FieldValues.texts(object, "spec", "accessModes").contains("ReadWriteOncePod"))
           .isPresent()) {
         exclusive.add(reference.key());
       }
@@ -60,8 +61,8 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
                 .sum();
     List<ObjectValue> disks = disks(pod);
     return users == 0 && disks.isEmpty()
-        ? Preparation.skip()
-        : Preparation.filter(new Filter(disks, exclusive, users));
+        ? PreFilterResult.skip()
+        : PreFilterResult.filter(new Filter(disks, exclusive, users));
   }
 
   private static List<ObjectValue> disks(PodInfo pod) {
@@ -103,7 +104,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
     }
   }
 
-  /// Whether two volumes are the same disk, which one pod at most may write.
+  /// Whether two volumes are the same disk and cannot be used on one node by two pods.
   private static boolean conflict(ObjectValue one, ObjectValue other) {
     return isSame(one, other, "awsElasticBlockStore", "volumeID")
         || (isSame(one, other, "gcePersistentDisk", "pdName")
@@ -127,7 +128,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) -> before.isEmpty() && after.isPresent();
       case ClusterChange.OfPod changed -> changed.isRemoval();

@@ -5,7 +5,7 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.Node;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
-import io.binnacle.controllers.scheduler.framework.Preparation;
+import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.ObjectKey;
@@ -19,9 +19,9 @@ import java.util.Set;
 /// Keeps pods in the zones that the labels of their volumes name.
 public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   private static final Optional<Rejection> OTHER_ZONE =
-      Optional.of(Rejection.byNode("node(s) had no available volume zone"));
+      Optional.of(Rejection.unresolvable("node(s) had no available volume zone"));
 
-  /// The labels that name zones and regions, with their present names.
+  /// The labels that name zones and regions, each with its present name.
   private static final Map<String, String> LABELS =
       Map.of(
           "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone",
@@ -45,7 +45,7 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   }
 
   @Override
-  public Preparation prepare(PodInfo pod, Cluster cluster) {
+  public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<Zone> zones = new ArrayList<>();
     for (ClaimReference reference : ClaimReference.of(pod)) {
       objects
@@ -56,8 +56,8 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
           .ifPresent(volume -> addZones(ObjectMeta.labels(volume), zones));
     }
     return zones.isEmpty()
-        ? Preparation.skip()
-        : Preparation.filter(
+        ? PreFilterResult.skip()
+        : PreFilterResult.filter(
             node -> isPossible(zones, node.node()) ? Optional.empty() : OTHER_ZONE);
   }
 
@@ -75,7 +75,7 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   }
 
   @Override
-  public boolean mayHelp(PodInfo pod, ClusterChange change) {
+  public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) ->
           after.isPresent() && !before.map(Node::labels).equals(after.map(Node::labels));

@@ -90,18 +90,18 @@ final class KubeletClient implements AutoCloseable {
             .newWebSocketBuilder()
             .subprotocols("v5.channel.k8s.io", "v4.channel.k8s.io")
             .buildAsync(URI.create("wss://" + address + path), transcript)
-            .get(10, TimeUnit.SECONDS);
+            .get(60, TimeUnit.SECONDS);
     if (!input.isEmpty()) { // A command that reads nothing may have ended already.
       send(socket, 0, input.getBytes(StandardCharsets.UTF_8));
       send(socket, CLOSE, new byte[] {0});
     }
-    return transcript.complete.get(10, TimeUnit.SECONDS);
+    return transcript.complete.get(60, TimeUnit.SECONDS);
   }
 
   private static void send(WebSocket socket, int channel, byte[] content) throws Exception {
     ByteBuffer message =
         ByteBuffer.allocate(content.length + 1).put((byte) channel).put(content).flip();
-    socket.sendBinary(message, /* last= */ true).get(10, TimeUnit.SECONDS);
+    socket.sendBinary(message, /* last= */ true).get(60, TimeUnit.SECONDS);
   }
 
   /// Notes messages as `CHANNEL:TEXT`.

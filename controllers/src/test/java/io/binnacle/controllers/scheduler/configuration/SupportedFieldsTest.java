@@ -39,11 +39,11 @@ class SupportedFieldsTest {
           """
           {podMaxBackoffSeconds: 5}                                                              | the scheduler does not support the field "podMaxBackoffSeconds" of a KubeSchedulerConfiguration
           {percentageOfNodesToScore: 101}                                                        | percentageOfNodesToScore must be from 0 to 100
-          {extenders: [{urlPrefix: a}]}                                                          | the scheduler calls no extenders
+          {extenders: [{urlPrefix: a}]}                                                          | the scheduler does not support extenders
           {profiles: [{scheduler: a}]}                                                           | the scheduler does not support the field "scheduler" of a profile
-          {profiles: [{plugins: {preScore: {disabled: [{name: NodePorts}]}}}]}                   | the scheduler cannot choose plugins for the extension point "preScore"
+          {profiles: [{plugins: {preScore: {disabled: [{name: NodePorts}]}}}]}                   | the scheduler does not support plugins for the extension point "preScore"
           {profiles: [{plugins: {postFilter: {enabled: [{name: Own}]}}}]}                        | the scheduler has no plugin "Own"
-          {profiles: [{plugins: {multiPoint: {disabled: [{name: SchedulingGates}]}}}]}           | the scheduler cannot do without the plugin "SchedulingGates"
+          {profiles: [{plugins: {multiPoint: {disabled: [{name: SchedulingGates}]}}}]}           | the scheduler's plugin "SchedulingGates" cannot be disabled
           {profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: 5}}]}]}   | the scheduler does not support the field "bindTimeoutSeconds" of the args of VolumeBinding
           {profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Most}}}]}]} | the scheduler has no scoringStrategy "Most"
           {profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: RequestedToCapacityRatio}}}]}]} | the scoringStrategy "RequestedToCapacityRatio" needs a shape

@@ -94,12 +94,12 @@ final class JsonlStore implements StorageBackend, Store {
     stop("the store is closed");
   }
 
-  private void stop(String why) {
+  private void stop(String reason) {
     List<JsonlSubscription> open;
     lock.lock();
     try {
       if (downReason.isEmpty()) {
-        downReason = why;
+        downReason = reason;
       }
       leases.stop();
       file.close();

@@ -117,19 +117,19 @@ final class JsonlSubscription implements Subscription {
     end(Optional.empty());
   }
 
-  void end(Optional<StorageException> why) {
+  void end(Optional<StorageException> reason) {
     lock.lock();
     try {
-      finish(why);
+      finish(reason);
     } finally {
       lock.unlock();
     }
   }
 
-  private void finish(Optional<StorageException> why) {
+  private void finish(Optional<StorageException> reason) {
     if (!ended) {
       ended = true;
-      cause = why;
+      cause = reason;
       queue.clear();
       changed.signal();
     }
@@ -142,7 +142,7 @@ final class JsonlSubscription implements Subscription {
         markDelivered(batch);
       }
     } finally {
-      // Changes nothing after any other end.
+      // Has no effect if the subscription has already ended.
       end(
           Optional.of(
               new StorageException(

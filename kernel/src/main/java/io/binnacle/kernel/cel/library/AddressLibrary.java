@@ -77,43 +77,45 @@ final class AddressLibrary {
     }
   }
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("string_to_ip", new Unary(text -> parseIp(text.toString())));
-    all.put("is_ip", new Unary(text -> CelBool.of(parseIp(text.toString()) instanceof IpValue)));
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put("string_to_ip", new Unary(text -> parseIp(text.toString())));
+    functions.put(
+        "is_ip", new Unary(text -> CelBool.of(parseIp(text.toString()) instanceof IpValue)));
+    functions.put(
         "ip_is_canonical",
         new Unary(
             text -> {
               CelValue ip = parseIp(text.toString());
               return ip instanceof IpValue ? CelBool.of(ip.toString().equals(text.toString())) : ip;
             }));
-    all.put("ip_family", new Unary(ip -> new CelInt(((IpValue) ip).address.isIpv4() ? 4 : 6)));
-    addTest(all, "ip_is_unspecified", IpAddress::isUnspecified);
-    addTest(all, "ip_is_loopback", IpAddress::isLoopback);
-    addTest(all, "ip_is_link_local_multicast", IpAddress::isLinkLocalMulticast);
-    addTest(all, "ip_is_link_local_unicast", IpAddress::isLinkLocal);
-    addTest(all, "ip_is_global_unicast", AddressLibrary::isGlobalUnicast);
-    all.put("string_to_cidr", new Unary(text -> parseCidr(text.toString())));
-    all.put(
+    functions.put(
+        "ip_family", new Unary(ip -> new CelInt(((IpValue) ip).address.isIpv4() ? 4 : 6)));
+    addTest(functions, "ip_is_unspecified", IpAddress::isUnspecified);
+    addTest(functions, "ip_is_loopback", IpAddress::isLoopback);
+    addTest(functions, "ip_is_link_local_multicast", IpAddress::isLinkLocalMulticast);
+    addTest(functions, "ip_is_link_local_unicast", IpAddress::isLinkLocal);
+    addTest(functions, "ip_is_global_unicast", AddressLibrary::isGlobalUnicast);
+    functions.put("string_to_cidr", new Unary(text -> parseCidr(text.toString())));
+    functions.put(
         "is_cidr", new Unary(text -> CelBool.of(parseCidr(text.toString()) instanceof CidrValue)));
-    all.put("cidr_ip", new Unary(cidr -> new IpValue(((CidrValue) cidr).network.address())));
-    all.put(
+    functions.put("cidr_ip", new Unary(cidr -> new IpValue(((CidrValue) cidr).network.address())));
+    functions.put(
         "cidr_prefix_length",
         new Unary(c -> new CelInt(((CidrValue) c).network.writtenPrefixLength())));
-    all.put("cidr_masked", new Unary(cidr -> mask(((CidrValue) cidr).network)));
-    all.put("cidr_contains_ip_ip", new Binary(AddressLibrary::containsIp));
-    all.put(
+    functions.put("cidr_masked", new Unary(cidr -> mask(((CidrValue) cidr).network)));
+    functions.put("cidr_contains_ip_ip", new Binary(AddressLibrary::containsIp));
+    functions.put(
         "cidr_contains_ip_string",
         new Binary((cidr, text) -> containsIp(cidr, parseIp(text.toString()))));
-    all.put("cidr_contains_cidr", new Binary(AddressLibrary::containsCidr));
-    all.put(
+    functions.put("cidr_contains_cidr", new Binary(AddressLibrary::containsCidr));
+    functions.put(
         "cidr_contains_cidr_string",
         new Binary((cidr, text) -> containsCidr(cidr, parseCidr(text.toString()))));
   }
 
   private static void addTest(
-      Map<String, Implementation> all, String overload, Predicate<IpAddress> test) {
-    all.put(overload, new Unary(ip -> CelBool.of(test.test(((IpValue) ip).address))));
+      Map<String, Implementation> functions, String overload, Predicate<IpAddress> test) {
+    functions.put(overload, new Unary(ip -> CelBool.of(test.test(((IpValue) ip).address))));
   }
 
   private static CelValue parseIp(String text) {

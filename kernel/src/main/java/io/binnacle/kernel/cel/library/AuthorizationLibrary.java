@@ -9,10 +9,12 @@ import io.binnacle.kernel.cel.value.CelString;
 import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.cel.value.OpaqueValue;
 import io.binnacle.kernel.name.NameRules;
+import io.binnacle.kernel.selector.SelectorReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +98,6 @@ public final class AuthorizationLibrary {
     }
   }
 
-  /// Field and label selectors are not kept: no authorizer here restricts permissions by them.
   private static final class ResourceCheck extends Receiver {
     private final AccessRequest.ResourceAccess access;
     private final Authorizer authorizer;
@@ -128,53 +129,70 @@ public final class AuthorizationLibrary {
     }
   }
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put(
         "authorizer_path",
         new Binary(
             (authorizer, path) ->
                 path.toString().isBlank()
                     ? new CelError("path must not be empty")
                     : new PathCheck((Permissions) authorizer, path.toString())));
-    all.put(
+    functions.put(
         "authorizer_group",
         new Binary(
             (authorizer, group) -> new GroupCheck((Permissions) authorizer, group.toString())));
-    all.put(
+    functions.put(
         "authorizer_serviceaccount",
         new Variadic(
             args ->
                 ofServiceAccount((Permissions) args[0], args[1].toString(), args[2].toString())));
-    all.put(
+    functions.put(
         "groupcheck_resource",
         new Binary((group, resource) -> resourceCheck((GroupCheck) group, resource.toString())));
     addRestriction(
-        all,
+        functions,
         "resourcecheck_subresource",
         (access, name) -> access(access, access.verb(), name, access.namespace(), access.name()));
     addRestriction(
-        all,
+        functions,
         "resourcecheck_namespace",
         (access, name) -> access(access, access.verb(), access.subresource(), name, access.name()));
     addRestriction(
-        all,
+        functions,
         "resourcecheck_name",
         (access, name) ->
             access(access, access.verb(), access.subresource(), access.namespace(), name));
-    addRestriction(all, "authorizer_fieldselector", (access, _) -> access);
-    addRestriction(all, "authorizer_labelselector", (access, _) -> access);
-    all.put(
+    addRestriction(
+        functions,
+        "authorizer_fieldselector",
+        (access, selector) ->
+            withSelectors(
+                access,
+                new SelectorRequirements(
+                    SelectorReader.fields(selector).orElse(List.of()),
+                    access.selectors().labels())));
+    addRestriction(
+        functions,
+        "authorizer_labelselector",
+        (access, selector) ->
+            withSelectors(
+                access,
+                new SelectorRequirements(
+                    access.selectors().fields(),
+                    SelectorReader.labels(selector).orElse(List.of()))));
+    functions.put(
         "pathcheck_check", new Binary((check, verb) -> check((PathCheck) check, verb.toString())));
-    all.put(
+    functions.put(
         "resourcecheck_check",
         new Binary((check, verb) -> check((ResourceCheck) check, verb.toString())));
-    all.put(
+    functions.put(
         "decision_allowed",
         new Unary(value -> CelBool.of(decision(value).decision instanceof Decision.Allow)));
-    all.put(
+    functions.put(
         "decision_reason", new Unary(value -> new CelString(decision(value).decision.reason())));
-    all.put("decision_errored", new Unary(value -> CelBool.of(!decision(value).error.isEmpty())));
-    all.put("decision_error", new Unary(value -> new CelString(decision(value).error)));
+    functions.put(
+        "decision_errored", new Unary(value -> CelBool.of(!decision(value).error.isEmpty())));
+    functions.put("decision_error", new Unary(value -> new CelString(decision(value).error)));
   }
 
   private static DecisionValue decision(CelValue value) {
@@ -188,8 +206,8 @@ public final class AuthorizationLibrary {
   }
 
   private static void addRestriction(
-      Map<String, Implementation> all, String overload, Restriction restriction) {
-    all.put(
+      Map<String, Implementation> functions, String overload, Restriction restriction) {
+    functions.put(
         overload,
         new Binary(
             (value, argument) -> {
@@ -213,7 +231,22 @@ public final class AuthorizationLibrary {
         access.resource(),
         subresource,
         namespace,
-        name);
+        name,
+        access.selectors());
+  }
+
+  private static AccessRequest.ResourceAccess withSelectors(
+      AccessRequest.ResourceAccess access, SelectorRequirements selectors) {
+    return new AccessRequest.ResourceAccess(
+        access.user(),
+        access.verb(),
+        access.group(),
+        access.version(),
+        access.resource(),
+        access.subresource(),
+        access.namespace(),
+        access.name(),
+        selectors);
   }
 
   private static CelValue ofServiceAccount(Permissions permissions, String namespace, String name) {

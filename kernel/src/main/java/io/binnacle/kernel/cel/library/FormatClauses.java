@@ -87,8 +87,8 @@ public final class FormatClauses {
     }
   }
 
-  private static FormatException unparsableClause(String why) {
-    return new FormatException("could not parse formatting clause: " + why);
+  private static FormatException unparsableClause(String reason) {
+    return new FormatException("could not parse formatting clause: " + reason);
   }
 
   private static String argument(int index, Clause clause, Arguments arguments)

@@ -24,26 +24,27 @@ import java.util.function.BinaryOperator;
 final class ListLibrary {
   private ListLibrary() {}
 
-  static void addTo(Map<String, Implementation> all) {
+  static void addTo(Map<String, Implementation> functions) {
     for (String type :
         List.of("int", "uint", "double", "bool", "duration", "timestamp", "string", "bytes")) {
       String prefix = "list_" + type;
-      all.put(prefix + "_is_sorted_bool", new Unary(list -> isSorted((CelList) list)));
-      all.put(
+      functions.put(prefix + "_is_sorted_bool", new Unary(list -> isSorted((CelList) list)));
+      functions.put(
           prefix + "_min_" + type, new Unary(list -> extreme((CelList) list, "min", CelInt.LESS)));
-      all.put(
+      functions.put(
           prefix + "_max_" + type,
           new Unary(list -> extreme((CelList) list, "max", CelInt.GREATER)));
     }
-    addSum(all, "int", new CelInt(0));
-    addSum(all, "uint", new CelUint(0));
-    addSum(all, "double", new CelDouble(0));
-    addSum(all, "duration", new CelDuration(0));
-    all.put("list_a_index_of_int", new Binary((list, value) -> indexOf((CelList) list, value)));
-    all.put(
+    addSum(functions, "int", new CelInt(0));
+    addSum(functions, "uint", new CelUint(0));
+    addSum(functions, "double", new CelDouble(0));
+    addSum(functions, "duration", new CelDuration(0));
+    functions.put(
+        "list_a_index_of_int", new Binary((list, value) -> indexOf((CelList) list, value)));
+    functions.put(
         "list_a_last_index_of_int",
         new Binary((list, value) -> lastIndexOf((CelList) list, value)));
-    all.put(
+    functions.put(
         "list_slice",
         new Variadic(
             args ->
@@ -51,25 +52,26 @@ final class ListLibrary {
                     (CelList) args[0],
                     StringLibrary.number(args[1]),
                     StringLibrary.number(args[2]))));
-    all.put(
+    functions.put(
         "list_flatten",
         new Unary(
             list ->
                 list instanceof CelList
                     ? flatten(list, new CelInt(1))
                     : CelError.noOverload(receiver(list) + ".flatten()")));
-    all.put("list_flatten_int", new Binary(ListLibrary::flatten));
-    all.put("sort", new Unary(list -> sort(list, list, "sort")));
-    all.put(
+    functions.put("list_flatten_int", new Binary(ListLibrary::flatten));
+    functions.put("sort", new Unary(list -> sort(list, list, "sort")));
+    functions.put(
         "@sortByAssociatedKeys",
         new Binary((list, keys) -> sort(list, keys, "@sortByAssociatedKeys")));
-    all.put("lists_range", new Unary(ListLibrary::range));
-    all.put("list_reverse", new Unary(list -> CelList.of(elements((CelList) list).reversed())));
-    all.put("list_distinct", new Unary(list -> distinct((CelList) list)));
-    all.put(
+    functions.put("lists_range", new Unary(ListLibrary::range));
+    functions.put(
+        "list_reverse", new Unary(list -> CelList.of(elements((CelList) list).reversed())));
+    functions.put("list_distinct", new Unary(list -> distinct((CelList) list)));
+    functions.put(
         "list_sets_contains_list",
         new Binary((list, part) -> containsAll((CelList) list, (CelList) part)));
-    all.put(
+    functions.put(
         "list_sets_equivalent_list",
         new Binary(
             (one, other) -> {
@@ -78,14 +80,14 @@ final class ListLibrary {
                   ? containsAll((CelList) other, (CelList) one)
                   : contained;
             }));
-    all.put(
+    functions.put(
         "list_sets_intersects_list",
         new Binary((one, other) -> intersects((CelList) one, (CelList) other)));
   }
 
-  private static void addSum(Map<String, Implementation> all, String type, CelValue zero) {
+  private static void addSum(Map<String, Implementation> functions, String type, CelValue zero) {
     BinaryOperator<CelValue> plus = (sum, value) -> sum instanceof CelError ? sum : sum.plus(value);
-    all.put(
+    functions.put(
         "list_" + type + "_sum_" + type,
         new Unary(list -> elements((CelList) list).stream().reduce(zero, plus)));
   }

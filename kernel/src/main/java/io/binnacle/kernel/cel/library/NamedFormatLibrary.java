@@ -22,13 +22,13 @@ public final class NamedFormatLibrary {
   public static final class NamedFormatValue extends OpaqueValue {
     private final String name;
     private final int patternLength;
-    private final Function<String, List<String>> faults;
+    private final Function<String, List<String>> errors;
 
     private NamedFormatValue(
-        String name, int patternLength, Function<String, List<String>> faults) {
+        String name, int patternLength, Function<String, List<String>> errors) {
       this.name = name;
       this.patternLength = patternLength;
-      this.faults = faults;
+      this.errors = errors;
     }
 
     /// Returns the length of the regular expression on which the cost of validation depends.
@@ -80,31 +80,31 @@ public final class NamedFormatLibrary {
           format("date", "date", 71, matching("date", "invalid date")),
           format("datetime", "datetime", 71, matching("datetime", "invalid datetime")));
 
-  static void addTo(Map<String, Implementation> all) {
-    FORMATS.forEach((name, format) -> all.put("format." + name, new Variadic(_ -> format)));
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    FORMATS.forEach((name, format) -> functions.put("format." + name, new Variadic(_ -> format)));
+    functions.put(
         "format-named",
         new Unary(
             name -> {
               NamedFormatValue format = FORMATS.get(name.toString());
               return format == null ? CelOptional.NONE : CelOptional.of(format);
             }));
-    all.put(
+    functions.put(
         "format-validate", new Binary((format, text) -> validate((NamedFormatValue) format, text)));
   }
 
   private static Map.Entry<String, NamedFormatValue> format(
-      String name, String displayName, int patternLength, Function<String, List<String>> faults) {
-    return Map.entry(name, new NamedFormatValue(displayName, patternLength, faults));
+      String name, String displayName, int patternLength, Function<String, List<String>> errors) {
+    return Map.entry(name, new NamedFormatValue(displayName, patternLength, errors));
   }
 
-  private static Function<String, List<String>> matching(String format, String fault) {
-    return text -> StringFormats.matches(format, text) ? List.of() : List.of(fault);
+  private static Function<String, List<String>> matching(String format, String error) {
+    return text -> StringFormats.matches(format, text) ? List.of() : List.of(error);
   }
 
   private static CelValue validate(NamedFormatValue format, CelValue text) {
-    List<String> faults = format.faults.apply(text.toString());
-    return faults.isEmpty() ? CelOptional.NONE : CelOptional.of(StringLibrary.listOf(faults));
+    List<String> errors = format.errors.apply(text.toString());
+    return errors.isEmpty() ? CelOptional.NONE : CelOptional.of(StringLibrary.listOf(errors));
   }
 
   /// Returns a prefix of a name without the dash at its end, which is allowed there. Like upstream,

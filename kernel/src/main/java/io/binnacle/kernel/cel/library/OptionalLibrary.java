@@ -16,18 +16,19 @@ import java.util.Map;
 final class OptionalLibrary {
   private OptionalLibrary() {}
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("optional_of", new Unary(CelOptional::of));
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put("optional_of", new Unary(CelOptional::of));
+    functions.put(
         "optional_ofNonZeroValue",
         new Unary(value -> value.isZero() ? CelOptional.NONE : CelOptional.of(value)));
-    all.put("optional_none", new Variadic(_ -> CelOptional.NONE));
-    all.put("optional_value", new Unary(value -> ((CelOptional) value).value()));
-    all.put("optional_hasValue", new Unary(value -> CelBool.of(((CelOptional) value).hasValue())));
-    all.put("optional_unwrap", new Unary(list -> unwrap((CelList) list)));
-    all.put("optional_unwrapOpt", new Unary(list -> unwrap((CelList) list)));
-    all.put("list_first", new Unary(list -> at((CelList) list, 0)));
-    all.put("list_last", new Unary(list -> at((CelList) list, ((CelList) list).size() - 1)));
+    functions.put("optional_none", new Variadic(_ -> CelOptional.NONE));
+    functions.put("optional_value", new Unary(value -> ((CelOptional) value).value()));
+    functions.put(
+        "optional_hasValue", new Unary(value -> CelBool.of(((CelOptional) value).hasValue())));
+    functions.put("optional_unwrap", new Unary(list -> unwrap((CelList) list)));
+    functions.put("optional_unwrapOpt", new Unary(list -> unwrap((CelList) list)));
+    functions.put("list_first", new Unary(list -> at((CelList) list, 0)));
+    functions.put("list_last", new Unary(list -> at((CelList) list, ((CelList) list).size() - 1)));
   }
 
   private static CelValue at(CelList list, int index) {

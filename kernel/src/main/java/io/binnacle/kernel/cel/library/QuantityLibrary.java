@@ -75,20 +75,21 @@ final class QuantityLibrary {
     }
   }
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("string_to_quantity", new Unary(text -> parse(text.toString())));
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put("string_to_quantity", new Unary(text -> parse(text.toString())));
+    functions.put(
         "is_quantity_string",
         new Unary(text -> CelBool.of(parse(text.toString()) instanceof QuantityValue)));
-    all.put("quantity_sign", new Unary(q -> new CelInt(amount(q).signum())));
-    addComparison(all, "quantity_is_greater_than", CelInt.GREATER);
-    addComparison(all, "quantity_is_less_than", CelInt.LESS);
-    all.put("quantity_compare_to", new Binary(QuantityLibrary::order));
-    all.put("quantity_get_float", new Unary(q -> new CelDouble(((QuantityValue) q).approximate())));
-    all.put(
+    functions.put("quantity_sign", new Unary(q -> new CelInt(amount(q).signum())));
+    addComparison(functions, "quantity_is_greater_than", CelInt.GREATER);
+    addComparison(functions, "quantity_is_less_than", CelInt.LESS);
+    functions.put("quantity_compare_to", new Binary(QuantityLibrary::order));
+    functions.put(
+        "quantity_get_float", new Unary(q -> new CelDouble(((QuantityValue) q).approximate())));
+    functions.put(
         "quantity_is_integer",
         new Unary(q -> CelBool.of(((QuantityValue) q).integer().isPresent())));
-    all.put(
+    functions.put(
         "quantity_get_int",
         new Unary(
             q ->
@@ -96,15 +97,15 @@ final class QuantityLibrary {
                     .integer()
                     .<CelValue>map(CelInt::new)
                     .orElse(new CelError("cannot convert value to integer"))));
-    all.put("quantity_add", new Binary((q, addend) -> add(q, (QuantityValue) addend)));
-    all.put("quantity_add_int", new Binary((q, addend) -> add(q, toQuantity(addend))));
-    all.put("quantity_sub", new Binary((q, part) -> subtract(q, (QuantityValue) part)));
-    all.put("quantity_sub_int", new Binary((q, part) -> subtract(q, toQuantity(part))));
+    functions.put("quantity_add", new Binary((q, addend) -> add(q, (QuantityValue) addend)));
+    functions.put("quantity_add_int", new Binary((q, addend) -> add(q, toQuantity(addend))));
+    functions.put("quantity_sub", new Binary((q, part) -> subtract(q, (QuantityValue) part)));
+    functions.put("quantity_sub_int", new Binary((q, part) -> subtract(q, toQuantity(part))));
   }
 
   private static void addComparison(
-      Map<String, Implementation> all, String overload, CelInt expected) {
-    all.put(overload, new Binary((q, other) -> CelBool.of(order(q, other).equals(expected))));
+      Map<String, Implementation> functions, String overload, CelInt expected) {
+    functions.put(overload, new Binary((q, other) -> CelBool.of(order(q, other).equals(expected))));
   }
 
   private static CelValue order(CelValue one, CelValue other) {
@@ -125,7 +126,7 @@ final class QuantityLibrary {
             new Quantity(
                 quantity.amount().setScale(NANO_SCALE, RoundingMode.UP), quantity.format());
       }
-      return new QuantityValue(quantity, parsed.isSmall(), false);
+      return new QuantityValue(quantity, parsed.isSmall(), /* isComputed= */ false);
     } catch (IllTypedException malformed) {
       return new CelError(String.valueOf(malformed.getMessage()));
     }
@@ -133,15 +134,18 @@ final class QuantityLibrary {
 
   private static QuantityValue toQuantity(CelValue number) {
     BigDecimal amount = BigDecimal.valueOf(((CelInt) number).value());
-    return new QuantityValue(new Quantity(amount, Quantity.Format.DECIMAL_EXPONENT), true, false);
+    return new QuantityValue(
+        new Quantity(amount, Quantity.Format.DECIMAL_EXPONENT),
+        /* isSmall= */ true,
+        /* isComputed= */ false);
   }
 
   private static CelValue add(CelValue value, QuantityValue addend) {
-    return addOrSubtract(value, addend, false);
+    return addOrSubtract(value, addend, /* subtracts= */ false);
   }
 
   private static CelValue subtract(CelValue value, QuantityValue part) {
-    return addOrSubtract(value, part, true);
+    return addOrSubtract(value, part, /* subtracts= */ true);
   }
 
   private static CelValue addOrSubtract(CelValue value, QuantityValue other, boolean subtracts) {
@@ -155,6 +159,6 @@ final class QuantityLibrary {
       sum = new Quantity(subtracts ? amount.negate() : amount, other.quantity.format());
     }
     boolean isSmall = one.isSmall && other.isSmall && sum.amount().unscaledValue().bitLength() < 64;
-    return new QuantityValue(sum, isSmall, true);
+    return new QuantityValue(sum, isSmall, /* isComputed= */ true);
   }
 }

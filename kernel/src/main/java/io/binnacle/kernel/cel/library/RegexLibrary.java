@@ -25,11 +25,11 @@ public final class RegexLibrary {
     CelValue run(GoPattern pattern, CelValue[] args);
   }
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("matches", searchFunction("", search("matches")));
-    all.put("string_find_string", searchFunction("Illegal regex: ", search("find")));
-    all.put("string_find_all_string", searchFunction("Illegal regex: ", search("findAll")));
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put("matches", searchFunction("", search("matches")));
+    functions.put("string_find_string", searchFunction("Illegal regex: ", search("find")));
+    functions.put("string_find_all_string", searchFunction("Illegal regex: ", search("findAll")));
+    functions.put(
         "string_find_all_string_int",
         new Variadic(args -> compileAndSearch("Illegal regex: ", args, search("findAll"))));
   }

@@ -37,32 +37,38 @@ final class SemverLibrary {
     }
   }
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("string_to_semver", new Unary(text -> parse(text.toString(), false)));
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put(
+        "string_to_semver", new Unary(text -> parse(text.toString(), /* tolerant= */ false)));
+    functions.put(
         "string_bool_to_semver",
         new Binary((text, tolerant) -> parse(text.toString(), tolerant == CelBool.TRUE)));
-    all.put(
+    functions.put(
         "is_semver_string",
-        new Unary(text -> CelBool.of(parse(text.toString(), false) instanceof SemverValue)));
-    all.put(
+        new Unary(
+            text ->
+                CelBool.of(parse(text.toString(), /* tolerant= */ false) instanceof SemverValue)));
+    functions.put(
         "is_semver_string_bool",
         new Binary(
             (text, tolerant) ->
                 CelBool.of(
                     parse(text.toString(), tolerant == CelBool.TRUE) instanceof SemverValue)));
-    addNumber(all, "semver_major", SemanticVersion::major);
-    addNumber(all, "semver_minor", SemanticVersion::minor);
-    addNumber(all, "semver_patch", SemanticVersion::patch);
-    all.put("semver_compare_to", new Binary((one, other) -> new CelInt(order(one, other))));
-    all.put(
+    addNumber(functions, "semver_major", SemanticVersion::major);
+    addNumber(functions, "semver_minor", SemanticVersion::minor);
+    addNumber(functions, "semver_patch", SemanticVersion::patch);
+    functions.put("semver_compare_to", new Binary((one, other) -> new CelInt(order(one, other))));
+    functions.put(
         "semver_is_greater_than", new Binary((one, other) -> CelBool.of(order(one, other) > 0)));
-    all.put("semver_is_less_than", new Binary((one, other) -> CelBool.of(order(one, other) < 0)));
+    functions.put(
+        "semver_is_less_than", new Binary((one, other) -> CelBool.of(order(one, other) < 0)));
   }
 
   private static void addNumber(
-      Map<String, Implementation> all, String overload, ToLongFunction<SemanticVersion> number) {
-    all.put(
+      Map<String, Implementation> functions,
+      String overload,
+      ToLongFunction<SemanticVersion> number) {
+    functions.put(
         overload,
         new Unary(value -> new CelInt(number.applyAsLong(((SemverValue) value).version))));
   }

@@ -24,37 +24,37 @@ import java.util.function.UnaryOperator;
 final class StandardLibrary {
   private StandardLibrary() {}
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("_+_", new Binary(CelValue::plus));
-    all.put("_-_", new Binary(CelValue::minus));
-    all.put("_*_", new Binary(CelValue::times));
-    all.put("_/_", new Binary(CelValue::dividedBy));
-    all.put("_%_", new Binary(CelValue::modulo));
-    all.put("-_", new Unary(CelValue::negated));
-    all.put("!_", new Unary(StandardLibrary::not));
-    all.put("_==_", new Binary(CelValue::equal));
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put("_+_", new Binary(CelValue::plus));
+    functions.put("_-_", new Binary(CelValue::minus));
+    functions.put("_*_", new Binary(CelValue::times));
+    functions.put("_/_", new Binary(CelValue::dividedBy));
+    functions.put("_%_", new Binary(CelValue::modulo));
+    functions.put("-_", new Unary(CelValue::negated));
+    functions.put("!_", new Unary(StandardLibrary::not));
+    functions.put("_==_", new Binary(CelValue::equal));
     // Values that cannot be compared are different.
-    all.put(
+    functions.put(
         "_!=_", new Binary((one, other) -> CelBool.of(CelValue.equal(one, other) != CelBool.TRUE)));
-    addComparison(all, "_<_", Set.of(CelInt.LESS));
-    addComparison(all, "_<=_", Set.of(CelInt.LESS, CelInt.EQUAL));
-    addComparison(all, "_>_", Set.of(CelInt.GREATER));
-    addComparison(all, "_>=_", Set.of(CelInt.GREATER, CelInt.EQUAL));
-    all.put("@in", new Binary((value, container) -> container.contains(value)));
-    all.put("size", new Unary(StandardLibrary::size));
-    all.put("type", new Unary(value -> new TypeValue(value.typeName())));
-    all.put("dyn", new Unary(value -> value));
-    addConversions(all);
-    addTest(all, "contains_string", String::contains);
-    addTest(all, "starts_with_string", String::startsWith);
-    addTest(all, "ends_with_string", String::endsWith);
-    all.put(
+    addComparison(functions, "_<_", Set.of(CelInt.LESS));
+    addComparison(functions, "_<=_", Set.of(CelInt.LESS, CelInt.EQUAL));
+    addComparison(functions, "_>_", Set.of(CelInt.GREATER));
+    addComparison(functions, "_>=_", Set.of(CelInt.GREATER, CelInt.EQUAL));
+    functions.put("@in", new Binary((value, container) -> container.contains(value)));
+    functions.put("size", new Unary(StandardLibrary::size));
+    functions.put("type", new Unary(value -> new TypeValue(value.typeName())));
+    functions.put("dyn", new Unary(value -> value));
+    addConversions(functions);
+    addTest(functions, "contains_string", String::contains);
+    addTest(functions, "starts_with_string", String::startsWith);
+    addTest(functions, "ends_with_string", String::endsWith);
+    functions.put(
         "@mapInsert_map_key_value",
         new Variadic(args -> CreatedMap.insert((CelMap) args[0], args[1], args[2])));
-    all.put("@mapInsert_map_map", new Binary(StandardLibrary::insertAll));
+    functions.put("@mapInsert_map_map", new Binary(StandardLibrary::insertAll));
   }
 
-  private static void addConversions(Map<String, Implementation> all) {
+  private static void addConversions(Map<String, Implementation> functions) {
     for (String type :
         List.of(
             "bool_to_bool",
@@ -65,15 +65,19 @@ final class StandardLibrary {
             "string_to_string",
             "timestamp_to_timestamp",
             "uint64_to_uint64")) {
-      all.put(type, new Unary(value -> value));
+      functions.put(type, new Unary(value -> value));
     }
-    addConversion(all, Conversions::toBool, "string_to_bool");
-    addConversion(all, Conversions::toBytes, "string_to_bytes");
+    addConversion(functions, Conversions::toBool, "string_to_bool");
+    addConversion(functions, Conversions::toBytes, "string_to_bytes");
     addConversion(
-        all, Conversions::toDouble, "int64_to_double", "string_to_double", "uint64_to_double");
-    addConversion(all, Conversions::toDuration, "int64_to_duration", "string_to_duration");
+        functions,
+        Conversions::toDouble,
+        "int64_to_double",
+        "string_to_double",
+        "uint64_to_double");
+    addConversion(functions, Conversions::toDuration, "int64_to_duration", "string_to_duration");
     addConversion(
-        all,
+        functions,
         Conversions::toInt,
         "double_to_int64",
         "duration_to_int64",
@@ -81,7 +85,7 @@ final class StandardLibrary {
         "timestamp_to_int64",
         "uint64_to_int64");
     addConversion(
-        all,
+        functions,
         Conversions::toText,
         "bool_to_string",
         "bytes_to_string",
@@ -92,15 +96,17 @@ final class StandardLibrary {
         "uint64_to_string",
         "ip_to_string",
         "cidr_to_string");
-    addConversion(all, Conversions::toTimestamp, "int64_to_timestamp", "string_to_timestamp");
+    addConversion(functions, Conversions::toTimestamp, "int64_to_timestamp", "string_to_timestamp");
     addConversion(
-        all, Conversions::toUint, "double_to_uint64", "int64_to_uint64", "string_to_uint64");
+        functions, Conversions::toUint, "double_to_uint64", "int64_to_uint64", "string_to_uint64");
   }
 
   private static void addConversion(
-      Map<String, Implementation> all, UnaryOperator<CelValue> conversion, String... overloads) {
+      Map<String, Implementation> functions,
+      UnaryOperator<CelValue> conversion,
+      String... overloads) {
     for (String overload : overloads) {
-      all.put(overload, new Unary(conversion));
+      functions.put(overload, new Unary(conversion));
     }
   }
 
@@ -108,8 +114,8 @@ final class StandardLibrary {
   ///
   /// @param accepted the results of [CelValue#compare] for which the operator is true
   private static void addComparison(
-      Map<String, Implementation> all, String operator, Set<CelValue> accepted) {
-    all.put(
+      Map<String, Implementation> functions, String operator, Set<CelValue> accepted) {
+    functions.put(
         operator,
         new Binary(
             (one, other) -> {
@@ -119,8 +125,8 @@ final class StandardLibrary {
   }
 
   private static void addTest(
-      Map<String, Implementation> all, String overload, BiPredicate<String, String> test) {
-    all.put(
+      Map<String, Implementation> functions, String overload, BiPredicate<String, String> test) {
+    functions.put(
         overload,
         new Binary(
             (one, other) ->

@@ -21,39 +21,42 @@ final class StringLibrary {
 
   private StringLibrary() {}
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("string_char_at_int", new Binary((t, at) -> charAt(text(t), number(at))));
-    all.put("string_index_of_string", new Binary((t, part) -> indexOf(text(t), text(part), 0)));
-    all.put(
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put("string_char_at_int", new Binary((t, at) -> charAt(text(t), number(at))));
+    functions.put(
+        "string_index_of_string", new Binary((t, part) -> indexOf(text(t), text(part), 0)));
+    functions.put(
         "string_index_of_string_int",
         new Variadic(args -> indexOf(text(args[0]), text(args[1]), number(args[2]))));
-    all.put(
+    functions.put(
         "string_last_index_of_string",
         new Binary((t, part) -> toPosition(text(t), text(t).lastIndexOf(text(part)))));
-    all.put(
+    functions.put(
         "string_last_index_of_string_int",
         new Variadic(args -> lastIndexOf(text(args[0]), text(args[1]), number(args[2]))));
-    addMapping(all, "string_lower_ascii", t -> shiftLetters(t, 'A', 'Z', 32));
-    addMapping(all, "string_upper_ascii", t -> shiftLetters(t, 'a', 'z', -32));
-    addMapping(all, "string_trim", GoStrings::trimSpace);
-    addMapping(all, "strings_quote", StringLibrary::quote);
+    addMapping(functions, "string_lower_ascii", t -> shiftLetters(t, 'A', 'Z', 32));
+    addMapping(functions, "string_upper_ascii", t -> shiftLetters(t, 'a', 'z', -32));
+    addMapping(functions, "string_trim", GoStrings::trimSpace);
+    addMapping(functions, "strings_quote", StringLibrary::quote);
     addMapping(
-        all, "string_jsonpatch_escapeKey_string", t -> t.replace("~", "~0").replace("/", "~1"));
-    all.put(
+        functions,
+        "string_jsonpatch_escapeKey_string",
+        t -> t.replace("~", "~0").replace("/", "~1"));
+    functions.put(
         "string_replace_string_string",
         new Variadic(args -> replace(text(args[0]), text(args[1]), text(args[2]), NO_LIMIT)));
-    all.put(
+    functions.put(
         "string_replace_string_string_int",
         new Variadic(
             args -> replace(text(args[0]), text(args[1]), text(args[2]), number(args[3]))));
-    all.put("string_split_string", new Binary((t, by) -> split(text(t), text(by), NO_LIMIT)));
-    all.put(
+    functions.put("string_split_string", new Binary((t, by) -> split(text(t), text(by), NO_LIMIT)));
+    functions.put(
         "string_split_string_int",
         new Variadic(args -> split(text(args[0]), text(args[1]), number(args[2]))));
-    all.put(
+    functions.put(
         "string_substring_int",
         new Binary((t, from) -> substring(text(t), number(from), t.length())));
-    all.put(
+    functions.put(
         "string_substring_int_int",
         new Variadic(
             args ->
@@ -61,16 +64,16 @@ final class StringLibrary {
                     ? new CelError(
                         "invalid substring range. start: " + args[1] + ", end: " + args[2])
                     : substring(text(args[0]), number(args[1]), number(args[2]))));
-    all.put("list_join", new Unary(list -> join((CelList) list, "")));
-    all.put("list_join_string", new Binary((list, by) -> join((CelList) list, text(by))));
-    all.put(
+    functions.put("list_join", new Unary(list -> join((CelList) list, "")));
+    functions.put("list_join_string", new Binary((list, by) -> join((CelList) list, text(by))));
+    functions.put(
         "string_format",
         new Variadic(args -> ArgumentFormatter.format(text(args[0]), (CelList) args[1])));
   }
 
   private static void addMapping(
-      Map<String, Implementation> all, String overload, UnaryOperator<String> mapping) {
-    all.put(overload, new Unary(t -> new CelString(mapping.apply(text(t)))));
+      Map<String, Implementation> functions, String overload, UnaryOperator<String> mapping) {
+    functions.put(overload, new Unary(t -> new CelString(mapping.apply(text(t)))));
   }
 
   static String text(CelValue value) {

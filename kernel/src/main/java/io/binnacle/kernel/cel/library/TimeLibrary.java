@@ -25,36 +25,36 @@ final class TimeLibrary {
 
   private TimeLibrary() {}
 
-  static void addTo(Map<String, Implementation> all) {
-    addPart(all, "year", LocalDateTime::getYear);
-    addPart(all, "month", time -> time.getMonthValue() - 1);
-    addPart(all, "day_of_year", time -> time.getDayOfYear() - 1);
-    addPart(all, "day_of_month", time -> time.getDayOfMonth() - 1);
-    addPart(all, "day_of_month_1_based", LocalDateTime::getDayOfMonth);
-    addPart(all, "day_of_week", time -> time.getDayOfWeek().getValue() % 7);
-    addPart(all, "hours", LocalDateTime::getHour);
-    addPart(all, "minutes", LocalDateTime::getMinute);
-    addPart(all, "seconds", LocalDateTime::getSecond);
-    addPart(all, "milliseconds", time -> time.get(ChronoField.MILLI_OF_SECOND));
-    addUnit(all, "hours", 3_600 * SECOND);
-    addUnit(all, "minutes", 60 * SECOND);
-    addUnit(all, "seconds", SECOND);
-    addUnit(all, "milliseconds", MILLISECOND);
+  static void addTo(Map<String, Implementation> functions) {
+    addPart(functions, "year", LocalDateTime::getYear);
+    addPart(functions, "month", time -> time.getMonthValue() - 1);
+    addPart(functions, "day_of_year", time -> time.getDayOfYear() - 1);
+    addPart(functions, "day_of_month", time -> time.getDayOfMonth() - 1);
+    addPart(functions, "day_of_month_1_based", LocalDateTime::getDayOfMonth);
+    addPart(functions, "day_of_week", time -> time.getDayOfWeek().getValue() % 7);
+    addPart(functions, "hours", LocalDateTime::getHour);
+    addPart(functions, "minutes", LocalDateTime::getMinute);
+    addPart(functions, "seconds", LocalDateTime::getSecond);
+    addPart(functions, "milliseconds", time -> time.get(ChronoField.MILLI_OF_SECOND));
+    addUnit(functions, "hours", 3_600 * SECOND);
+    addUnit(functions, "minutes", 60 * SECOND);
+    addUnit(functions, "seconds", SECOND);
+    addUnit(functions, "milliseconds", MILLISECOND);
   }
 
   private static void addPart(
-      Map<String, Implementation> all, String name, ToIntFunction<LocalDateTime> part) {
-    all.put(
+      Map<String, Implementation> functions, String name, ToIntFunction<LocalDateTime> part) {
+    functions.put(
         "timestamp_to_" + name,
         new Unary(value -> new CelInt(part.applyAsInt(((CelTimestamp) value).atOffset(0)))));
     // cel-go names this overload differently for seconds.
-    all.put(
+    functions.put(
         "timestamp_to_" + name + (name.equals("seconds") ? "_tz" : "_with_tz"),
         new Binary((value, zone) -> inZone((CelTimestamp) value, zone.toString(), part)));
   }
 
-  private static void addUnit(Map<String, Implementation> all, String name, long nanos) {
-    all.put(
+  private static void addUnit(Map<String, Implementation> functions, String name, long nanos) {
+    functions.put(
         "duration_to_" + name,
         new Unary(value -> new CelInt(((CelDuration) value).nanos() / nanos)));
   }
@@ -74,9 +74,9 @@ final class TimeLibrary {
     }
     String hours = zone.substring(0, colon);
     String minutes = zone.substring(colon + 1);
-    Optional<String> fault = fault(hours).or(() -> fault(minutes));
-    if (fault.isPresent()) {
-      return new CelError(fault.get());
+    Optional<String> error = error(hours).or(() -> error(minutes));
+    if (error.isPresent()) {
+      return new CelError(error.get());
     }
     int sign = zone.startsWith("-") ? -1 : 1;
     int offset = Integer.parseInt(hours) * 60 + sign * Integer.parseInt(minutes);
@@ -91,7 +91,7 @@ final class TimeLibrary {
             .getTotalSeconds();
   }
 
-  private static Optional<String> fault(String number) {
+  private static Optional<String> error(String number) {
     return GoInteger.parse(number).filter(n -> n == n.intValue()).isPresent()
         ? Optional.empty()
         : Optional.of("strconv.Atoi: parsing " + FieldError.quote(number) + ": invalid syntax");

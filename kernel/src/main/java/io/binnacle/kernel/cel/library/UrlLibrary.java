@@ -39,20 +39,20 @@ final class UrlLibrary {
     }
   }
 
-  static void addTo(Map<String, Implementation> all) {
-    all.put("string_to_url", new Unary(text -> parseUrl(text.toString())));
-    all.put("is_url_string", new Unary(text -> CelBool.of(isUrl(text.toString()))));
-    addPart(all, "url_get_scheme", GoUrl::scheme);
-    addPart(all, "url_get_host", GoUrl::host);
-    addPart(all, "url_get_hostname", GoUrl::hostname);
-    addPart(all, "url_get_port", GoUrl::port);
-    addPart(all, "url_get_escaped_path", GoUrl::escapedPath);
-    all.put("url_get_query", new Unary(url -> query(((UrlValue) url).url)));
+  static void addTo(Map<String, Implementation> functions) {
+    functions.put("string_to_url", new Unary(text -> parseUrl(text.toString())));
+    functions.put("is_url_string", new Unary(text -> CelBool.of(isUrl(text.toString()))));
+    addPart(functions, "url_get_scheme", GoUrl::scheme);
+    addPart(functions, "url_get_host", GoUrl::host);
+    addPart(functions, "url_get_hostname", GoUrl::hostname);
+    addPart(functions, "url_get_port", GoUrl::port);
+    addPart(functions, "url_get_escaped_path", GoUrl::escapedPath);
+    functions.put("url_get_query", new Unary(url -> query(((UrlValue) url).url)));
   }
 
   private static void addPart(
-      Map<String, Implementation> all, String overload, Function<GoUrl, String> part) {
-    all.put(overload, new Unary(url -> new CelString(part.apply(((UrlValue) url).url))));
+      Map<String, Implementation> functions, String overload, Function<GoUrl, String> part) {
+    functions.put(overload, new Unary(url -> new CelString(part.apply(((UrlValue) url).url))));
   }
 
   private static CelValue parseUrl(String text) {

@@ -30,8 +30,8 @@ public final class ActualCallCosts {
   /// The cost of a call that returns a new list, without that of its elements.
   private static final int NEW_LIST = 11;
 
-  /// The cost of asking whether a user has a permission. With the limit for one expression, it may
-  /// ask twice.
+  /// The cost of checking whether a user has a permission. The cost limit of an expression allows
+  /// two such checks.
   private static final int PERMISSION_CHECK = 350_000;
 
   /// The cost of each requirement in a selector: upstream makes a list and a struct for it.
@@ -195,7 +195,7 @@ public final class ActualCallCosts {
     return ofFunction == null ? BY_OVERLOAD_IN_CEL_GO.getOrDefault(overload, ONE) : ofFunction;
   }
 
-  /// Returns the cost of reading so many characters or bytes.
+  /// Returns the cost of reading this number of characters or bytes.
   private static long traversalCost(long length) {
     return (long) Math.ceil(length * TRAVERSAL_FACTOR);
   }

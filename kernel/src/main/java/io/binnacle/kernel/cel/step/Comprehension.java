@@ -35,9 +35,9 @@ public record Comprehension(
   public record Accumulator(int slot, Step start) implements Step {
     @Override
     public CelValue evaluate(Frame frame) {
-      CelValue known = frame.local(slot);
-      if (known != null) {
-        return known;
+      CelValue current = frame.local(slot);
+      if (current != null) {
+        return current;
       }
       CelValue value =
           switch (start.evaluate(frame)) {
@@ -82,7 +82,7 @@ public record Comprehension(
         break;
       }
       frame.setLocal(accumulatorSlot, loopStep.evaluate(frame));
-      if (frame.isInterrupted()) {
+      if (frame.countIterationAndCheckInterrupt()) {
         return new CelError("operation interrupted");
       }
     }

@@ -29,8 +29,8 @@ public final class Evaluator {
 
   /// Evaluates the expression.
   ///
-  /// @param interrupted returns whether nobody waits for the result any more; loops check it from
-  ///   time to time, and end the evaluation
+  /// @param interrupted returns whether the result is no longer needed; loops call it from time to
+  ///   time, and then end the evaluation
   public Evaluation evaluate(Variables values, long limit, BooleanSupplier interrupted) {
     Frame frame = new Frame(variables, slots, values, limit, interrupted);
     CelValue value;

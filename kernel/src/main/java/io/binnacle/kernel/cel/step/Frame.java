@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The state of one evaluation: the values of its variables, each in a numbered slot, and the cost
 /// so far. Confined to one thread.
 public final class Frame {
-  /// After so many iterations of loops, the evaluation checks whether it was interrupted.
+  /// The number of loop iterations after which the evaluation checks whether it was interrupted.
   private static final int INTERRUPT_CHECK_INTERVAL = 100;
 
   private final List<String> names;
@@ -43,17 +43,18 @@ public final class Frame {
     return cost;
   }
 
-  /// Counts an iteration of a loop, and returns whether the evaluation was found to be interrupted.
-  boolean isInterrupted() {
+  /// Counts an iteration of a loop, and returns whether the evaluation has been interrupted. This
+  /// is checked only every 100 iterations.
+  boolean countIterationAndCheckInterrupt() {
     iterations++;
     return iterations % INTERRUPT_CHECK_INTERVAL == 0 && interrupted.getAsBoolean();
   }
 
   /// Returns the value of a variable that was passed to the evaluation.
   CelValue variable(int slot) {
-    CelValue known = slots[slot];
-    if (known != null) {
-      return known;
+    CelValue cached = slots[slot];
+    if (cached != null) {
+      return cached;
     }
     String name = names.get(slot);
     CelValue value =

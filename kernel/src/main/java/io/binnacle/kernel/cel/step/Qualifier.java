@@ -53,9 +53,9 @@ public record Qualifier(Step key, boolean isOptional, boolean testsPresence) {
     if (index instanceof CelError) {
       return index;
     }
-    Optional<String> fault = fault(index);
-    if (fault.isPresent()) {
-      return new CelError(fault.get());
+    Optional<String> error = error(index);
+    if (error.isPresent()) {
+      return new CelError(error.get());
     }
     return switch (from) {
       case CelMap map -> map.find(index);
@@ -65,7 +65,7 @@ public record Qualifier(Step key, boolean isOptional, boolean testsPresence) {
   }
 
   /// Returns the error for a value that cannot be a key or an index; empty if it can.
-  public static Optional<String> fault(CelValue key) {
+  public static Optional<String> error(CelValue key) {
     return switch (key) {
       case CelString _, CelInt _, CelUint _, CelBool _, CelDouble _ -> Optional.empty();
       default -> Optional.of("invalid qualifier type: " + GoTypes.of(key));

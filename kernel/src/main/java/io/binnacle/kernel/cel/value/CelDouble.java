@@ -65,6 +65,6 @@ public record CelDouble(double value) implements CelValue {
     if (Double.isInfinite(value)) {
       return value > 0 ? "+Inf" : "-Inf";
     }
-    return GoFloat.text(value);
+    return GoFloat.format(value);
   }
 }

@@ -24,12 +24,12 @@ public final class CreatedMap extends CelMap {
 
   /// @param entries the entries, which must not change afterwards
   public static CreatedMap of(Map<CelValue, CelValue> entries) {
-    return new CreatedMap(entries, false);
+    return new CreatedMap(entries, /* isAccumulator= */ false);
   }
 
   /// Returns an empty map for a comprehension to fill.
   public static CreatedMap accumulator() {
-    return new CreatedMap(new LinkedHashMap<>(), true);
+    return new CreatedMap(new LinkedHashMap<>(), /* isAccumulator= */ true);
   }
 
   public boolean isAccumulator() {

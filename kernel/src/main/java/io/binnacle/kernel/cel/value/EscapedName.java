@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Converts the names of properties to identifiers in CEL expressions and back, as upstream's
-/// `apiservercel.Escape`: `a-b` becomes `a__dash__b`.
+/// `apiservercel.Escape` does: `a-b` becomes `a__dash__b`.
 public final class EscapedName {
   public static final Set<String> RESERVED =
       Set.of(

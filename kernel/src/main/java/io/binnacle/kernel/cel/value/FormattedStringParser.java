@@ -8,7 +8,7 @@ import io.binnacle.spi.value.Bytes;
 import java.time.Instant;
 
 /// Parses strings whose schema has a `format` that gives them another type in CEL, such as
-/// `date-time`, as kube-openapi's `strfmt`. Pure.
+/// `date-time`, as kube-openapi's `strfmt` does. Pure.
 final class FormattedStringParser {
   private FormattedStringParser() {}
 

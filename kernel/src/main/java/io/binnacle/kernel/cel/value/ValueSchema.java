@@ -20,10 +20,10 @@ import java.util.Optional;
 /// Each value is converted when an expression reads it. Immutable and thread-safe.
 public final class ValueSchema {
   /// The schemas that differ only in their kind, and so are shared.
-  private static final Map<Kind, ValueSchema> SIMPLE = simple(false);
+  private static final Map<Kind, ValueSchema> SIMPLE = simple(/* nullable= */ false);
 
   /// The same for values that can be null.
-  private static final Map<Kind, ValueSchema> SIMPLE_OR_NULL = simple(true);
+  private static final Map<Kind, ValueSchema> SIMPLE_OR_NULL = simple(/* nullable= */ true);
 
   private final Kind kind;
   private final boolean nullable;
@@ -84,12 +84,12 @@ public final class ValueSchema {
   /// @param schema `openAPIV3Schema`, or a schema in it
   /// @param isResource whether it is the schema of an object with `kind` and `metadata`
   public static ValueSchema of(ObjectValue schema, boolean isResource) {
-    ObjectValue whole = isResource ? withMetadata(schema) : schema;
-    boolean nullable = whole.flag("nullable");
-    Kind kind = kind(whole);
+    ObjectValue fullSchema = isResource ? withMetadata(schema) : schema;
+    boolean nullable = fullSchema.flag("nullable");
+    Kind kind = kind(fullSchema);
     return switch (kind) {
       case OBJECT -> {
-        ObjectValue properties = whole.object("properties").orElse(ObjectValue.empty());
+        ObjectValue properties = fullSchema.object("properties").orElse(ObjectValue.empty());
         Map<String, ValueSchema> fields = HashMap.newHashMap(properties.size());
         for (int i = 0; i < properties.size(); i++) {
           if (properties.valueAt(i) instanceof ObjectValue property) {
@@ -104,8 +104,8 @@ public final class ValueSchema {
             kind,
             nullable,
             Map.of(),
-            whole.object(name).map(ValueSchema::of),
-            whole.items("x-kubernetes-list-map-keys").stream()
+            fullSchema.object(name).map(ValueSchema::of),
+            fullSchema.items("x-kubernetes-list-map-keys").stream()
                 .map(key -> key instanceof TextValue(String text) ? text : "")
                 .toList());
       }

@@ -19,7 +19,7 @@ final class RollingUpdateRules {
   /// Validates a number or a percentage, as `ValidatePositiveIntOrPercent` does.
   static void checkCount(ValidatedField count) {
     if (count.value().orElse(NullValue.NULL) instanceof TextValue text) {
-      Formats.percent(text.text()).forEach(fault -> count.reportInvalid(fault, count.jsonText()));
+      Formats.percent(text.text()).forEach(error -> count.reportInvalid(error, count.jsonText()));
     } else {
       count.requireNotNegative();
     }

@@ -34,15 +34,18 @@ final class StatefulSetRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    checkSpec(object.field("spec"), Optional.empty(), true);
+    checkSpec(object.field("spec"), Optional.empty(), /* validateTemplate= */ true);
   }
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     // The template is not checked if the stored StatefulSet is invalid, so that an update can keep
-    // the stored faults.
+    // the stored errors.
     List<FieldError> storedErrors = new ArrayList<>();
-    checkSpec(ValidatedField.root(old, storedErrors).field("spec"), Optional.of(old), true);
+    checkSpec(
+        ValidatedField.root(old, storedErrors).field("spec"),
+        Optional.of(old),
+        /* validateTemplate= */ true);
     checkSpec(object.field("spec"), Optional.of(old), storedErrors.isEmpty());
     ObjectValue newSpec = object.field("spec").object();
     ObjectValue oldSpec = old.object("spec").orElse(ObjectValue.empty());
@@ -82,7 +85,7 @@ final class StatefulSetRules implements KindRules {
     spec.field("ordinals", "start").requireNotNegative();
     ValidatedField service = spec.field("serviceName");
     if (old.isEmpty() && !service.isEmpty()) {
-      service.reportFaults(NameRules.dnsLabel(service.text()));
+      service.reportErrors(NameRules.dnsLabel(service.text()));
     }
     ValidatedField selector = spec.field("selector");
     ControllerTemplateRules.checkSelector(selector, "statefulset");

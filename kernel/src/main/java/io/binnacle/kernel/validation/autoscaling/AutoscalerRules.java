@@ -26,7 +26,11 @@ public final class AutoscalerRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
     boolean groupOptional = spec.field("scaleTargetRef", "kind").is("ReplicationController");
-    check(spec, 1, new ApiVersionRule(groupOptional, false), ApiVersionRule.GROUP_OPTIONAL);
+    check(
+        spec,
+        1,
+        new ApiVersionRule(groupOptional, /* anyText= */ false),
+        ApiVersionRule.GROUP_OPTIONAL);
   }
 
   @Override
@@ -44,12 +48,12 @@ public final class AutoscalerRules implements KindRules {
         before.field("metrics").items().stream()
             .filter(m -> m.field("type").is("Object") && m.field("object").isPresent())
             .map(m -> m.field("object", "describedObject", "apiVersion").text())
-            .anyMatch(v -> ApiVersionRule.GROUP_OPTIONAL.fault(v).isPresent());
+            .anyMatch(v -> ApiVersionRule.GROUP_OPTIONAL.error(v).isPresent());
     check(
         spec,
         minimum.isPresent() && minimum.integer().orElse(1) == 0 ? 0 : 1,
         new ApiVersionRule(target.field("kind").is("ReplicationController"), sameTarget),
-        new ApiVersionRule(true, allowAnyVersion));
+        new ApiVersionRule(/* groupOptional= */ true, allowAnyVersion));
   }
 
   @Override
@@ -63,9 +67,10 @@ public final class AutoscalerRules implements KindRules {
   /// @param groupOptional whether the group may be missing
   /// @param anyText whether any text is accepted
   private record ApiVersionRule(boolean groupOptional, boolean anyText) {
-    static final ApiVersionRule GROUP_OPTIONAL = new ApiVersionRule(true, false);
+    static final ApiVersionRule GROUP_OPTIONAL =
+        new ApiVersionRule(/* groupOptional= */ true, /* anyText= */ false);
 
-    Optional<String> fault(String version) {
+    Optional<String> error(String version) {
       if (anyText) {
         return Optional.empty();
       }
@@ -107,12 +112,12 @@ public final class AutoscalerRules implements KindRules {
   private static void checkReference(ValidatedField reference, ApiVersionRule rule) {
     for (String member : List.of("kind", "name")) {
       if (reference.field(member).requireNonEmpty()) {
-        reference.field(member).reportFaults(NameRules.pathSegment(reference.field(member).text()));
+        reference.field(member).reportErrors(NameRules.pathSegment(reference.field(member).text()));
       }
     }
     ValidatedField version = reference.field("apiVersion");
-    rule.fault(version.text())
-        .ifPresent(fault -> version.reportInvalid(fault, FieldError.quote(version.text())));
+    rule.error(version.text())
+        .ifPresent(error -> version.reportInvalid(error, FieldError.quote(version.text())));
   }
 
   private static void checkMetrics(ValidatedField spec, ApiVersionRule describedObjectRule) {

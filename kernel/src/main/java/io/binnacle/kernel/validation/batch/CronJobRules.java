@@ -54,7 +54,7 @@ final class CronJobRules implements KindRules {
 
   private static void checkSchedule(
       ValidatedField schedule, ValidatedField zone, boolean oldScheduleHasZone) {
-    CronScheduleCheck.fault(schedule.text()).ifPresent(schedule::reportInvalid);
+    CronScheduleCheck.error(schedule.text()).ifPresent(schedule::reportInvalid);
     if (!schedule.text().contains("TZ")) {
       return;
     }

@@ -41,7 +41,7 @@ final class CronScheduleCheck {
   }
 
   /// The error of a schedule; empty when it is valid.
-  static Optional<String> fault(String schedule) {
+  static Optional<String> error(String schedule) {
     try {
       check(schedule);
       return Optional.empty();
@@ -108,14 +108,14 @@ final class CronScheduleCheck {
     if (!text.startsWith(EVERY)) {
       throw new Malformed("unrecognized descriptor: " + text);
     }
-    String fault = durationFault(text.substring(EVERY.length()));
-    if (!fault.isEmpty()) {
-      throw new Malformed("failed to parse duration " + text + ": " + fault);
+    String error = durationError(text.substring(EVERY.length()));
+    if (!error.isEmpty()) {
+      throw new Malformed("failed to parse duration " + text + ": " + error);
     }
   }
 
   /// Go's message for an invalid duration; empty when it is valid.
-  private static String durationFault(String text) {
+  private static String durationError(String text) {
     String rest = text.replaceFirst("^[-+]", "");
     if (rest.equals("0")) {
       return "";
@@ -145,12 +145,12 @@ final class CronScheduleCheck {
   private static void checkRange(String text, Field field) throws Malformed {
     String[] steps = text.split("/", -1);
     String[] limits = steps[0].split("-", -1);
-    boolean all = limits[0].equals("*") || limits[0].equals("?");
-    long start = all ? field.least() : value(limits[0], field);
-    long end = all ? field.most() : start;
-    if (!all && limits.length == 2) {
+    boolean isWildcard = limits[0].equals("*") || limits[0].equals("?");
+    long start = isWildcard ? field.least() : value(limits[0], field);
+    long end = isWildcard ? field.most() : start;
+    if (!isWildcard && limits.length == 2) {
       end = value(limits[1], field);
-    } else if (!all && limits.length > 2) {
+    } else if (!isWildcard && limits.length > 2) {
       throw new Malformed("too many hyphens: " + text);
     }
     long step = 1;

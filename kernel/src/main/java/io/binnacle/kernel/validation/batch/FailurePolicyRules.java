@@ -60,10 +60,10 @@ final class FailurePolicyRules {
     }
   }
 
-  private static void requireOneOf(ValidatedField part, List<String> supported) {
-    String all = supported.stream().map(FieldError::quote).collect(Collectors.joining(" "));
-    if (part.requireNonEmpty("valid values: [" + all + "]")) {
-      part.requireOneOf(supported);
+  private static void requireOneOf(ValidatedField field, List<String> supported) {
+    String quoted = supported.stream().map(FieldError::quote).collect(Collectors.joining(" "));
+    if (field.requireNonEmpty("valid values: [" + quoted + "]")) {
+      field.requireOneOf(supported);
     }
   }
 

@@ -20,7 +20,7 @@ final class JobRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField job) {
-    checkJob(job, Optional.empty(), true);
+    checkJob(job, Optional.empty(), /* requirePrefixedLabels= */ true);
   }
 
   private static void checkJob(
@@ -159,8 +159,8 @@ final class JobRules implements KindRules {
     }
   }
 
-  private static void reportImmutable(ValidatedField part, String type) {
-    part.reportInvalid("field is immutable", GoPodStructs.toJson(type, part));
+  private static void reportImmutable(ValidatedField field, String type) {
+    field.reportInvalid("field is immutable", GoPodStructs.toJson(type, field));
   }
 
   @Override

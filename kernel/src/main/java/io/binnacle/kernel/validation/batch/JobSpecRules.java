@@ -131,7 +131,7 @@ final class JobSpecRules {
   }
 
   /// Reports an error on a field without printing its value.
-  static void reportInvalidWithoutValue(ValidatedField part, String detail) {
-    part.report(new FieldError(FieldError.Type.INVALID, part.path(), "Invalid value: " + detail));
+  static void reportInvalidWithoutValue(ValidatedField field, String detail) {
+    field.report(new FieldError(FieldError.Type.INVALID, field.path(), "Invalid value: " + detail));
   }
 }

@@ -251,10 +251,10 @@ final class JobStatusRules {
           .field("failed")
           .reportInvalid("cannot decrease the failed counter", Long.toString(number("failed")));
     }
-    boolean elastic =
+    boolean isElastic =
         spec.field("completionMode").is("Indexed")
             && spec.field("completions").value().equals(spec.field("parallelism").value());
-    if (!elastic && number("succeeded") < old.field("succeeded").integer().orElse(0)) {
+    if (!isElastic && number("succeeded") < old.field("succeeded").integer().orElse(0)) {
       status
           .field("succeeded")
           .reportInvalid(

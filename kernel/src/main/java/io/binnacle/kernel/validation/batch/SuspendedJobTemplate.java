@@ -37,7 +37,7 @@ final class SuspendedJobTemplate {
 
   /// Returns the pod specification with the container resources of another one.
   static ObjectValue withResourcesOf(ObjectValue pod, ObjectValue other) {
-    ObjectValue sized = pod;
+    ObjectValue result = pod;
     for (String list : List.of("containers", "initContainers")) {
       List<Value> items = pod.items(list);
       List<Value> otherItems = other.items(list);
@@ -51,9 +51,9 @@ final class SuspendedJobTemplate {
         boolean same = container.text("name").equals(otherContainer.text("name"));
         containers.add(same ? withField(container, otherContainer, "resources") : container);
       }
-      sized = sized.with(list, new ListValue(containers));
+      result = result.with(list, new ListValue(containers));
     }
-    return sized;
+    return result;
   }
 
   private static ObjectValue withField(ObjectValue object, ObjectValue from, String name) {

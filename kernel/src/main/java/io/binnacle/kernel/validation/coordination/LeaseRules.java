@@ -26,7 +26,7 @@ final class LeaseRules implements KindRules {
 
   private static void checkStrategy(ValidatedField strategy) {
     if (strategy.text().contains("/")) {
-      strategy.reportFaults(NameRules.labelKey(strategy.text()));
+      strategy.reportErrors(NameRules.labelKey(strategy.text()));
     } else {
       strategy.requireOneOf(List.of("OldestEmulationVersion"));
     }

@@ -41,8 +41,8 @@ final class ConfigMapRules implements KindRules {
   }
 
   static void checkKey(ValidatedField data, String key) {
-    for (String fault : Formats.configKey(key)) {
-      data.entry(key).reportInvalid(fault, FieldError.quote(key));
+    for (String error : Formats.configKey(key)) {
+      data.entry(key).reportInvalid(error, FieldError.quote(key));
     }
   }
 
@@ -58,13 +58,13 @@ final class ConfigMapRules implements KindRules {
     if (!before.field("immutable").isTrue()) {
       return;
     }
-    String why = "field is immutable when `immutable` is set";
+    String detail = "field is immutable when `immutable` is set";
     if (!object.field("immutable").isTrue()) {
-      object.field("immutable").reportForbidden(why);
+      object.field("immutable").reportForbidden(detail);
     }
     for (String member : members) {
       if (!object.field(member).object().equals(before.field(member).object())) {
-        object.field(member).reportForbidden(why);
+        object.field(member).reportForbidden(detail);
       }
     }
   }

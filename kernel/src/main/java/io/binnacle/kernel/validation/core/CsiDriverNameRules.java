@@ -17,6 +17,6 @@ public final class CsiDriverNameRules {
     if (name.text().length() > LONGEST) {
       name.reportTooLong(LONGEST);
     }
-    name.reportFaults(NameRules.dnsSubdomain(name.text().toLowerCase(Locale.ROOT)));
+    name.reportErrors(NameRules.dnsSubdomain(name.text().toLowerCase(Locale.ROOT)));
   }
 }

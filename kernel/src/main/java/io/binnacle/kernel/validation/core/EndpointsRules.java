@@ -45,11 +45,11 @@ final class EndpointsRules implements KindRules {
     AddressRules.checkLegacyIp(ip, List.of());
     ValidatedField hostname = address.field("hostname");
     if (!hostname.isEmpty()) {
-      hostname.reportFaults(NameRules.dnsLabel(hostname.text()));
+      hostname.reportErrors(NameRules.dnsLabel(hostname.text()));
     }
     ValidatedField node = address.field("nodeName");
     if (node.isPresent()) {
-      node.reportFaults(NameRules.dnsSubdomain(node.text()));
+      node.reportErrors(NameRules.dnsSubdomain(node.text()));
     }
     AddressRules.checkEndpointIp(ip, allowLoopback);
   }
@@ -61,13 +61,13 @@ final class EndpointsRules implements KindRules {
         name.reportRequired();
       }
     } else {
-      name.reportFaults(NameRules.dnsLabel(name.text()));
+      name.reportErrors(NameRules.dnsLabel(name.text()));
     }
     PortRules.checkNumber(port.field("port"));
     PortRules.checkProtocol(port.field("protocol"));
     ValidatedField protocol = port.field("appProtocol");
     if (protocol.isPresent()) {
-      protocol.reportFaults(NameRules.labelKey(protocol.text()));
+      protocol.reportErrors(NameRules.labelKey(protocol.text()));
     }
   }
 }

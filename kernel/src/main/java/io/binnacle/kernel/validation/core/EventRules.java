@@ -14,8 +14,8 @@ import java.util.List;
 /// @param eventsGroup whether the rules are for the group `events.k8s.io`. It has stricter rules,
 ///   and names fields differently, but error messages contain the names of the core group
 record EventRules(boolean eventsGroup) implements KindRules {
-  static final EventRules OF_CORE_GROUP = new EventRules(false);
-  static final EventRules OF_EVENTS_GROUP = new EventRules(true);
+  static final EventRules OF_CORE_GROUP = new EventRules(/* eventsGroup= */ false);
+  static final EventRules OF_EVENTS_GROUP = new EventRules(/* eventsGroup= */ true);
 
   private static final String REFERENCE =
       "kind,namespace,name,uid=UID,apiVersion=APIVersion,resourceVersion,fieldPath";
@@ -136,8 +136,8 @@ record EventRules(boolean eventsGroup) implements KindRules {
     }
     NameRules.dnsSubdomain(namespace)
         .forEach(
-            fault ->
-                object.field("metadata", "namespace").withPath("namespace").reportInvalid(fault));
+            error ->
+                object.field("metadata", "namespace").withPath("namespace").reportInvalid(error));
   }
 
   private static void reportNamespaceMismatch(ValidatedField involvedNamespace) {
@@ -150,7 +150,7 @@ record EventRules(boolean eventsGroup) implements KindRules {
         object.field(eventsGroup ? "reportingController" : "reportingComponent");
     reporter.requireNonEmpty();
     NameRules.labelKey(reporter.text())
-        .forEach(fault -> reporter.reportInvalid(fault, FieldError.quote(reporter.text())));
+        .forEach(error -> reporter.reportInvalid(error, FieldError.quote(reporter.text())));
     for (String member : List.of("reportingInstance", "action", "reason")) {
       object.field(member).requireNonEmpty();
       checkLength(object.field(member), LONGEST_WORD);

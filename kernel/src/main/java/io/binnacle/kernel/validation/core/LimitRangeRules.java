@@ -38,11 +38,11 @@ final class LimitRangeRules implements KindRules {
   }
 
   private static void checkType(ValidatedField type) {
-    List<String> faults = NameRules.labelKey(type.text());
-    if (faults.isEmpty() && !type.text().contains("/") && !TYPES.contains(type.text())) {
-      faults = List.of("must be a standard limit type or fully qualified");
+    List<String> errors = NameRules.labelKey(type.text());
+    if (errors.isEmpty() && !type.text().contains("/") && !TYPES.contains(type.text())) {
+      errors = List.of("must be a standard limit type or fully qualified");
     }
-    faults.forEach(fault -> type.reportInvalid(fault, type.jsonText()));
+    errors.forEach(error -> type.reportInvalid(error, type.jsonText()));
   }
 
   private static void checkLimit(ValidatedField limit) {

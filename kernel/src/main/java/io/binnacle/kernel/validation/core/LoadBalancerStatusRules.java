@@ -19,19 +19,19 @@ public final class LoadBalancerStatusRules {
       entries.reportForbidden("may only be used when `spec.type` is 'LoadBalancer'");
       return;
     }
-    List<String> known = knownAddresses(old);
+    List<String> stored = storedAddresses(old);
     for (ValidatedField entry : entries.items()) {
       ValidatedField address = entry.field("ip");
       if (!address.isEmpty()) {
-        AddressRules.checkLegacyIp(address, known);
+        AddressRules.checkLegacyIp(address, stored);
       }
       checkMode(entry.field("ipMode"), address);
       checkHostname(entry.field("hostname"));
     }
   }
 
-  /// The addresses in a stored status.
-  public static List<String> knownAddresses(ObjectValue old) {
+  /// Returns the load balancer addresses in a stored status.
+  public static List<String> storedAddresses(ObjectValue old) {
     return old.items("status", "loadBalancer", "ingress").stream()
         .map((Value entry) -> entry instanceof ObjectValue o ? o.text("ip").orElse("") : "")
         .filter(address -> !address.isEmpty())
@@ -55,7 +55,7 @@ public final class LoadBalancerStatusRules {
     if (hostname.isEmpty()) {
       return;
     }
-    hostname.reportFaults(NameRules.dnsSubdomain(hostname.text()));
+    hostname.reportErrors(NameRules.dnsSubdomain(hostname.text()));
     if (IpAddress.parse(hostname.text()).isPresent()) {
       hostname.reportInvalid("must be a DNS name, not an IP address");
     }

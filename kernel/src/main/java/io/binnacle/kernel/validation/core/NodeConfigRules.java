@@ -16,10 +16,10 @@ final class NodeConfigRules {
   private NodeConfigRules() {}
 
   static void check(ValidatedField node) {
-    checkSource(node.field("spec", "configSource"), false);
+    checkSource(node.field("spec", "configSource"), /* inStatus= */ false);
     ValidatedField config = node.field("status", "config");
     for (String member : List.of("assigned", "active", "lastKnownGood")) {
-      checkSource(config.field(member), true);
+      checkSource(config.field(member), /* inStatus= */ true);
     }
   }
 
@@ -45,17 +45,17 @@ final class NodeConfigRules {
         version.reportForbidden(member + " must not be set in spec");
       }
     }
-    checkName(configMap.field("namespace"), true);
-    checkName(configMap.field("name"), false);
+    checkName(configMap.field("namespace"), /* dnsLabel= */ true);
+    checkName(configMap.field("name"), /* dnsLabel= */ false);
     ValidatedField key = configMap.field("kubeletConfigKey");
     if (key.requireNonEmpty()) {
-      key.reportFaults(Formats.configKey(key.text()));
+      key.reportErrors(Formats.configKey(key.text()));
     }
   }
 
   private static void checkName(ValidatedField name, boolean dnsLabel) {
     if (name.requireNonEmpty()) {
-      name.reportFaults(
+      name.reportErrors(
           dnsLabel ? NameRules.dnsLabel(name.text()) : NameRules.dnsSubdomain(name.text()));
     }
   }

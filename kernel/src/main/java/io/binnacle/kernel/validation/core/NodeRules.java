@@ -65,8 +65,8 @@ final class NodeRules implements KindRules {
     }
     checkPodRangesUnchanged(podCidrs(object), podCidrs(before));
     ValidatedField provider = object.field("spec", "providerID");
-    String known = before.field("spec", "providerID").text();
-    if (!known.isEmpty() && !provider.is(known)) {
+    String oldProvider = before.field("spec", "providerID").text();
+    if (!oldProvider.isEmpty() && !provider.is(oldProvider)) {
       provider.reportForbidden("node updates may not change providerID except from \"\" to valid");
     }
     NodeConfigRules.check(object);
@@ -127,19 +127,19 @@ final class NodeRules implements KindRules {
   }
 
   private static void checkPodRangesUnchanged(ValidatedField now, ValidatedField before) {
-    List<ValidatedField> after = now.items();
-    List<ValidatedField> known = before.items();
-    String why = "node updates may not change podCIDR except from \"\" to valid";
-    if (known.isEmpty()) {
+    List<ValidatedField> newRanges = now.items();
+    List<ValidatedField> oldRanges = before.items();
+    String detail = "node updates may not change podCIDR except from \"\" to valid";
+    if (oldRanges.isEmpty()) {
       return;
     }
-    if (known.size() != after.size()) {
-      now.reportForbidden(why);
+    if (oldRanges.size() != newRanges.size()) {
+      now.reportForbidden(detail);
       return;
     }
-    for (int i = 0; i < known.size(); i++) {
-      if (!known.get(i).is(after.get(i).text())) {
-        now.reportForbidden(why);
+    for (int i = 0; i < oldRanges.size(); i++) {
+      if (!oldRanges.get(i).is(newRanges.get(i).text())) {
+        now.reportForbidden(detail);
       }
     }
   }
@@ -151,9 +151,9 @@ final class NodeRules implements KindRules {
     for (ValidatedField taint : taints.items()) {
       SelectorRules.checkKey(taint.field("key"));
       ValidatedField value = taint.field("value");
-      List<String> faults = NameRules.labelValue(value.text());
-      if (!faults.isEmpty()) {
-        value.reportInvalid(String.join(";", faults));
+      List<String> errors = NameRules.labelValue(value.text());
+      if (!errors.isEmpty()) {
+        value.reportInvalid(String.join(";", errors));
       }
       ValidatedField effect = taint.field("effect");
       if (effect.requireNonEmpty()) {

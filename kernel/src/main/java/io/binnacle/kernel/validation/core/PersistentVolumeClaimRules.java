@@ -40,7 +40,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
 
   /// Validates the specification of a new claim.
   public static void checkSpec(ValidatedField spec) {
-    checkSpec(spec, false, false);
+    checkSpec(spec, /* allowAnyApiGroup= */ false, /* allowAnyLabelValue= */ false);
   }
 
   private static void checkSpec(
@@ -66,7 +66,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
     checkSource(reference, allowAnyApiGroup);
     ValidatedField namespace = reference.field("namespace");
     if (!namespace.isEmpty()) {
-      namespace.reportFaults(NameRules.dnsLabel(namespace.text()));
+      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
     }
     checkSourcesMatch(spec);
     checkClassName(spec.field("volumeAttributesClassName"));
@@ -87,7 +87,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
 
   static void checkClassName(ValidatedField name) {
     if (!name.isEmpty()) {
-      name.reportFaults(NameRules.dnsSubdomain(name.text()));
+      name.reportErrors(NameRules.dnsSubdomain(name.text()));
     }
   }
 
@@ -106,7 +106,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
             FieldError.quote(kind.text()));
       }
     } else if (!allowAnyApiGroup) {
-      group.reportFaults(NameRules.dnsSubdomain(group.text()));
+      group.reportErrors(NameRules.dnsSubdomain(group.text()));
     }
   }
 

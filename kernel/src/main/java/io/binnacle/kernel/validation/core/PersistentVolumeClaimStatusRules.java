@@ -45,14 +45,14 @@ final class PersistentVolumeClaimStatusRules {
   }
 
   private static boolean checkResourceName(ValidatedField map, String key) {
-    List<String> faults = NameRules.labelKey(key);
-    faults.forEach(fault -> map.reportInvalid(fault, ValidatedField.jsonText(key)));
-    if (faults.isEmpty() && ResourceRules.isNative(key) && !key.equals("storage")) {
+    List<String> errors = NameRules.labelKey(key);
+    errors.forEach(error -> map.reportInvalid(error, ValidatedField.jsonText(key)));
+    if (errors.isEmpty() && ResourceRules.isNative(key) && !key.equals("storage")) {
       map.report(
           FieldError.notSupported(map.path(), ValidatedField.jsonText(key), List.of("storage")));
       return false;
     }
-    return faults.isEmpty();
+    return errors.isEmpty();
   }
 
   /// Checks that a quantity is not negative.

@@ -18,7 +18,11 @@ public final class PersistentVolumeRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    checkSpec(object.field("spec"), object.field("metadata", "name").text(), false, false);
+    checkSpec(
+        object.field("spec"),
+        object.field("metadata", "name").text(),
+        /* inline= */ false,
+        /* allowAnyLabelValue= */ false);
   }
 
   @Override
@@ -27,15 +31,15 @@ public final class PersistentVolumeRules implements KindRules {
     ValidatedField spec = object.field("spec");
     boolean allowAnyLabelValue =
         NodeSelectorRules.hasInvalidLabelValues(before.field("nodeAffinity", "required"));
-    List<FieldError> faults = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     checkSpec(
-        spec.collectingErrorsIn(faults),
+        spec.collectingErrorsIn(errors),
         object.field("metadata", "name").text(),
-        false,
+        /* inline= */ false,
         allowAnyLabelValue);
     // Upstream's strategy validates twice, which repeats errors.
-    faults.forEach(object::report);
-    faults.forEach(object::report);
+    errors.forEach(object::report);
+    errors.forEach(object::report);
     checkSourceUnchanged(spec, before);
     // Upstream's paths of this field and the next lack `spec`.
     spec.field("volumeMode")
@@ -55,7 +59,7 @@ public final class PersistentVolumeRules implements KindRules {
 
   /// Validates the specification of a volume that is defined inline in another object.
   public static void checkInline(ValidatedField spec) {
-    checkSpec(spec, "", true, false);
+    checkSpec(spec, "", /* inline= */ true, /* allowAnyLabelValue= */ false);
   }
 
   private static void checkSpec(

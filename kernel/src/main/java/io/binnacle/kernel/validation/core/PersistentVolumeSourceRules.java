@@ -124,7 +124,7 @@ final class PersistentVolumeSourceRules {
     if (namespace.isPresent() && namespace.text().isEmpty()) {
       namespace.reportInvalid("if the endpointnamespace is set, it must be a valid namespace name");
     } else if (namespace.isPresent()) {
-      namespace.reportFaults(NameRules.dnsLabel(namespace.text()));
+      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
     }
   }
 
@@ -162,12 +162,12 @@ final class PersistentVolumeSourceRules {
         continue;
       }
       if (secret.field("name").requireNonEmpty()) {
-        secret.field("name").reportFaults(NameRules.dnsSubdomain(secret.field("name").text()));
+        secret.field("name").reportErrors(NameRules.dnsSubdomain(secret.field("name").text()));
       }
       if (secret.field("namespace").requireNonEmpty()) {
         secret
             .field("namespace")
-            .reportFaults(NameRules.dnsLabel(secret.field("namespace").text()));
+            .reportErrors(NameRules.dnsLabel(secret.field("namespace").text()));
       }
     }
   }

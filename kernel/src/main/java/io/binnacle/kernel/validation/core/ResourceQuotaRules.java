@@ -103,10 +103,10 @@ final class ResourceQuotaRules implements KindRules {
   /// Reports conflicting scopes. As the invalid value upstream always prints the list `scopes`,
   /// even if the conflict is in `scopeSelector`.
   private static void reportConflicts(
-      ValidatedField part, ValidatedField scopes, Set<String> seen) {
+      ValidatedField field, ValidatedField scopes, Set<String> seen) {
     for (String scope : List.of("BestEffort", "Terminating")) {
       if (seen.contains(scope) && seen.contains("Not" + scope)) {
-        part.reportInvalid("conflicting scopes", scopes.goText());
+        field.reportInvalid("conflicting scopes", scopes.goText());
       }
     }
   }

@@ -69,18 +69,19 @@ final class SecretRules implements KindRules {
       return;
     }
     byte[] text = Base64.getMimeDecoder().decode(entry.text());
-    String why = "unexpected end of JSON input";
+    String detail = "unexpected end of JSON input";
     if (text.length > 0) {
       try {
         Value value = JsonReader.read(text);
         if (value instanceof ObjectValue || value instanceof NullValue) {
           return;
         }
-        why = "json: cannot unmarshal value into Go value of type map[string]interface {}";
+        detail = "json: cannot unmarshal value into Go value of type map[string]interface {}";
       } catch (MalformedException e) {
-        why = "invalid character '" + (char) (text[0] & 0xff) + "' looking for beginning of value";
+        detail =
+            "invalid character '" + (char) (text[0] & 0xff) + "' looking for beginning of value";
       }
     }
-    entry.reportInvalid(why, "\"<secret contents redacted>\"");
+    entry.reportInvalid(detail, "\"<secret contents redacted>\"");
   }
 }

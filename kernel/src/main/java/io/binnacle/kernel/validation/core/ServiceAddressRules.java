@@ -17,10 +17,10 @@ public final class ServiceAddressRules {
   /// Returns the errors in the cluster IPs and IP families of a Service. IP addresses that the
   /// stored Service `old` already has are accepted in any notation; `old` is empty for a new
   /// Service.
-  public static List<FieldError> faults(ObjectValue service, ObjectValue old) {
-    List<FieldError> faults = new ArrayList<>();
-    check(ValidatedField.root(service, faults).field("spec"), old);
-    return faults;
+  public static List<FieldError> errors(ObjectValue service, ObjectValue old) {
+    List<FieldError> errors = new ArrayList<>();
+    check(ValidatedField.root(service, errors).field("spec"), old);
+    return errors;
   }
 
   private static void check(ValidatedField spec, ObjectValue old) {
@@ -69,7 +69,7 @@ public final class ServiceAddressRules {
     }
   }
 
-  private static boolean checkNotation(ValidatedField addresses, List<String> known) {
+  private static boolean checkNotation(ValidatedField addresses, List<String> storedAddresses) {
     boolean valid = true;
     List<ValidatedField> all = addresses.items();
     for (int i = 0; i < all.size(); i++) {
@@ -78,7 +78,7 @@ public final class ServiceAddressRules {
           addresses.reportInvalid("'None' must be the first and only value");
           valid = false;
         }
-      } else if (!AddressRules.checkLegacyIp(all.get(i), known)) {
+      } else if (!AddressRules.checkLegacyIp(all.get(i), storedAddresses)) {
         valid = false;
       }
     }

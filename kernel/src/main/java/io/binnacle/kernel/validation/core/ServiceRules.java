@@ -47,9 +47,9 @@ final class ServiceRules implements KindRules {
   /// Reports the errors in the cluster IPs and IP families. Returns whether there are none: only
   /// then is the rest of the Service validated.
   private static boolean checkAddresses(ValidatedField object, ObjectValue old) {
-    List<FieldError> faults = ServiceAddressRules.faults(object.object(), old);
-    faults.forEach(object::report);
-    return faults.isEmpty();
+    List<FieldError> errors = ServiceAddressRules.errors(object.object(), old);
+    errors.forEach(object::report);
+    return errors.isEmpty();
   }
 
   private static void check(ValidatedField object, ObjectValue old) {
@@ -65,9 +65,9 @@ final class ServiceRules implements KindRules {
     ports.items().forEach(port -> checkPort(port, ports.size() > 1, names));
     SelectorRules.checkLabels(spec.field("selector"));
     checkAffinity(spec);
-    List<String> known = texts(old.items("spec", "externalIPs"));
+    List<String> storedAddresses = texts(old.items("spec", "externalIPs"));
     for (ValidatedField address : spec.field("externalIPs").items()) {
-      if (AddressRules.checkLegacyIp(address, known)) {
+      if (AddressRules.checkLegacyIp(address, storedAddresses)) {
         AddressRules.checkEndpointIp(address);
       }
     }
@@ -127,7 +127,7 @@ final class ServiceRules implements KindRules {
       name.reportRequired();
     } else {
       NameRules.dnsSubdomain(text)
-          .forEach(fault -> name.reportInvalid(fault, FieldError.quote(text)));
+          .forEach(error -> name.reportInvalid(error, FieldError.quote(text)));
     }
   }
 
@@ -140,7 +140,7 @@ final class ServiceRules implements KindRules {
     if (nameRequired && name.isEmpty()) {
       name.reportRequired();
     } else if (!name.isEmpty()) {
-      name.reportFaults(NameRules.dnsLabel(name.text()));
+      name.reportErrors(NameRules.dnsLabel(name.text()));
       if (!names.add(name.text())) {
         name.reportDuplicate();
       }
@@ -150,7 +150,7 @@ final class ServiceRules implements KindRules {
     PortRules.checkNumberOrName(port.field("targetPort"));
     ValidatedField protocol = port.field("appProtocol");
     if (protocol.isPresent()) {
-      protocol.reportFaults(NameRules.labelKey(protocol.text()));
+      protocol.reportErrors(NameRules.labelKey(protocol.text()));
     }
   }
 
@@ -205,8 +205,8 @@ final class ServiceRules implements KindRules {
     }
   }
 
-  /// Prints what upstream looks for duplicates of: a Go struct that has only the protocol and the
-  /// number of a Service port.
+  /// Prints the Go struct by which upstream finds duplicate ports: only the protocol and the port
+  /// number are set in it.
   private static String goPort(String protocol, long number) {
     return JsonWriter.text(
         ObjectValue.builder()

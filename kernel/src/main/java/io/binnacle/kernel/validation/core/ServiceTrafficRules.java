@@ -28,7 +28,8 @@ final class ServiceTrafficRules {
       allocate.reportForbidden(LOAD_BALANCER_ONLY);
     }
     if (isLoadBalancer && !allocate.isPresent()) {
-      allocate.withPath("allocateLoadBalancerNodePorts").reportRequired(); // Without `spec`.
+      // Upstream's path lacks `spec`.
+      allocate.withPath("allocateLoadBalancerNodePorts").reportRequired();
     }
     checkLoadBalancerClass(spec);
     checkExternalTraffic(spec);
@@ -53,11 +54,11 @@ final class ServiceTrafficRules {
       if (!isLoadBalancer) {
         ranges.reportForbidden(LOAD_BALANCER_ONLY);
       }
-      List<String> known =
+      List<String> storedRanges =
           ServiceRules.texts(old.items("spec", "loadBalancerSourceRanges")).stream()
               .map(String::strip)
               .toList();
-      ranges.items().forEach(r -> AddressRules.checkLegacyCidr(r, r.text().strip(), known));
+      ranges.items().forEach(r -> AddressRules.checkLegacyCidr(r, r.text().strip(), storedRanges));
     } else if (annotation.isPresent()) {
       if (!isLoadBalancer) {
         annotation.reportForbidden(LOAD_BALANCER_ONLY);
@@ -77,7 +78,7 @@ final class ServiceTrafficRules {
       return;
     }
     if (isLoadBalancer(spec)) {
-      balancerClass.reportFaults(NameRules.labelKey(balancerClass.text()));
+      balancerClass.reportErrors(NameRules.labelKey(balancerClass.text()));
     } else {
       balancerClass.reportForbidden(LOAD_BALANCER_ONLY);
     }

@@ -11,9 +11,10 @@ import java.util.Optional;
 /// the groups of Kubernetes itself, such as `*.k8s.io`. It says whether the API has been approved.
 final class ApiApprovalRules {
   private static final String ANNOTATION = "api-approved.kubernetes.io";
-  private static final String NEEDED =
+  private static final String ANNOTATION_REQUIRED =
       "protected groups must have approval annotation \"" + ANNOTATION + "\"";
-  private static final String SEE = ", see https://github.com/kubernetes/enhancements/pull/1111";
+  private static final String SEE_EXPLANATION =
+      ", see https://github.com/kubernetes/enhancements/pull/1111";
 
   /// What the annotation says.
   private enum Approval {
@@ -34,7 +35,7 @@ final class ApiApprovalRules {
     }
   }
 
-  /// Accepts a missing or invalid annotation if the stored definition has the same fault.
+  /// Accepts a missing or invalid annotation if the stored definition has the same error.
   static void checkUpdate(ValidatedField definition, ObjectValue old) {
     Approval before = approval(annotation(ValidatedField.ignoringErrors(old)).text());
     if (isProtected(definition.field("spec", "group").text())
@@ -54,18 +55,23 @@ final class ApiApprovalRules {
     return Optional.of(
         switch (approval(annotation)) {
           case MISSING ->
-              new DefinitionAssessment.Finding(false, "MissingAnnotation", NEEDED + SEE);
+              new DefinitionAssessment.Finding(
+                  /* holds= */ false, "MissingAnnotation", ANNOTATION_REQUIRED + SEE_EXPLANATION);
           case INVALID ->
               new DefinitionAssessment.Finding(
-                  false,
+                  /* holds= */ false,
                   "InvalidAnnotation",
-                  NEEDED + " with either a URL or a reason starting with \"unapproved\"" + SEE);
+                  ANNOTATION_REQUIRED
+                      + " with either a URL or a reason starting with \"unapproved\""
+                      + SEE_EXPLANATION);
           case APPROVED ->
               new DefinitionAssessment.Finding(
-                  true, "ApprovedAnnotation", "approved in " + annotation);
+                  /* holds= */ true, "ApprovedAnnotation", "approved in " + annotation);
           case BYPASSED ->
               new DefinitionAssessment.Finding(
-                  false, "UnapprovedAnnotation", "not approved: " + FieldError.quote(annotation));
+                  /* holds= */ false,
+                  "UnapprovedAnnotation",
+                  "not approved: " + FieldError.quote(annotation));
         });
   }
 
@@ -83,10 +89,12 @@ final class ApiApprovalRules {
   private static void checkAnnotation(ValidatedField definition) {
     ValidatedField annotation = annotation(definition);
     switch (approval(annotation.text())) {
-      case MISSING -> annotation.reportRequired(NEEDED + SEE);
+      case MISSING -> annotation.reportRequired(ANNOTATION_REQUIRED + SEE_EXPLANATION);
       case INVALID ->
           annotation.reportInvalid(
-              NEEDED + " with either a URL or a reason starting with \"unapproved\"" + SEE);
+              ANNOTATION_REQUIRED
+                  + " with either a URL or a reason starting with \"unapproved\""
+                  + SEE_EXPLANATION);
       case APPROVED, BYPASSED -> {}
     }
   }

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 
 /// Collects the errors and the estimated costs of the CEL rules in one version of a
 /// CustomResourceDefinition. There is a limit for the cost of each rule and for the sum. Costs are
-/// unsigned numbers. Confined to one validation.
+/// unsigned numbers. Confined to one thread.
 final class CelRuleReport {
   private static final long MAX_RULE_COST = 10_000_000;
   private static final long MAX_TOTAL_COST = 100_000_000;

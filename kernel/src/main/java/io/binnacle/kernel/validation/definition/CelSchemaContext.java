@@ -2,25 +2,22 @@ package io.binnacle.kernel.validation.definition;
 
 import io.binnacle.kernel.cel.Compilation;
 import io.binnacle.kernel.cel.DeclaredType;
-import io.binnacle.kernel.cel.Environment;
 import io.binnacle.kernel.cel.Program;
 import io.binnacle.kernel.cel.SchemaTypes;
-import io.binnacle.kernel.cel.ValidationRuleEnvironments;
 import io.binnacle.kernel.cel.value.EscapedName;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.validation.definition.RuleCompilations.Variables;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Compiles the CEL rules of one schema inside the schema of a CustomResourceDefinition's version,
 /// and reports their errors and costs, as `CELSchemaContext` of Kubernetes 1.36 does. Confined to
-/// one validation.
+/// one thread.
 final class CelSchemaContext {
   private static final String RULES = "x-kubernetes-validations";
 
@@ -34,6 +31,7 @@ final class CelSchemaContext {
   /// ones: within it, rules may not use `oldSelf`.
   private final Optional<String> uncorrelatedPath;
 
+  private final RuleCompilations compilations;
   private final CelRuleReport report;
   private Optional<DeclaredType> type = Optional.empty();
 
@@ -46,8 +44,8 @@ final class CelSchemaContext {
     record Values() implements Step {}
   }
 
-  /// The environment that a rule is compiled in, and how messages print the rule.
-  private record RuleContext(Environment environment, DeclaredType type, String shown) {}
+  /// The variables of a rule, and how messages print the rule.
+  private record RuleContext(Variables variables, String shown) {}
 
   private CelSchemaContext(
       Optional<CelSchemaContext> parent,
@@ -55,12 +53,14 @@ final class CelSchemaContext {
       Optional<Step> step,
       OptionalLong maxValues,
       Optional<String> uncorrelatedPath,
+      RuleCompilations compilations,
       CelRuleReport report) {
     this.parent = parent;
     this.schema = schema;
     this.step = step;
     this.maxValues = maxValues;
     this.uncorrelatedPath = uncorrelatedPath;
+    this.compilations = compilations;
     this.report = report;
     selfOrOuterHasRules =
         parent.filter(p -> p.selfOrOuterHasRules).isPresent() || !rules(schema).isEmpty();
@@ -68,14 +68,17 @@ final class CelSchemaContext {
 
   /// The context of a version's schema.
   ///
+  /// @param compilations compiles the rules of the definition
   /// @param limitSingleRules whether the limit for a single rule applies
-  static CelSchemaContext of(ObjectValue schema, boolean limitSingleRules) {
+  static CelSchemaContext of(
+      ObjectValue schema, RuleCompilations compilations, boolean limitSingleRules) {
     return new CelSchemaContext(
         Optional.empty(),
         schema,
         Optional.empty(),
         OptionalLong.of(1),
         Optional.empty(),
+        compilations,
         new CelRuleReport(limitSingleRules));
   }
 
@@ -119,11 +122,12 @@ final class CelSchemaContext {
         Optional.of(innerStep),
         CelRuleReport.maxValues(maxValues, schema),
         innerUncorrelatedPath,
+        compilations,
         report);
   }
 
-  /// The CEL type of the schema's values. If an outer schema has rules, and so needs a type itself,
-  /// this one is taken from that, since it is expensive to convert a schema to a type.
+  /// Returns the CEL type of the schema's values. Converting a schema to a type is expensive, so if
+  /// an outer schema has rules, the type is taken from the type of that schema.
   private Optional<DeclaredType> type() {
     if (type.isEmpty()) {
       boolean resource = parent.isEmpty() || schema.flag("x-kubernetes-embedded-resource");
@@ -166,15 +170,14 @@ final class CelSchemaContext {
       return;
     }
     DeclaredType value = type().get();
-    Map<Boolean, Environment> environments = new HashMap<>();
     for (int i = 0; i < rules.size(); i++) {
       ObjectValue rule = (ObjectValue) rules.get(i);
       boolean optional = rule.get("optionalOldSelf").equals(Optional.of(BoolValue.TRUE));
-      Environment environment =
-          environments.computeIfAbsent(optional, o -> ValidationRuleEnvironments.of(value, o));
       String shown = JsonWriter.text(GoDefinitionStructs.rule(rule));
       checkRule(
-          path + "." + RULES + "[" + i + "]", rule, new RuleContext(environment, value, shown));
+          path + "." + RULES + "[" + i + "]",
+          rule,
+          new RuleContext(new Variables(value, optional), shown));
     }
   }
 
@@ -184,7 +187,7 @@ final class CelSchemaContext {
       return;
     }
     boolean usesOldSelf =
-        switch (context.environment().compile(text)) {
+        switch (compilations.compile(text, context.variables())) {
           case Compilation.Refused(String listing) -> {
             report.addError(
                 FieldError.invalid(
@@ -233,19 +236,19 @@ final class CelSchemaContext {
         path + ".rule",
         program.validationRuleCost(),
         maxValues,
-        context.type().minSerializedSize());
-    checkMessageExpression(path, rule, context.environment(), shown);
+        context.variables().self().minSerializedSize());
+    checkMessageExpression(path, rule, context);
     return usesOldSelf;
   }
 
-  private void checkMessageExpression(
-      String path, ObjectValue rule, Environment environment, String shown) {
+  private void checkMessageExpression(String path, ObjectValue rule, RuleContext context) {
+    String shown = context.shown();
     String text = rule.text("messageExpression").orElse("");
     if (text.isEmpty()) {
       return;
     }
     String at = path + ".messageExpression";
-    switch (environment.compile(text)) {
+    switch (compilations.compile(text, context.variables())) {
       case Compilation.Refused(String listing) ->
           report.addError(
               FieldError.invalid(at, shown, "messageExpression compilation failed: " + listing));

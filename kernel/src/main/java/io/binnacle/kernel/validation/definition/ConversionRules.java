@@ -2,8 +2,8 @@ package io.binnacle.kernel.validation.definition;
 
 import io.binnacle.kernel.crypto.CaBundleCheck;
 import io.binnacle.kernel.validation.ValidatedField;
-import io.binnacle.kernel.validation.extension.ReviewVersionRules;
-import io.binnacle.kernel.validation.extension.WebhookClientRules;
+import io.binnacle.kernel.validation.registration.ReviewVersionRules;
+import io.binnacle.kernel.validation.registration.WebhookClientRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,8 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
 
   /// The rules for a new definition.
   static ConversionRules forCreate() {
-    return new ConversionRules(false, true);
+    return new ConversionRules(
+        /* allowUnsupportedReviews= */ false, /* allowInvalidBundle= */ true);
   }
 
   /// The rules for a changed definition, without those that the stored definition already breaks.
@@ -31,12 +32,12 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
         reviews.size() > 0 && !ReviewVersionRules.hasSupportedVersion(reviews);
     boolean allowInvalidBundle =
         !InternalDefinition.conditionIsTrue(old, "Established")
-            || bundleFault(conversion.field("webhookClientConfig", "caBundle")).isPresent();
+            || bundleError(conversion.field("webhookClientConfig", "caBundle")).isPresent();
     return new ConversionRules(allowUnsupportedReviews, allowInvalidBundle);
   }
 
-  private static Optional<String> bundleFault(ValidatedField bundle) {
-    return bundle.isEmpty() ? Optional.empty() : CaBundleCheck.fault(bundle.text());
+  private static Optional<String> bundleError(ValidatedField bundle) {
+    return bundle.isEmpty() ? Optional.empty() : CaBundleCheck.error(bundle.text());
   }
 
   void check(ValidatedField conversion) {
@@ -50,12 +51,12 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
     ValidatedField client = conversion.field("webhookClientConfig");
     ValidatedField reviews = conversion.field("conversionReviewVersions");
     if (!strategy.is("Webhook")) {
-      String fault = "should not be set when strategy is not set to Webhook";
+      String error = "should not be set when strategy is not set to Webhook";
       if (client.isPresent()) {
-        client.reportForbidden(fault);
+        client.reportForbidden(error);
       }
       if (reviews.size() > 0) {
-        reviews.reportForbidden(fault);
+        reviews.reportForbidden(error);
       }
       return;
     }
@@ -79,7 +80,7 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
     }
     ValidatedField bundle = client.field("caBundle");
     if (!allowInvalidBundle) {
-      bundleFault(bundle).ifPresent(bundle::reportInvalid);
+      bundleError(bundle).ifPresent(bundle::reportInvalid);
     }
   }
 }

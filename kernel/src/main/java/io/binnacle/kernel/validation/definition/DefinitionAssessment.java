@@ -33,7 +33,7 @@ public final class DefinitionAssessment {
         if (unconvertible.isPresent()) {
           return Optional.of(
               new Finding(
-                  false,
+                  /* holds= */ false,
                   "StructuralError",
                   "failed to check validation schema for version "
                       + version.field("name").text()
@@ -49,7 +49,7 @@ public final class DefinitionAssessment {
     List<String> messages = errors.stream().map(FieldError::toString).distinct().toList();
     return Optional.of(
         new Finding(
-            true,
+            /* holds= */ true,
             "Violations",
             messages.size() == 1 ? messages.getFirst() : "[" + String.join(", ", messages) + "]"));
   }

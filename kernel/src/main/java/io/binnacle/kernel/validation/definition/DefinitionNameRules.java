@@ -31,17 +31,17 @@ final class DefinitionNameRules {
 
   /// Reports all errors of a DNS label as one.
   static void checkLabel(ValidatedField name) {
-    List<String> faults = NameRules.dns1035Label(name.text());
-    if (!faults.isEmpty()) {
-      name.reportInvalid(String.join(",", faults));
+    List<String> errors = NameRules.dns1035Label(name.text());
+    if (!errors.isEmpty()) {
+      name.reportInvalid(String.join(",", errors));
     }
   }
 
   private static void checkMixedCaseLabel(ValidatedField kind) {
-    List<String> faults = NameRules.dns1035Label(kind.text().toLowerCase(Locale.ROOT));
-    if (!kind.isEmpty() && !faults.isEmpty()) {
+    List<String> errors = NameRules.dns1035Label(kind.text().toLowerCase(Locale.ROOT));
+    if (!kind.isEmpty() && !errors.isEmpty()) {
       kind.reportInvalid(
-          "may have mixed case, but should otherwise match: " + String.join(",", faults));
+          "may have mixed case, but should otherwise match: " + String.join(",", errors));
     }
   }
 }

@@ -19,14 +19,14 @@ import java.util.Set;
 /// @param old the internal version of the stored definition; empty for a new one
 record DefinitionSpecRules(
     SchemaValidationOptions schemaOptions, ConversionRules conversionRules, ObjectValue old) {
-  private static final int LONGEST_WARNING = 256;
+  private static final int MAX_WARNING_LENGTH = 256;
 
   void check(ValidatedField spec) {
     ValidatedField group = spec.field("group");
     if (group.requireNonEmpty()) {
-      List<String> faults = NameRules.dnsSubdomain(group.text());
-      if (!faults.isEmpty()) {
-        group.reportInvalid(String.join(",", faults));
+      List<String> errors = NameRules.dnsSubdomain(group.text());
+      if (!errors.isEmpty()) {
+        group.reportInvalid(String.join(",", errors));
       } else if (!group.text().contains(".")) {
         group.reportInvalid("should be a domain with at least one dot");
       }
@@ -163,9 +163,9 @@ record DefinitionSpecRules(
   }
 
   private static void checkLabel(ValidatedField name) {
-    List<String> faults = NameRules.dns1035Label(name.text());
-    if (!faults.isEmpty()) {
-      name.reportInvalid(String.join(",", faults), FieldError.quote(name.text()));
+    List<String> errors = NameRules.dns1035Label(name.text());
+    if (!errors.isEmpty()) {
+      name.reportInvalid(String.join(",", errors), FieldError.quote(name.text()));
     }
   }
 
@@ -177,13 +177,13 @@ record DefinitionSpecRules(
   }
 
   private static void checkSelectableFields(
-      ValidatedField holder, ValidatedField schema, ValidatedField before, String noSchemaFault) {
+      ValidatedField holder, ValidatedField schema, ValidatedField before, String noSchemaError) {
     ValidatedField fields = holder.field("selectableFields");
     if (fields.size() == 0) {
       return;
     }
     if (!schema.isPresent()) {
-      fields.reportInvalid(noSchemaFault, ValidatedField.NO_VALUE);
+      fields.reportInvalid(noSchemaError, ValidatedField.NO_VALUE);
       return;
     }
     ValidatedField root = schema.field("openAPIV3Schema");
@@ -210,8 +210,8 @@ record DefinitionSpecRules(
       return;
     }
     String text = warning.text();
-    if (NameRules.bytes(text) > LONGEST_WARNING) {
-      warning.reportInvalid("must be <= " + LONGEST_WARNING + " characters long");
+    if (NameRules.bytes(text) > MAX_WARNING_LENGTH) {
+      warning.reportInvalid("must be <= " + MAX_WARNING_LENGTH + " characters long");
     }
     if (text.isEmpty()) {
       warning.reportInvalid("must not be an empty string");

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.definition;
 
-import io.binnacle.kernel.structural.FieldPath;
+import io.binnacle.kernel.structural.SchemaFieldPath;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -57,8 +57,8 @@ final class ExpressionRules {
     }
     if (StructuralRules.conversionError(schema).isEmpty()) {
       try {
-        FieldPath.parse(path.text(), schema.object());
-      } catch (FieldPath.MalformedPathException unreadable) {
+        SchemaFieldPath.parse(path.text(), schema.object());
+      } catch (SchemaFieldPath.MalformedPathException unreadable) {
         path.reportInvalid("must be a valid path");
       }
     }

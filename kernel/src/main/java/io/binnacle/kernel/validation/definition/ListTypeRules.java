@@ -43,11 +43,11 @@ final class ListTypeRules {
       listType.requireOneOfStrings(List.of("atomic", "set", "map"));
     }
     if (schema.field(KEYS).size() > 0 && !listType.is("map")) {
-      String fault = "must be map if x-kubernetes-list-map-keys is non-empty";
+      String error = "must be map if x-kubernetes-list-map-keys is non-empty";
       if (listType.isPresent()) {
-        listType.reportInvalid(fault);
+        listType.reportInvalid(error);
       } else {
-        listType.reportRequired(fault);
+        listType.reportRequired(error);
       }
     }
     if (listType.is("map")) {
@@ -60,9 +60,9 @@ final class ListTypeRules {
 
   private static boolean requireType(ValidatedField schema, String expected, String extension) {
     ValidatedField type = schema.field("type");
-    String fault = "must be " + expected + " if " + extension + " is specified";
-    if (type.requireNonEmpty(fault) && !type.is(expected)) {
-      type.reportInvalid(fault);
+    String error = "must be " + expected + " if " + extension + " is specified";
+    if (type.requireNonEmpty(error) && !type.is(expected)) {
+      type.reportInvalid(error);
     }
     return type.is(expected);
   }
@@ -122,9 +122,9 @@ final class ListTypeRules {
   /// Whether items of a `set` or `map` list may be null, or keys of a `map` list may be missing or
   /// null.
   static boolean violatesKeyRules(ValidatedField schema) {
-    List<FieldError> faults = new ArrayList<>();
-    checkKeys(schema.collectingErrorsIn(faults));
-    return !faults.isEmpty();
+    List<FieldError> errors = new ArrayList<>();
+    checkKeys(schema.collectingErrorsIn(errors));
+    return !errors.isEmpty();
   }
 
   private static void checkKeys(ValidatedField schema) {

@@ -18,6 +18,28 @@ final class SchemaRules {
   private static final Set<String> META_FIELDS = Set.of("metadata", "kind", "apiVersion");
   private static final List<String> KNOWN_TYPES =
       SchemaValidationOptions.TYPES.stream().sorted().toList();
+
+  /// The common keywords. A schema that has no others is validated by fewer rules.
+  private static final Set<String> COMMON_KEYWORDS =
+      Set.of(
+          "additionalProperties",
+          "default",
+          "description",
+          "enum",
+          "format",
+          "items",
+          "maxItems",
+          "maxLength",
+          "maximum",
+          "minItems",
+          "minLength",
+          "minimum",
+          "nullable",
+          "pattern",
+          "properties",
+          "required",
+          "type");
+
   private static final List<String> UNSUPPORTED_KEYWORDS =
       List.of("additionalItems", "patternProperties", "definitions", "dependencies", "$ref");
   private static final List<String> ROOT_FIELDS_WITH_STATUS =
@@ -45,34 +67,35 @@ final class SchemaRules {
           "XPreserveUnknownFields",
           "XValidations");
 
-  /// The rules for a schema that depend on its position within the schema of the resource.
+  /// Where a schema is within the schema of the resource, and what follows from that.
   ///
   /// @param whyNoDefault why a default is forbidden here; empty when it is allowed
   /// @param insideMeta whether the schema is that of `metadata`, `kind` or `apiVersion` of an
   ///   object
-  /// @param rules compiles CEL rules; empty where they are not compiled
+  /// @param celContext compiles CEL rules; empty where they are not compiled
   private record Position(
-      String whyNoDefault, boolean insideMeta, Optional<CelSchemaContext> rules) {
+      String whyNoDefault, boolean insideMeta, Optional<CelSchemaContext> celContext) {
     Position withoutDefault(String reason) {
-      return new Position("must not be set " + reason, insideMeta, rules);
+      return new Position("must not be set " + reason, insideMeta, celContext);
     }
 
     Position inMeta() {
-      return new Position(whyNoDefault, true, rules);
+      return new Position(whyNoDefault, /* insideMeta= */ true, celContext);
     }
 
     Position within(UnaryOperator<CelSchemaContext> step) {
-      return new Position(whyNoDefault, insideMeta, rules.map(step));
+      return new Position(whyNoDefault, insideMeta, celContext.map(step));
     }
 
     /// Returns the position of a schema that specifies no fields, such as one in `allOf`: its CEL
     /// rules are not compiled.
-    Position withoutRules() {
+    Position withoutCel() {
       return new Position(whyNoDefault, insideMeta, Optional.empty());
     }
   }
 
   private final SchemaValidationOptions options;
+  private final RuleCompilations compilations = new RuleCompilations();
 
   SchemaRules(SchemaValidationOptions options) {
     this.options = options;
@@ -88,8 +111,8 @@ final class SchemaRules {
     if (!schema.isPresent()) {
       return;
     }
-    List<FieldError> faults = new ArrayList<>();
-    ValidatedField root = schema.collectingErrorsIn(faults);
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField root = schema.collectingErrorsIn(errors);
     if (hasStatus) {
       checkRootWithStatus(root);
     }
@@ -97,27 +120,27 @@ final class SchemaRules {
       root.field("nullable").reportForbidden("nullable cannot be true at the root");
     }
     Optional<String> conversionError = Optional.empty();
-    Optional<CelSchemaContext> rules = Optional.empty();
+    Optional<CelSchemaContext> celContext = Optional.empty();
     if (options.requireStructural()) {
       conversionError = StructuralRules.conversionError(root);
-      int before = faults.size();
+      int before = errors.size();
       if (conversionError.isEmpty()) {
         StructuralRules.check(root);
-        if (faults.size() == before) {
+        if (errors.size() == before) {
           DefaultsValidator.errors(root.path(), root.object(), options.requirePrunedDefaults())
               .forEach(root::report);
         }
-        if (faults.size() == before) {
-          rules = Optional.of(CelSchemaContext.of(schema.object(), !unchanged));
+        if (errors.size() == before) {
+          celContext = Optional.of(CelSchemaContext.of(schema.object(), compilations, !unchanged));
         }
       }
     }
-    checkSchema(root, true, new Position("", false, rules));
-    rules.ifPresent(context -> context.errors(root.path()).forEach(root::report));
-    if (faults.isEmpty()) {
-      conversionError.ifPresent(fault -> root.reportInvalid(fault, ValidatedField.NO_VALUE));
+    checkSchema(root, /* root= */ true, new Position("", /* insideMeta= */ false, celContext));
+    celContext.ifPresent(context -> context.errors(root.path()).forEach(root::report));
+    if (errors.isEmpty()) {
+      conversionError.ifPresent(error -> root.reportInvalid(error, ValidatedField.NO_VALUE));
     }
-    faults.forEach(validation::report);
+    errors.forEach(validation::report);
   }
 
   private static void checkRootWithStatus(ValidatedField schema) {
@@ -145,36 +168,68 @@ final class SchemaRules {
   }
 
   private void checkSchema(ValidatedField schema, boolean root, Position position) {
-    List<FieldError> faults = new ArrayList<>();
-    checkKeywords(schema.collectingErrorsIn(faults), root, position);
-    faults.forEach(schema::report);
-    if (faults.isEmpty()) {
-      position.rules().ifPresent(context -> context.check(schema.path()));
+    List<FieldError> errors = new ArrayList<>();
+    checkKeywords(schema.collectingErrorsIn(errors), root, position);
+    errors.forEach(schema::report);
+    if (errors.isEmpty()) {
+      position.celContext().ifPresent(context -> context.check(schema.path()));
     }
   }
 
   private void checkKeywords(ValidatedField schema, boolean root, Position position) {
-    forbidUnsupported(schema, position);
+    boolean onlyCommon = hasOnlyCommonKeywords(schema);
+    if (onlyCommon) {
+      checkTypeAndDefault(schema, position);
+    } else {
+      forbidUnsupported(schema, position);
+      forbidUniqueItems(schema);
+    }
+    checkAdditionalProperties(schema, position);
+    checkProperties(schema, root, position);
+    if (!onlyCommon) {
+      checkClauses(schema, position.withoutCel());
+    }
+    checkSchemaIfPresent(
+        schema.field("items"), position.within(context -> context.items(schema.path())));
+    if (!onlyCommon) {
+      checkOtherKeywords(schema, position.withoutCel());
+    }
+  }
+
+  private static void forbidUniqueItems(ValidatedField schema) {
     if (schema.field("uniqueItems").isTrue()) {
       schema
           .field("uniqueItems")
           .reportForbidden(
               "uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
     }
-    checkAdditionalProperties(schema, position);
-    checkProperties(schema, root, position);
-    Position withoutRules = position.withoutRules();
-    checkSchemaIfPresent(schema.field("not"), withoutRules);
+  }
+
+  private static boolean hasOnlyCommonKeywords(ValidatedField schema) {
+    ObjectValue keywords = schema.object();
+    boolean onlyCommon = !schema.field("type").is("null") && !SubSchemas.hasPositionalItems(schema);
+    for (int i = 0; onlyCommon && i < keywords.size(); i++) {
+      onlyCommon = COMMON_KEYWORDS.contains(keywords.nameAt(i));
+    }
+    return onlyCommon;
+  }
+
+  private void checkClauses(ValidatedField schema, Position withoutCel) {
+    checkSchemaIfPresent(schema.field("not"), withoutCel);
     for (String keyword : List.of("allOf", "oneOf", "anyOf")) {
-      schema.field(keyword).items().forEach(clause -> checkSchema(clause, false, withoutRules));
+      schema
+          .field(keyword)
+          .items()
+          .forEach(clause -> checkSchema(clause, /* root= */ false, withoutCel));
     }
     SubSchemas.entries(schema.field("definitions"))
-        .forEach(d -> checkSchema(d, false, withoutRules));
-    checkSchemaIfPresent(
-        schema.field("items"), position.within(context -> context.items(schema.path())));
-    schema.field("items").items().forEach(item -> checkSchema(item, false, withoutRules));
+        .forEach(d -> checkSchema(d, /* root= */ false, withoutCel));
+  }
+
+  private void checkOtherKeywords(ValidatedField schema, Position withoutCel) {
+    schema.field("items").items().forEach(item -> checkSchema(item, /* root= */ false, withoutCel));
     SubSchemas.entries(schema.field("dependencies"))
-        .forEach(d -> checkSchemaIfPresent(d, withoutRules));
+        .forEach(d -> checkSchemaIfPresent(d, withoutCel));
     ValidatedField preserve = schema.field("x-kubernetes-preserve-unknown-fields");
     if (preserve.isPresent() && !preserve.isTrue()) {
       preserve.reportInvalid("must be true or undefined");
@@ -185,12 +240,11 @@ final class SchemaRules {
 
   private void checkSchemaIfPresent(ValidatedField schema, Position position) {
     if (SubSchemas.isSchema(schema)) {
-      checkSchema(schema, false, position);
+      checkSchema(schema, /* root= */ false, position);
     }
   }
 
-  /// Reports keywords and values that are not supported, or not at this position.
-  private void forbidUnsupported(ValidatedField schema, Position position) {
+  private void checkTypeAndDefault(ValidatedField schema, Position position) {
     ValidatedField type = schema.field("type");
     if (options.requireValidType() && !type.isEmpty()) {
       type.requireOneOfStrings(KNOWN_TYPES);
@@ -198,6 +252,11 @@ final class SchemaRules {
     if (schema.field("default").isPresent() && !position.whyNoDefault().isEmpty()) {
       schema.field("default").reportForbidden(position.whyNoDefault());
     }
+  }
+
+  /// Reports keywords and values that are not supported, or not at this position.
+  private void forbidUnsupported(ValidatedField schema, Position position) {
+    checkTypeAndDefault(schema, position);
     if (!schema.field("id").isEmpty()) {
       schema.field("id").reportForbidden("id is not supported");
     }
@@ -208,6 +267,7 @@ final class SchemaRules {
         part.reportForbidden(member + " is not supported");
       }
     }
+    ValidatedField type = schema.field("type");
     if (type.is("null")) {
       type.reportForbidden("type cannot be set to null, use nullable as an alternative");
     }
@@ -245,7 +305,7 @@ final class SchemaRules {
       if (resource && META_FIELDS.contains(name)) {
         inner = root ? inner.inMeta().withoutDefault("in top-level " + name) : inner.inMeta();
       }
-      checkSchema(properties.entry(name), false, inner);
+      checkSchema(properties.entry(name), /* root= */ false, inner);
     }
   }
 

@@ -30,7 +30,13 @@ record SchemaValidationOptions(
       Set.of("string", "number", "integer", "boolean", "array", "object");
 
   static SchemaValidationOptions forCreate() {
-    return new SchemaValidationOptions(true, true, true, true, true, true);
+    return new SchemaValidationOptions(
+        /* requireSchema= */ true,
+        /* requireValidType= */ true,
+        /* requireStructural= */ true,
+        /* requirePrunedDefaults= */ true,
+        /* requireAtomicSetItems= */ true,
+        /* requireMapKeys= */ true);
   }
 
   /// @param old the internal version of the stored definition
@@ -65,13 +71,13 @@ record SchemaValidationOptions(
   }
 
   static boolean isStructural(ObjectValue schema) {
-    List<FieldError> faults = new ArrayList<>();
-    ValidatedField root = ValidatedField.root(schema, faults);
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField root = ValidatedField.root(schema, errors);
     if (StructuralRules.conversionError(root).isPresent()) {
       return false;
     }
     StructuralRules.check(root);
-    return faults.isEmpty();
+    return errors.isEmpty();
   }
 
   private static boolean hasNonAtomicSet(ValidatedField schema) {
@@ -83,7 +89,7 @@ record SchemaValidationOptions(
     return new SchemaValidationOptions(
         requireSchema,
         requireValidType,
-        true,
+        /* requireStructural= */ true,
         requirePrunedDefaults,
         requireAtomicSetItems,
         requireMapKeys);

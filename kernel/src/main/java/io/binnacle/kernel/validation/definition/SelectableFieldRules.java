@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.definition;
 
 import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.structural.FieldPath;
+import io.binnacle.kernel.structural.SchemaFieldPath;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
@@ -11,7 +11,7 @@ import java.util.Set;
 /// Validates the selectable fields of CustomResourceDefinitions, as
 /// `ValidateCustomResourceSelectableFields` of Kubernetes 1.36 does.
 final class SelectableFieldRules {
-  private static final int MOST = 8;
+  private static final int MAX_FIELDS = 8;
 
   private SelectableFieldRules() {}
 
@@ -25,16 +25,16 @@ final class SelectableFieldRules {
         checkPath(path, schema, paths);
       }
     }
-    if (paths.size() > MOST && !allowTooMany) {
-      fields.report(FieldError.tooMany(fields.path(), paths.size(), MOST));
+    if (paths.size() > MAX_FIELDS && !allowTooMany) {
+      fields.report(FieldError.tooMany(fields.path(), paths.size(), MAX_FIELDS));
     }
   }
 
   private static void checkPath(ValidatedField path, ObjectValue schema, Set<String> paths) {
-    FieldPath found;
+    SchemaFieldPath found;
     try {
-      found = FieldPath.parseWithoutBrackets(path.text(), schema);
-    } catch (FieldPath.MalformedPathException unreadable) {
+      found = SchemaFieldPath.parseWithoutBrackets(path.text(), schema);
+    } catch (SchemaFieldPath.MalformedPathException unreadable) {
       path.reportInvalid("is an invalid path: " + unreadable.getMessage());
       return;
     }
@@ -54,6 +54,6 @@ final class SelectableFieldRules {
 
   /// Whether the stored definition already has the same fields, and more than the maximum.
   static boolean hadTooMany(ValidatedField fields, ValidatedField old) {
-    return old.size() > MOST && fields.value().equals(old.value());
+    return old.size() > MAX_FIELDS && fields.value().equals(old.value());
   }
 }

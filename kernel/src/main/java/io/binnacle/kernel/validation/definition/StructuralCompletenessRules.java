@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /// Checks that each property and list item that a schema restricts in `allOf`, `anyOf`, `oneOf` or
-/// `not` is also specified outside of them: `validateStructuralCompleteness` upstream.
+/// `not` is also specified outside of them, as `validateStructuralCompleteness` of Kubernetes 1.36
+/// does.
 final class StructuralCompletenessRules {
   private StructuralCompletenessRules() {}
 

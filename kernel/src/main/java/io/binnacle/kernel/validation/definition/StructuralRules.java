@@ -15,10 +15,12 @@ import java.util.Set;
 /// Checks that a schema is structural, as `ValidateStructural` of Kubernetes 1.36 does: fields are
 /// specified outside of `allOf`, `anyOf`, `oneOf` and `not`, which only restrict values.
 final class StructuralRules {
-  private static final String INT_OR_STRING = "x-kubernetes-int-or-string";
-  private static final String PRESERVE = "x-kubernetes-preserve-unknown-fields";
+  static final String INT_OR_STRING = "x-kubernetes-int-or-string";
+  static final String PRESERVE = "x-kubernetes-preserve-unknown-fields";
   private static final String EMBEDDED = "x-kubernetes-embedded-resource";
-  private static final Value INT_OR_STRING_ANY_OF =
+
+  /// The types of an `x-kubernetes-int-or-string`, which `anyOf` may repeat.
+  static final Value INT_OR_STRING_ANY_OF =
       ListValue.of(
           ObjectValue.of("type", Value.of("integer")), ObjectValue.of("type", Value.of("string")));
 
@@ -59,16 +61,25 @@ final class StructuralRules {
 
   /// Validates a schema and reports its errors, sorted by message.
   static void check(ValidatedField schema) {
-    List<FieldError> faults = new ArrayList<>();
-    ValidatedField collected = schema.collectingErrorsIn(faults);
+    if (QuickStructuralCheck.passes(schema.object())) {
+      return;
+    }
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField collected = schema.collectingErrorsIn(errors);
     checkInvariants(collected, Level.ROOT);
     StructuralCompletenessRules.check(collected);
-    faults.sort(Comparator.comparing(FieldError::toString));
-    faults.forEach(schema::report);
+    errors.sort(Comparator.comparing(FieldError::toString));
+    errors.forEach(schema::report);
   }
 
   /// Returns the reason why a schema cannot be converted to a structural one; empty if it can.
   static Optional<String> conversionError(ValidatedField schema) {
+    return QuickStructuralCheck.passes(schema.object())
+        ? Optional.empty()
+        : findConversionError(schema);
+  }
+
+  private static Optional<String> findConversionError(ValidatedField schema) {
     for (String member : List.of("id", "$schema", "$ref", "patternProperties", "dependencies")) {
       if (!schema.field(member).isEmpty()) {
         return unsupported(member.equals("$schema") ? "schema" : member);
@@ -111,7 +122,7 @@ final class StructuralRules {
     // A stream would need too much stack for the deepest schemas that are accepted.
     for (ValidatedField schema : schemas) {
       Optional<String> conversionError =
-          SubSchemas.isSchema(schema) ? conversionError(schema) : Optional.empty();
+          SubSchemas.isSchema(schema) ? findConversionError(schema) : Optional.empty();
       if (conversionError.isPresent()) {
         return conversionError;
       }
@@ -216,33 +227,33 @@ final class StructuralRules {
   ///
   /// @param skipAnyOf whether `anyOf` is the standard one of `x-kubernetes-int-or-string`, which
   ///   may specify types
-  /// @param skipFirstAnyOf whether that is so in the first schema of `allOf`
+  /// @param skipFirstAnyOf whether the first schema in `allOf` has this `anyOf`
   private static void checkRestrictions(
       ValidatedField schema, boolean skipAnyOf, boolean skipFirstAnyOf) {
     if (!skipAnyOf) {
-      schema.field("anyOf").items().forEach(clause -> checkNested(clause, false));
+      schema.field("anyOf").items().forEach(clause -> checkNested(clause, /* skipAnyOf= */ false));
     }
     List<ValidatedField> allOf = schema.field("allOf").items();
     for (int i = 0; i < allOf.size(); i++) {
       checkNested(allOf.get(i), skipFirstAnyOf && i == 0);
     }
-    schema.field("oneOf").items().forEach(clause -> checkNested(clause, false));
+    schema.field("oneOf").items().forEach(clause -> checkNested(clause, /* skipAnyOf= */ false));
     if (SubSchemas.isSchema(schema.field("not"))) {
-      checkNested(schema.field("not"), false);
+      checkNested(schema.field("not"), /* skipAnyOf= */ false);
     }
     ValidatedField pattern = schema.field("pattern");
-    GoPattern.fault(pattern.text())
+    GoPattern.error(pattern.text())
         .ifPresent(
-            fault ->
-                pattern.reportInvalid("must be a valid regular expression, but isn't: " + fault));
+            error ->
+                pattern.reportInvalid("must be a valid regular expression, but isn't: " + error));
   }
 
   /// Checks a schema that only restricts values, and so must not specify fields.
   private static void checkNested(ValidatedField schema, boolean skipAnyOf) {
-    checkRestrictions(schema, skipAnyOf, false);
-    SubSchemas.itemSchema(schema).ifPresent(item -> checkNested(item, false));
+    checkRestrictions(schema, skipAnyOf, /* skipFirstAnyOf= */ false);
+    SubSchemas.itemSchema(schema).ifPresent(item -> checkNested(item, /* skipAnyOf= */ false));
     SubSchemas.entries(schema.field("properties"))
-        .forEach(property -> checkNested(property, false));
+        .forEach(property -> checkNested(property, /* skipAnyOf= */ false));
     if (!schema.field("type").isEmpty()) {
       schema.field("type").reportForbidden("must be empty to be structural");
     }

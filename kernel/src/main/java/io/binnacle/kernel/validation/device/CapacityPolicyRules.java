@@ -104,9 +104,9 @@ final class CapacityPolicyRules {
   }
 
   private static void checkAtMost(
-      ValidatedField reported, Quantity value, Quantity limit, String fault) {
+      ValidatedField reported, Quantity value, Quantity limit, String error) {
     if (value.compareTo(limit) > 0) {
-      reported.reportInvalid(fault + limit, FieldError.quote(value.toString()));
+      reported.reportInvalid(error + limit, FieldError.quote(value.toString()));
     }
   }
 

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 
 /// Validates the names of pools, devices and attributes, and the IDs of device shares.
 final class DeviceNameRules {
-  private static final int LONGEST_POOL = 253;
-  private static final int LONGEST_IDENTIFIER = 32;
+  private static final int MAX_POOL_LENGTH = 253;
+  private static final int MAX_IDENTIFIER_LENGTH = 32;
   private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]*";
   private static final Pattern IDENTIFIER_PATTERN = Pattern.compile(IDENTIFIER);
   private static final Pattern UUID =
@@ -22,8 +22,8 @@ final class DeviceNameRules {
   private DeviceNameRules() {}
 
   static void checkLabel(ValidatedField name) {
-    for (String fault : NameRules.dnsLabel(name.text())) {
-      name.reportInvalid(fault, FieldError.quote(name.text()));
+    for (String error : NameRules.dnsLabel(name.text())) {
+      name.reportInvalid(error, FieldError.quote(name.text()));
     }
   }
 
@@ -31,12 +31,12 @@ final class DeviceNameRules {
     if (!name.requireNonEmpty()) {
       return;
     }
-    if (NameRules.bytes(name.text()) > LONGEST_POOL) {
-      name.reportTooLong(LONGEST_POOL);
+    if (NameRules.bytes(name.text()) > MAX_POOL_LENGTH) {
+      name.reportTooLong(MAX_POOL_LENGTH);
     }
     for (String part : name.text().split("/", -1)) {
-      for (String fault : NameRules.dnsSubdomain(part)) {
-        name.reportInvalid(fault, FieldError.quote(part));
+      for (String error : NameRules.dnsSubdomain(part)) {
+        name.reportInvalid(error, FieldError.quote(part));
       }
     }
   }
@@ -73,8 +73,8 @@ final class DeviceNameRules {
   }
 
   private static void checkIdentifier(String name, ValidatedField reported) {
-    if (NameRules.bytes(name) > LONGEST_IDENTIFIER) {
-      reported.reportTooLong(LONGEST_IDENTIFIER);
+    if (NameRules.bytes(name) > MAX_IDENTIFIER_LENGTH) {
+      reported.reportTooLong(MAX_IDENTIFIER_LENGTH);
     }
     if (!IDENTIFIER_PATTERN.matcher(name).matches()) {
       reported.reportInvalid(
@@ -92,9 +92,9 @@ final class DeviceNameRules {
       return;
     }
     String text = id.text();
-    String fault = uuidFault(text);
-    if (!fault.isEmpty()) {
-      id.reportInvalid("error validating uid: " + fault);
+    String error = uuidError(text);
+    if (!error.isEmpty()) {
+      id.reportInvalid("error validating uid: " + error);
     } else if (text.length() != 36 || !text.equals(text.toLowerCase(Locale.ROOT))) {
       id.reportInvalid(
           "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with"
@@ -102,9 +102,9 @@ final class DeviceNameRules {
     }
   }
 
-  /// Returns the error of `uuid.Parse` of Go's package `uuid`; empty if there is none. It tells the
-  /// forms of a UUID apart by their length: with hyphens, without them, as a URN, and in braces.
-  private static String uuidFault(String text) {
+  /// Returns the error of `uuid.Parse` of Go's package `uuid`; empty if there is none. The length
+  /// of the text determines its form: with hyphens, without them, as a URN, or in braces.
+  private static String uuidError(String text) {
     String rest = text;
     switch (text.length()) {
       case 36, 32 -> {}
@@ -129,18 +129,18 @@ final class DeviceNameRules {
   }
 
   /// Validates strings that must have the format of label keys.
-  static void checkKeys(ValidatedField list, int most) {
-    LimitedListRules.checkItems(list, most, DeviceNameRules::checkKey);
+  static void checkKeys(ValidatedField list, int maxItems) {
+    LimitedListRules.checkItems(list, maxItems, DeviceNameRules::checkKey);
   }
 
   static void checkKey(ValidatedField key) {
-    for (String fault : NameRules.labelKey(key.text())) {
-      key.reportInvalid(fault, FieldError.quote(key.text()));
+    for (String error : NameRules.labelKey(key.text())) {
+      key.reportInvalid(error, FieldError.quote(key.text()));
     }
   }
 
   static void checkValue(ValidatedField value) {
-    List<String> faults = NameRules.labelValue(value.text());
-    value.reportFaults(faults);
+    List<String> errors = NameRules.labelValue(value.text());
+    value.reportErrors(errors);
   }
 }

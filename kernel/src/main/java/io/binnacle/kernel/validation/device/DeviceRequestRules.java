@@ -21,10 +21,10 @@ final class DeviceRequestRules {
   private static final int MAX_CONSTRAINTS = 32;
   private static final int MAX_ALTERNATIVES = 8;
   private static final int MAX_SELECTORS = 32;
-  private static final int LONGEST_EXPRESSION = 10 * 1024;
-  private static final long HIGHEST_COST = 1_000_000;
+  private static final int MAX_EXPRESSION_BYTES = 10 * 1024;
+  private static final long MAX_SELECTOR_COST = 1_000_000;
   private static final Set<String> RESULT_TYPES = Set.of("bool", "google.protobuf.Any");
-  private static final int LONGEST_PARAMETERS = 10 * 1024;
+  private static final int MAX_PARAMETER_BYTES = 10 * 1024;
   private static final String EXACTLY_ONE =
       "exactly one of `exactly` or `firstAvailable` is required";
 
@@ -88,7 +88,7 @@ final class DeviceRequestRules {
   private static void checkDeviceRequest(ValidatedField deviceRequest) {
     ValidatedField deviceClass = deviceRequest.field("deviceClassName");
     if (deviceClass.requireNonEmpty()) {
-      deviceClass.reportFaults(NameRules.dnsSubdomain(deviceClass.text()));
+      deviceClass.reportErrors(NameRules.dnsSubdomain(deviceClass.text()));
     }
     checkSelectors(deviceRequest.field("selectors"));
     ValidatedField mode = deviceRequest.field("allocationMode");
@@ -115,8 +115,8 @@ final class DeviceRequestRules {
           ValidatedField cel = selector.field("cel");
           if (!cel.isPresent()) {
             cel.reportRequired();
-          } else if (NameRules.bytes(cel.field("expression").text()) > LONGEST_EXPRESSION) {
-            cel.field("expression").reportTooLong(LONGEST_EXPRESSION);
+          } else if (NameRules.bytes(cel.field("expression").text()) > MAX_EXPRESSION_BYTES) {
+            cel.field("expression").reportTooLong(MAX_EXPRESSION_BYTES);
           } else {
             checkExpression(cel.field("expression"));
           }
@@ -141,7 +141,7 @@ final class DeviceRequestRules {
       expression.report(
           FieldError.internal(
               expression.path(), "program instantiation failed: " + instantiationError.get()));
-    } else if (Long.compareUnsigned(program.deviceSelectorCost(), HIGHEST_COST) > 0) {
+    } else if (Long.compareUnsigned(program.deviceSelectorCost(), MAX_SELECTOR_COST) > 0) {
       expression.reportForbidden("too complex, exceeds cost limit");
     }
   }
@@ -190,7 +190,7 @@ final class DeviceRequestRules {
       return;
     }
     CsiDriverNameRules.check(opaque.field("driver"));
-    checkRawExtension(opaque.field("parameters"), LONGEST_PARAMETERS);
+    checkRawExtension(opaque.field("parameters"), MAX_PARAMETER_BYTES);
   }
 
   /// Validates a field that may hold any object (`RawExtension`).

@@ -23,8 +23,8 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
   private static final int MAX_VALUES = 48;
   private static final int MAX_TAINTS = 16;
   private static final int MAX_CONSUMPTIONS = 2;
-  private static final int LONGEST_SHOWN_KEY = 96;
-  private static final int LONGEST_VALUE = 64;
+  private static final int MAX_SHOWN_KEY_LENGTH = 96;
+  private static final int MAX_VALUE_BYTES = 64;
   private static final String ONE_NODE_SELECTION =
       "exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when"
           + " `perDeviceNodeSelection` is set to true in the ResourceSlice spec";
@@ -47,7 +47,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
               + "(\\."
               + BUILD
               + ")*+)?");
-  private static final List<String> LISTS = List.of("bools", "ints", "strings", "versions");
+  private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
 
   void check(ValidatedField device) {
     DeviceNameRules.checkLabel(device.field("name"));
@@ -89,8 +89,8 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
   /// a long key.
   private static ValidatedField entry(ValidatedField map, String name) {
     ValidatedField entry = map.entry(name);
-    int rest = LONGEST_SHOWN_KEY - "...".length();
-    return name.length() <= LONGEST_SHOWN_KEY
+    int rest = MAX_SHOWN_KEY_LENGTH - "...".length();
+    return name.length() <= MAX_SHOWN_KEY_LENGTH
         ? entry
         : entry.withPath(
             map.path()
@@ -102,7 +102,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
   }
 
   private static int valueCount(ValidatedField attribute) {
-    int listed = LISTS.stream().mapToInt(list -> attribute.field(list).size()).sum();
+    int listed = LIST_FIELDS.stream().mapToInt(list -> attribute.field(list).size()).sum();
     return listed == 0 ? 1 : listed;
   }
 
@@ -114,7 +114,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
         checkValue(attribute.field(member), member);
       }
     }
-    for (String member : LISTS) {
+    for (String member : LIST_FIELDS) {
       ValidatedField list = attribute.field(member);
       if (list.isPresent()) {
         specified.add(member);
@@ -145,8 +145,8 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
     if (type.equals("version") && !VERSION.matcher(value.text()).matches()) {
       value.reportInvalid("must be a string compatible with semver.org spec 2.0.0");
     }
-    if (NameRules.bytes(value.text()) > LONGEST_VALUE) {
-      value.reportTooLong(LONGEST_VALUE);
+    if (NameRules.bytes(value.text()) > MAX_VALUE_BYTES) {
+      value.reportTooLong(MAX_VALUE_BYTES);
     }
   }
 
@@ -159,8 +159,8 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
       policy.reportForbidden("allowMultipleAllocations must be true");
       return;
     }
-    Quantity most = quantity(capacity.field("value")).orElse(Quantity.ZERO);
-    CapacityPolicyRules.check(policy, most);
+    Quantity total = quantity(capacity.field("value")).orElse(Quantity.ZERO);
+    CapacityPolicyRules.check(policy, total);
   }
 
   static Optional<Quantity> quantity(ValidatedField part) {
@@ -210,7 +210,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
       name.reportInvalid("must not be empty");
     } else if (name.isPresent()) {
       specified.add("`nodeName`");
-      name.reportFaults(NameRules.dnsSubdomain(name.text()));
+      name.reportErrors(NameRules.dnsSubdomain(name.text()));
     }
     if (selector.isPresent()) {
       specified.add("`nodeSelector`");

@@ -12,9 +12,9 @@ final class LimitedListRules {
   private LimitedListRules() {}
 
   /// Validates the items of a list.
-  static void checkItems(ValidatedField list, int most, Consumer<ValidatedField> itemRule) {
-    if (list.size() > most) {
-      list.reportTooMany(most);
+  static void checkItems(ValidatedField list, int maxItems, Consumer<ValidatedField> itemRule) {
+    if (list.size() > maxItems) {
+      list.reportTooMany(maxItems);
     } else {
       list.items().forEach(itemRule);
     }
@@ -25,11 +25,11 @@ final class LimitedListRules {
   /// @param key returns the part of an item that must be unique, formatted for error messages
   static void checkUniqueItems(
       ValidatedField list,
-      int most,
+      int maxItems,
       Consumer<ValidatedField> itemRule,
       Function<ValidatedField, String> key) {
-    checkItems(list, most, itemRule);
-    if (list.size() > most) {
+    checkItems(list, maxItems, itemRule);
+    if (list.size() > maxItems) {
       return;
     }
     Set<String> seen = new HashSet<>();

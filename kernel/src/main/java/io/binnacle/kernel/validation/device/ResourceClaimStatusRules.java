@@ -23,9 +23,9 @@ final class ResourceClaimStatusRules {
   private static final int MAX_CONDITIONS = 8;
   private static final int MAX_ADDRESSES = 16;
   private static final int MAX_BINDING_CONDITIONS = 4;
-  private static final int LONGEST_DATA = 10 * 1024;
-  private static final int LONGEST_INTERFACE = 256;
-  private static final int LONGEST_HARDWARE_ADDRESS = 128;
+  private static final int MAX_DATA_BYTES = 10 * 1024;
+  private static final int MAX_INTERFACE_NAME_BYTES = 256;
+  private static final int MAX_HARDWARE_ADDRESS_BYTES = 128;
 
   private ResourceClaimStatusRules() {}
 
@@ -72,9 +72,9 @@ final class ResourceClaimStatusRules {
       reserved.reportForbidden("may not be specified when `allocated` is not set");
       return;
     }
-    List<Value> known = before.items().stream().map(c -> (Value) c.object()).toList();
+    List<Value> storedConsumers = before.items().stream().map(c -> (Value) c.object()).toList();
     if (claim.field("metadata", "deletionTimestamp").isPresent()
-        && reserved.items().stream().anyMatch(c -> !known.contains(c.object()))) {
+        && reserved.items().stream().anyMatch(c -> !storedConsumers.contains(c.object()))) {
       reserved.reportForbidden(
           "new entries may not be added while `deallocationRequested` or `deletionTimestamp` are"
               + " set");
@@ -106,14 +106,14 @@ final class ResourceClaimStatusRules {
     }
     ConditionRules.check(conditions);
     if (device.field("data").isPresent()) {
-      DeviceRequestRules.checkRawExtension(device.field("data"), LONGEST_DATA);
+      DeviceRequestRules.checkRawExtension(device.field("data"), MAX_DATA_BYTES);
     }
     checkNetwork(device.field("networkData"));
   }
 
   private static void checkNetwork(ValidatedField network) {
-    checkLength(network.field("interfaceName"), LONGEST_INTERFACE);
-    checkLength(network.field("hardwareAddress"), LONGEST_HARDWARE_ADDRESS);
+    checkLength(network.field("interfaceName"), MAX_INTERFACE_NAME_BYTES);
+    checkLength(network.field("hardwareAddress"), MAX_HARDWARE_ADDRESS_BYTES);
     LimitedListRules.checkUniqueItems(
         network.field("ips"),
         MAX_ADDRESSES,
@@ -121,9 +121,9 @@ final class ResourceClaimStatusRules {
         ValidatedField::goText);
   }
 
-  private static void checkLength(ValidatedField text, int most) {
-    if (NameRules.bytes(text.text()) > most) {
-      text.reportTooLong(most);
+  private static void checkLength(ValidatedField text, int maxBytes) {
+    if (NameRules.bytes(text.text()) > maxBytes) {
+      text.reportTooLong(maxBytes);
     }
   }
 

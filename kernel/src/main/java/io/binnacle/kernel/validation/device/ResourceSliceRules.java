@@ -21,7 +21,7 @@ final class ResourceSliceRules implements KindRules {
   private static final int MAX_DEVICES_WITH_ADVANCED_FEATURES = 64;
   private static final int MAX_COUNTER_SETS = 8;
   private static final int MAX_COUNTERS = 32;
-  private static final List<String> LISTS = List.of("bools", "ints", "strings", "versions");
+  private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
   private static final String ONE_NODE_SELECTION =
       "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
 
@@ -67,10 +67,10 @@ final class ResourceSliceRules implements KindRules {
         set -> FieldError.quote(set.field("name").text()));
   }
 
-  private static void checkAtLeast(ValidatedField number, long least, String fault) {
+  private static void checkAtLeast(ValidatedField number, long least, String error) {
     long value = number.integer().orElse(0);
     if (value < least) {
-      number.reportInvalid(fault, Long.toString(value));
+      number.reportInvalid(error, Long.toString(value));
     }
   }
 
@@ -80,7 +80,7 @@ final class ResourceSliceRules implements KindRules {
         || device.field("consumesCounters").size() > 0
         || attributes.keys().stream()
             .map(attributes::entry)
-            .anyMatch(a -> LISTS.stream().anyMatch(list -> a.field(list).isPresent()));
+            .anyMatch(a -> LIST_FIELDS.stream().anyMatch(list -> a.field(list).isPresent()));
   }
 
   private static void checkNodeSelection(ValidatedField spec) {
@@ -91,7 +91,7 @@ final class ResourceSliceRules implements KindRules {
         name.reportInvalid("must be either unset or set to a non-empty string");
       } else {
         specified.add("`nodeName`");
-        name.reportFaults(NameRules.dnsSubdomain(name.text()));
+        name.reportErrors(NameRules.dnsSubdomain(name.text()));
       }
     }
     ValidatedField selector = spec.field("nodeSelector");
@@ -136,14 +136,14 @@ final class ResourceSliceRules implements KindRules {
   }
 
   private static void checkCounterName(String key, ValidatedField counters) {
-    for (String fault : NameRules.dnsLabel(key)) {
-      counters.reportInvalid(fault, FieldError.quote(key));
+    for (String error : NameRules.dnsLabel(key)) {
+      counters.reportInvalid(error, FieldError.quote(key));
     }
   }
 
-  private static void checkKeys(ValidatedField map, int most, Consumer<String> keyRule) {
-    if (map.size() > most) {
-      map.reportTooMany(most);
+  private static void checkKeys(ValidatedField map, int maxEntries, Consumer<String> keyRule) {
+    if (map.size() > maxEntries) {
+      map.reportTooMany(maxEntries);
     } else {
       new TreeSet<>(map.keys()).forEach(keyRule);
     }

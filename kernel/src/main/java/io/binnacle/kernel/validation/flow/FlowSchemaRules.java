@@ -42,7 +42,7 @@ final class FlowSchemaRules implements KindRules {
     }
     ValidatedField level = spec.field("priorityLevelConfiguration", "name");
     if (level.requireNonEmpty("must reference a priority level")) {
-      level.reportFaults(NameRules.dnsSubdomain(level.text()));
+      level.reportErrors(NameRules.dnsSubdomain(level.text()));
     }
     spec.field("rules").items().forEach(FlowSchemaRules::checkRule);
     MandatoryFlowControlRules.checkFlowSchema(object);
@@ -139,11 +139,11 @@ final class FlowSchemaRules implements KindRules {
   private static void checkServiceAccount(ValidatedField account) {
     ValidatedField name = account.field("name");
     if (name.requireNonEmpty() && !name.is("*")) {
-      name.reportFaults(NameRules.dnsSubdomain(name.text()));
+      name.reportErrors(NameRules.dnsSubdomain(name.text()));
     }
     ValidatedField namespace = account.field("namespace");
     if (namespace.requireNonEmpty("must specify namespace for service account")) {
-      namespace.reportFaults(NameRules.dnsLabel(namespace.text()));
+      namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
     }
   }
 
@@ -218,9 +218,9 @@ final class FlowSchemaRules implements KindRules {
       for (ValidatedField namespace : namespaces.items()) {
         NameRules.dnsLabel(namespace.text())
             .forEach(
-                fault ->
+                error ->
                     namespace.reportInvalid(
-                        "each member of this list must be '*' or a DNS-1123 label; " + fault));
+                        "each member of this list must be '*' or a DNS-1123 label; " + error));
       }
     }
   }

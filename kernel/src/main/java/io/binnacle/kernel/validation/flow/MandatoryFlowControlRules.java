@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/// Checks that nobody changes the specification of the mandatory objects of API Priority and
-/// Fairness: the FlowSchemas and PriorityLevelConfigurations `exempt` and `catch-all`.
+/// Checks that the mandatory objects of API Priority and Fairness have their fixed specification:
+/// the FlowSchemas and PriorityLevelConfigurations `exempt` and `catch-all`.
 final class MandatoryFlowControlRules {
   private static final String RULES_FOR_ALL_REQUESTS =
       "'resourceRules':[{'verbs':['*'],'apiGroups':['*'],'resources':['*'],'clusterScope':true,"

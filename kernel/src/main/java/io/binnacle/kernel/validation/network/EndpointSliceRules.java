@@ -23,7 +23,7 @@ final class EndpointSliceRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    check(object, true);
+    check(object, /* endpointsChanged= */ true);
   }
 
   @Override
@@ -60,7 +60,7 @@ final class EndpointSliceRules implements KindRules {
   private static void checkPort(ValidatedField port, Set<String> names) {
     ValidatedField name = port.field("name");
     if (!name.isEmpty()) {
-      name.reportFaults(NameRules.dnsLabel(name.text()));
+      name.reportErrors(NameRules.dnsLabel(name.text()));
     }
     if (!names.add(name.text())) {
       name.report(FieldError.duplicate(name.path(), FieldError.quote(name.text())));
@@ -73,7 +73,7 @@ final class EndpointSliceRules implements KindRules {
     }
     ValidatedField application = port.field("appProtocol");
     if (application.isPresent()) {
-      application.reportFaults(NameRules.labelKey(application.text()));
+      application.reportErrors(NameRules.labelKey(application.text()));
     }
   }
 
@@ -86,7 +86,7 @@ final class EndpointSliceRules implements KindRules {
     addresses.items().forEach(address -> checkAddress(addresses, address, type, allowLoopback));
     ValidatedField node = endpoint.field("nodeName");
     if (node.isPresent()) {
-      node.reportFaults(NameRules.dnsSubdomain(node.text()));
+      node.reportErrors(NameRules.dnsSubdomain(node.text()));
     }
     ValidatedField topology = endpoint.field("deprecatedTopology");
     if (topology.size() > MAX_TOPOLOGY_LABELS) {
@@ -95,7 +95,7 @@ final class EndpointSliceRules implements KindRules {
     SelectorRules.checkLabels(topology);
     ValidatedField hostname = endpoint.field("hostname");
     if (hostname.isPresent()) {
-      hostname.reportFaults(NameRules.dnsLabel(hostname.text()));
+      hostname.reportErrors(NameRules.dnsLabel(hostname.text()));
     }
     ValidatedField zones = endpoint.field("hints", "forZones");
     // Upstream skips the hints for nodes if there are too many for zones.
@@ -134,9 +134,9 @@ final class EndpointSliceRules implements KindRules {
     }
     String text = address.text();
     String name = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
-    List<String> faults = NameRules.dnsSubdomain(name);
-    if (!faults.isEmpty()) {
-      address.reportInvalid(String.join(",", faults), FieldError.quote(name));
+    List<String> errors = NameRules.dnsSubdomain(name);
+    if (!errors.isEmpty()) {
+      address.reportInvalid(String.join(",", errors), FieldError.quote(name));
       return;
     }
     if (!name.contains(".")) {
@@ -146,9 +146,9 @@ final class EndpointSliceRules implements KindRules {
       return;
     }
     for (String label : name.split("\\.", -1)) {
-      List<String> labelFaults = NameRules.dnsLabel(label);
-      if (!labelFaults.isEmpty()) {
-        address.reportInvalid(String.join(",", labelFaults), FieldError.quote(label));
+      List<String> labelErrors = NameRules.dnsLabel(label);
+      if (!labelErrors.isEmpty()) {
+        address.reportInvalid(String.join(",", labelErrors), FieldError.quote(label));
         return;
       }
     }
@@ -167,7 +167,7 @@ final class EndpointSliceRules implements KindRules {
       if (!seen.add(name.text())) {
         name.report(FieldError.duplicate(name.path(), shown));
       }
-      nameRule.apply(name.text()).forEach(fault -> name.reportInvalid(fault, shown));
+      nameRule.apply(name.text()).forEach(error -> name.reportInvalid(error, shown));
     }
     return true;
   }

@@ -37,7 +37,10 @@ final class IngressRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    checkSpec(object.field("spec"), false, false);
+    checkSpec(
+        object.field("spec"),
+        /* allowInvalidSecretNames= */ false,
+        /* allowInvalidWildcardRules= */ false);
     ValidatedField name = object.field("spec", "ingressClassName");
     ValidatedField annotation = object.field("metadata", "annotations").entry(CLASS_ANNOTATION);
     if (annotation.isPresent() && name.isPresent() && !annotation.is(name.text())) {
@@ -62,9 +65,9 @@ final class IngressRules implements KindRules {
   private static boolean hasInvalidWildcardRule(ValidatedField spec) {
     for (ValidatedField rule : spec.field("rules").items()) {
       if (rule.field("host").text().contains("*")) {
-        List<FieldError> faults = new ArrayList<>();
-        checkHttp(rule.collectingErrorsIn(faults).field("http"));
-        if (!faults.isEmpty()) {
+        List<FieldError> errors = new ArrayList<>();
+        checkHttp(rule.collectingErrorsIn(errors).field("http"));
+        if (!errors.isEmpty()) {
           return true;
         }
       }
@@ -74,7 +77,7 @@ final class IngressRules implements KindRules {
 
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
-    List<String> known = LoadBalancerStatusRules.knownAddresses(old);
+    List<String> known = LoadBalancerStatusRules.storedAddresses(old);
     for (ValidatedField entry : object.field("status", "loadBalancer", "ingress").items()) {
       if (!entry.field("ip").isEmpty()) {
         AddressRules.checkLegacyIp(entry.field("ip"), known);
@@ -98,18 +101,18 @@ final class IngressRules implements KindRules {
       tls.field("hosts").items().forEach(IngressRules::checkHost);
       ValidatedField secret = tls.field("secretName");
       if (!allowInvalidSecretNames && !secret.isEmpty()) {
-        secret.reportFaults(NameRules.dnsSubdomain(secret.text()));
+        secret.reportErrors(NameRules.dnsSubdomain(secret.text()));
       }
     }
     ValidatedField name = spec.field("ingressClassName");
     if (name.isPresent()) {
-      name.reportFaults(NameRules.dnsSubdomain(name.text()));
+      name.reportErrors(NameRules.dnsSubdomain(name.text()));
     }
   }
 
   private static void checkHost(ValidatedField host) {
     if (!host.text().contains("*")) {
-      host.reportFaults(NameRules.dnsSubdomain(host.text()));
+      host.reportErrors(NameRules.dnsSubdomain(host.text()));
     } else if (!WILDCARD_PATTERN.matcher(host.text()).matches()) {
       host.reportInvalid(
           "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain,"
@@ -184,14 +187,14 @@ final class IngressRules implements KindRules {
 
   private static void checkServiceBackend(ValidatedField backend, ValidatedField service) {
     if (service.field("name").requireNonEmpty()) {
-      service.field("name").reportFaults(NameRules.dnsLabel(service.field("name").text()));
+      service.field("name").reportErrors(NameRules.dnsLabel(service.field("name").text()));
     }
     ValidatedField name = service.field("port", "name");
     ValidatedField number = service.field("port", "number");
     if (!name.isEmpty() && !number.isEmpty()) {
       backend.reportInvalid("cannot set both port name & port number", SHOWN_BACKEND);
     } else if (!name.isEmpty()) {
-      name.reportFaults(Formats.portName(name.text()));
+      name.reportErrors(Formats.portName(name.text()));
     } else if (!number.isEmpty()) {
       PortRules.checkNumber(number);
     } else {

@@ -19,7 +19,7 @@ final class NetworkPolicyRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    checkSpec(object.field("spec"), List.of(), false);
+    checkSpec(object.field("spec"), List.of(), /* allowAnyLabelValue= */ false);
   }
 
   @Override
@@ -77,7 +77,7 @@ final class NetworkPolicyRules implements KindRules {
       if (end.isPresent()) {
         end.reportInvalid("may not be specified when `port` is non-numeric");
       }
-      port.reportFaults(Formats.portName(port.text()));
+      port.reportErrors(Formats.portName(port.text()));
     } else {
       PortRules.checkNumber(port);
       if (end.isPresent()) {

@@ -17,13 +17,13 @@ final class ReferenceRules {
 
   private static void checkGroup(ValidatedField group) {
     if (group.isPresent()) {
-      group.reportFaults(NameRules.dnsSubdomain(group.text()));
+      group.reportErrors(NameRules.dnsSubdomain(group.text()));
     }
   }
 
   private static void checkPathSegment(ValidatedField part) {
     if (part.requireNonEmpty()) {
-      part.reportFaults(NameRules.pathSegment(part.text()));
+      part.reportErrors(NameRules.pathSegment(part.text()));
     }
   }
 
@@ -42,7 +42,7 @@ final class ReferenceRules {
     scope.requireOneOfStrings(List.of("Cluster", "Namespace"));
     if (scope.is("Namespace")) {
       if (namespace.isPresent()) {
-        namespace.reportFaults(NameRules.dnsLabel(namespace.text()));
+        namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
       } else {
         namespace.reportRequired("`parameters.scope` is set to 'Namespace'");
       }
@@ -59,13 +59,13 @@ final class ReferenceRules {
     }
     ValidatedField group = reference.field("group");
     if (!group.isEmpty()) {
-      group.reportFaults(NameRules.dnsSubdomain(group.text()));
+      group.reportErrors(NameRules.dnsSubdomain(group.text()));
     }
     checkPathSegment(reference.field("resource"));
     checkPathSegment(reference.field("name"));
     ValidatedField namespace = reference.field("namespace");
     if (!namespace.isEmpty()) {
-      namespace.reportFaults(NameRules.pathSegment(namespace.text()));
+      namespace.reportErrors(NameRules.pathSegment(namespace.text()));
     }
   }
 }

@@ -67,7 +67,7 @@ public final class AffinityRules {
     SelectorRules.check(term.field("namespaceSelector"), allowAnyLabelValue);
     for (ValidatedField name : term.field("namespaces").items()) {
       // Upstream's path is that of a single namespace.
-      name.withPath(term.path() + ".namespace").reportFaults(NameRules.dnsLabel(name.text()));
+      name.withPath(term.path() + ".namespace").reportErrors(NameRules.dnsLabel(name.text()));
     }
     checkLabelKeys(term);
     term.field("topologyKey").requireNonEmpty("can not be empty");

@@ -3,12 +3,11 @@ package io.binnacle.kernel.validation.pod;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.name.NameRules;
 import io.binnacle.kernel.validation.ValidatedField;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/// Validates annotations that configure pods: `ValidateAnnotations`,
-/// `ValidatePodSpecificAnnotations` and `ValidatePodSpecificAnnotationUpdates`.
+/// Validates annotations that configure pods, as upstream's `ValidateAnnotations`,
+/// `ValidatePodSpecificAnnotations` and `ValidatePodSpecificAnnotationUpdates` do.
 public final class AnnotationRules {
   private static final int MAX_BYTES = 256 * 1024;
   private static final String MIRROR = "kubernetes.io/config.mirror";
@@ -25,18 +24,14 @@ public final class AnnotationRules {
   public static void checkKeysAndSize(ValidatedField annotations) {
     long size = 0;
     for (String key : annotations.keys()) {
-      for (String fault : NameRules.labelKey(key.toLowerCase(Locale.ROOT))) {
-        annotations.reportInvalid(fault, FieldError.quote(key));
+      for (String error : NameRules.labelKey(key.toLowerCase(Locale.ROOT))) {
+        annotations.reportInvalid(error, FieldError.quote(key));
       }
-      size += bytes(key) + bytes(annotations.entry(key).text());
+      size += NameRules.bytes(key) + NameRules.bytes(annotations.entry(key).text());
     }
     if (size > MAX_BYTES) {
       annotations.reportTooLong(MAX_BYTES);
     }
-  }
-
-  private static int bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
   /// Whether a pod is the mirror pod of a static pod.

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Validates containers: `validateContainerCommon`, `validateContainers`, `validateInitContainers`
-/// and `validateEphemeralContainers`.
+/// Validates containers, as upstream's `validateContainerCommon`, `validateContainers`,
+/// `validateInitContainers` and `validateEphemeralContainers` do.
 final class ContainerRules {
   private static final String ONLY_FOR_SIDECARS =
       "may not be set for init containers without restartPolicy=Always";
@@ -30,8 +30,9 @@ final class ContainerRules {
     for (ValidatedField container : containers.items()) {
       checkCommonFields(container);
       requireUniqueName(container, names);
-      HandlerRules.checkLifecycle(container.field("lifecycle"), pod.grace(), pod.os());
-      HandlerRules.checkProbes(container, pod.grace());
+      ProbeAndLifecycleRules.checkLifecycle(
+          container.field("lifecycle"), pod.gracePeriod(), pod.os());
+      ProbeAndLifecycleRules.checkProbes(container, pod.gracePeriod());
       RestartPolicyRules.check(container);
     }
     checkHostPorts(containers.items());
@@ -52,8 +53,9 @@ final class ContainerRules {
       checkHostPorts(List.of(container.withPath(containers.path() + "[0]")));
       boolean sidecar = container.field("restartPolicy").is("Always");
       if (sidecar) {
-        HandlerRules.checkLifecycle(container.field("lifecycle"), pod.grace(), pod.os());
-        HandlerRules.checkProbes(container, pod.grace());
+        ProbeAndLifecycleRules.checkLifecycle(
+            container.field("lifecycle"), pod.gracePeriod(), pod.os());
+        ProbeAndLifecycleRules.checkProbes(container, pod.gracePeriod());
       } else {
         for (String field :
             List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
@@ -138,7 +140,7 @@ final class ContainerRules {
   private void checkCommonFields(ValidatedField container) {
     ValidatedField name = container.field("name");
     if (name.requireNonEmpty()) {
-      name.reportFaults(NameRules.dnsLabel(name.text()));
+      name.reportErrors(NameRules.dnsLabel(name.text()));
     }
     container.field("image").requireNonEmpty();
     ValidatedField message = container.field("terminationMessagePolicy");
@@ -177,19 +179,19 @@ final class ContainerRules {
     for (ValidatedField port : ports.items()) {
       ValidatedField name = port.field("name");
       if (!name.isEmpty()) {
-        List<String> faults = Formats.portName(name.text());
-        name.reportFaults(faults);
-        if (faults.isEmpty() && !names.add(name.text())) {
+        List<String> errors = Formats.portName(name.text());
+        name.reportErrors(errors);
+        if (errors.isEmpty() && !names.add(name.text())) {
           name.reportDuplicate();
         }
       }
       ValidatedField number = port.field("containerPort");
       if (number.requireNonEmpty()) {
-        number.reportFaults(Formats.portNumber(number.integer().orElse(0)));
+        number.reportErrors(Formats.portNumber(number.integer().orElse(0)));
       }
       ValidatedField host = port.field("hostPort");
       if (!host.isEmpty()) {
-        host.reportFaults(Formats.portNumber(host.integer().orElse(0)));
+        host.reportErrors(Formats.portNumber(host.integer().orElse(0)));
       }
       if (port.field("protocol").requireNonEmpty()) {
         port.field("protocol").requireOneOf(List.of("SCTP", "TCP", "UDP"));

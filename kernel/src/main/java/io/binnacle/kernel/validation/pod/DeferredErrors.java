@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Collects the errors of one field separately, to find out whether it has any before they are
-/// reported. Used by one thread.
+/// reported. Confined to one thread.
 final class DeferredErrors {
-  private final List<FieldError> faults = new ArrayList<>();
+  private final List<FieldError> errors = new ArrayList<>();
   private final ValidatedField field;
 
   DeferredErrors(ValidatedField field) {
-    this.field = field.collectingErrorsIn(faults);
+    this.field = field.collectingErrorsIn(errors);
   }
 
   /// Returns the field; errors reported on it are collected here.
@@ -21,11 +21,11 @@ final class DeferredErrors {
   }
 
   boolean isEmpty() {
-    return faults.isEmpty();
+    return errors.isEmpty();
   }
 
   /// Adds the collected errors to those of another field.
   void reportOn(ValidatedField other) {
-    faults.forEach(other::report);
+    errors.forEach(other::report);
   }
 }

@@ -7,7 +7,8 @@ import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.List;
 
-/// Validates DNS settings and host aliases: `validatePodDNSConfig` and `ValidateHostAliases`.
+/// Validates DNS settings and host aliases, as upstream's `validatePodDNSConfig` and
+/// `ValidateHostAliases` do.
 final class DnsRules {
   private static final int MAX_SERVERS = 3;
   private static final int MAX_SEARCHES = 32;
@@ -54,8 +55,8 @@ final class DnsRules {
         continue;
       }
       String domain = search.text().replaceFirst("\\.$", "");
-      for (String fault : Formats.underscoredSubdomain(domain)) {
-        search.reportInvalid(fault, FieldError.quote(domain));
+      for (String error : Formats.underscoredSubdomain(domain)) {
+        search.reportInvalid(error, FieldError.quote(domain));
       }
     }
   }
@@ -64,7 +65,7 @@ final class DnsRules {
     for (ValidatedField alias : aliases.items()) {
       AddressRules.checkLegacyIp(alias.field("ip"), List.of());
       for (ValidatedField name : alias.field("hostnames").items()) {
-        name.reportFaults(NameRules.dnsSubdomain(name.text()));
+        name.reportErrors(NameRules.dnsSubdomain(name.text()));
       }
     }
   }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Validates the downward API: `validateObjectFieldSelector`,
-/// `validateContainerResourceFieldSelector` and `validateDownwardAPIVolumeFile`.
+/// Validates the downward API, as upstream's `validateObjectFieldSelector`,
+/// `validateContainerResourceFieldSelector` and `validateDownwardAPIVolumeFile` do.
 final class DownwardApiRules {
   private static final List<String> FIELDS_IN_FILES =
       List.of(
@@ -81,7 +81,7 @@ final class DownwardApiRules {
             "fieldRef and resourceFieldRef can not be specified simultaneously", "\"resource\"");
       }
     } else if (file.field("resourceFieldRef").isPresent()) {
-      checkResourceFieldRef(file.field("resourceFieldRef"), true);
+      checkResourceFieldRef(file.field("resourceFieldRef"), /* inVolume= */ true);
     } else {
       file.reportRequired("one of fieldRef and resourceFieldRef is required");
     }
@@ -95,7 +95,7 @@ final class DownwardApiRules {
 
   /// Validates `resourceFieldRef` of an environment variable.
   static void checkVariableResourceFieldRef(ValidatedField reference) {
-    checkResourceFieldRef(reference, false);
+    checkResourceFieldRef(reference, /* inVolume= */ false);
   }
 
   private static void checkFieldRef(ValidatedField reference, List<String> allowed) {
@@ -129,8 +129,8 @@ final class DownwardApiRules {
       case "metadata.annotations", "metadata.labels" -> {
         // An annotation's key is case-insensitive.
         String name = path.endsWith("labels") ? key : key.toLowerCase(Locale.ROOT);
-        for (String fault : NameRules.labelKey(name)) {
-          reference.reportInvalid(fault, FieldError.quote(name));
+        for (String error : NameRules.labelKey(name)) {
+          reference.reportInvalid(error, FieldError.quote(name));
         }
       }
       default ->

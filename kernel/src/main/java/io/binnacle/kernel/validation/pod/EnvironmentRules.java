@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.pod;
 
 import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.metadata.NameRule;
+import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.name.NameRules;
 import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.ValidatedField;
@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Validates environment variables: `ValidateEnv`, `ValidateEnvFrom` and
-/// `validateFileKeyRefVolumes`.
+/// Validates environment variables, as upstream's `ValidateEnv`, `ValidateEnvFrom` and
+/// `validateFileKeyRefVolumes` do.
 final class EnvironmentRules {
   private EnvironmentRules() {}
 
@@ -18,7 +18,7 @@ final class EnvironmentRules {
     for (ValidatedField variable : variables.items()) {
       ValidatedField name = variable.field("name");
       if (name.requireNonEmpty()) {
-        name.reportFaults(Formats.variableName(name.text()));
+        name.reportErrors(Formats.variableName(name.text()));
       }
       if (variable.field("valueFrom").isPresent()) {
         checkValueFrom(variable.field("valueFrom"), variable.field("value"));
@@ -57,23 +57,23 @@ final class EnvironmentRules {
 
   private static void checkKeyRef(ValidatedField source) {
     ValidatedField name = source.field("name");
-    for (String fault : NameRules.dnsSubdomain(name.text())) {
-      name.reportInvalid(fault, FieldError.quote(name.text()));
+    for (String error : NameRules.dnsSubdomain(name.text())) {
+      name.reportInvalid(error, FieldError.quote(name.text()));
     }
     ValidatedField key = source.field("key");
     if (key.requireNonEmpty()) {
-      key.reportFaults(Formats.configKey(key.text()));
+      key.reportErrors(Formats.configKey(key.text()));
     }
   }
 
   private static void checkFileKeyRef(ValidatedField source) {
     ValidatedField key = source.field("key");
     if (key.requireNonEmpty()) {
-      key.reportFaults(Formats.variableName(key.text()));
+      key.reportErrors(Formats.variableName(key.text()));
     }
     ValidatedField volume = source.field("volumeName");
     if (volume.requireNonEmpty()) {
-      volume.reportFaults(NameRules.dnsLabel(volume.text()));
+      volume.reportErrors(NameRules.dnsLabel(volume.text()));
     }
     if (source.field("path").requireNonEmpty()) {
       PathRules.checkNoBacksteps(source.field("path"));
@@ -84,7 +84,7 @@ final class EnvironmentRules {
     for (ValidatedField source : sources.items()) {
       ValidatedField prefix = source.field("prefix");
       if (!prefix.isEmpty()) {
-        prefix.reportFaults(Formats.variableName(prefix.text()));
+        prefix.reportErrors(Formats.variableName(prefix.text()));
       }
       int found = 0;
       for (String kind : List.of("configMapRef", "secretRef")) {
@@ -93,7 +93,7 @@ final class EnvironmentRules {
           ValidatedField name = source.field(kind, "name");
           if (name.requireNonEmpty()) {
             // A trailing dash is valid, since upstream validates the name as a prefix here.
-            name.reportFaults(NameRule.DNS_SUBDOMAIN.prefixFaults(name.text()));
+            name.reportErrors(ObjectNameRule.DNS_SUBDOMAIN.prefixErrors(name.text()));
           }
         }
       }

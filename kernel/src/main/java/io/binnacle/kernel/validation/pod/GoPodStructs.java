@@ -34,13 +34,13 @@ public final class GoPodStructs {
   private GoPodStructs() {}
 
   /// A field of an internal type: its Go name, its name in `v1` and its type.
-  private record Member(String goName, String name, String kind) {}
+  private record Member(String goName, String name, String type) {}
 
   private static Map<String, List<Member>> read() {
     Map<String, List<Member>> types = new LinkedHashMap<>();
-    try (InputStream in = GoPodStructs.class.getResourceAsStream("pod-shapes.txt")) {
+    try (InputStream in = GoPodStructs.class.getResourceAsStream("go-pod-structs.txt")) {
       if (in == null) {
-        throw new IllegalStateException("pod-shapes.txt is not on the class path");
+        throw new IllegalStateException("go-pod-structs.txt is not on the class path");
       }
       List<Member> members = new ArrayList<>();
       for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
@@ -74,12 +74,12 @@ public final class GoPodStructs {
   public static ObjectValue of(String type, ObjectValue object) {
     List<Member> members = TYPES.get(type);
     if (members == null) {
-      throw new IllegalArgumentException("pod-shapes.txt has no type " + type);
+      throw new IllegalArgumentException("go-pod-structs.txt has no type " + type);
     }
     ObjectValue source = type.equals("PodSpec") ? withHostFieldsInContext(object) : object;
     ObjectValue.Builder struct = ObjectValue.builder(members.size());
     for (Member member : members) {
-      if (member.kind().equals("inline")) {
+      if (member.type().equals("inline")) {
         ObjectValue inline = object.object(member.name()).orElse(ObjectValue.empty());
         // `ObjectMeta` has JSON tags and omits empty fields.
         inline
@@ -92,7 +92,7 @@ public final class GoPodStructs {
                         .ifPresent(v -> struct.put(name, v)));
       } else {
         Optional<Value> value = source.get(member.name()).filter(v -> !(v instanceof NullValue));
-        struct.put(member.goName(), value(member.kind(), value));
+        struct.put(member.goName(), value(member.type(), value));
       }
     }
     return struct.build();
@@ -110,19 +110,19 @@ public final class GoPodStructs {
     return spec.with("securityContext", context);
   }
 
-  private static Value value(String kind, Optional<Value> value) {
-    if (kind.startsWith("*")) {
-      return value.isEmpty() ? NullValue.NULL : value(kind.substring(1), value);
+  private static Value value(String type, Optional<Value> value) {
+    if (type.startsWith("*")) {
+      return value.isEmpty() ? NullValue.NULL : value(type.substring(1), value);
     }
-    if (kind.startsWith("[]")) {
+    if (type.startsWith("[]")) {
       return value.isPresent() && value.get() instanceof ListValue list
           ? new ListValue(
               list.items().stream()
-                  .map(item -> value(kind.substring(2), Optional.of(item)))
+                  .map(item -> value(type.substring(2), Optional.of(item)))
                   .toList())
           : NullValue.NULL;
     }
-    return switch (kind) {
+    return switch (type) {
       case "raw" -> value.orElse(NullValue.NULL);
       case "string" -> value.orElse(new TextValue(""));
       case "bool" -> value.orElse(BoolValue.FALSE);
@@ -130,7 +130,7 @@ public final class GoPodStructs {
       case "quantity" -> value.orElse(new TextValue("0"));
       default ->
           of(
-              kind,
+              type,
               value
                   .filter(ObjectValue.class::isInstance)
                   .map(ObjectValue.class::cast)

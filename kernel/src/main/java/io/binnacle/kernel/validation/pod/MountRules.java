@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Validates volume mounts and devices of containers: `ValidateVolumeMounts` and
-/// `ValidateVolumeDevices`.
+/// Validates volume mounts and devices of containers, as upstream's `ValidateVolumeMounts` and
+/// `ValidateVolumeDevices` do.
 final class MountRules {
   private MountRules() {}
 

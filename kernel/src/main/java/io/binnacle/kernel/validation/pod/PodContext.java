@@ -9,14 +9,14 @@ import java.util.Set;
 ///
 /// @param volumes the valid volumes, by name
 /// @param claims the names of the pod's resource claims
-/// @param grace the termination grace period
+/// @param gracePeriod the termination grace period
 /// @param restartPolicy the pod's restart policy
 /// @param os the operating system; empty when it is not set
 /// @param hostUsers whether the pod runs in the host's user namespace
 record PodContext(
     Map<String, ValidatedField> volumes,
     Set<String> claims,
-    OptionalLong grace,
+    OptionalLong gracePeriod,
     String restartPolicy,
     boolean hostUsers,
     String os,

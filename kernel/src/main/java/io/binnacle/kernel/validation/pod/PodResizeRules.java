@@ -9,7 +9,7 @@ import java.util.List;
 /// Validates the resize of a pod, which may only change CPU and memory, as upstream's
 /// `ValidatePodResize` does.
 final class PodResizeRules {
-  private static final List<String> LISTS = List.of("containers", "initContainers");
+  private static final List<String> CONTAINER_LISTS = List.of("containers", "initContainers");
 
   private PodResizeRules() {}
 
@@ -22,15 +22,15 @@ final class PodResizeRules {
       pod.reportForbidden("windows pods cannot be resized");
       return;
     }
-    DeferredErrors faults = new DeferredErrors(pod);
-    ValidatedField spec = faults.field().field("spec");
+    DeferredErrors errors = new DeferredErrors(pod);
+    ValidatedField spec = errors.field().field("spec");
     ValidatedField oldSpec = old.field("spec");
-    PodRules.checkMetadataAndSpec(faults.field(), options);
+    PodRules.checkMetadataAndSpec(errors.field(), options);
     checkChanges(pod, old, spec, oldSpec);
-    if (faults.isEmpty() && !withoutResizable(spec).equals(withoutResizable(oldSpec))) {
+    if (errors.isEmpty() && !withoutResizable(spec).equals(withoutResizable(oldSpec))) {
       spec.reportForbidden("only cpu and memory resources are mutable");
     }
-    faults.reportOn(pod);
+    errors.reportOn(pod);
   }
 
   private static void checkChanges(
@@ -58,7 +58,7 @@ final class PodResizeRules {
             "resource limits cannot be removed");
       }
     }
-    checkOnlyAmountsChanged(spec, oldSpec);
+    checkOnlyCpuAndMemoryChanged(spec, oldSpec);
   }
 
   private static boolean supportsResize(ValidatedField pod) {
@@ -84,7 +84,7 @@ final class PodResizeRules {
         old,
         "pod-level resource requests cannot be removed",
         "pod-level resource limits cannot be removed");
-    if (!withoutAmounts(now.object()).equals(withoutAmounts(old.object()))) {
+    if (!withoutCpuAndMemory(now.object()).equals(withoutCpuAndMemory(old.object()))) {
       spec.reportForbidden("only cpu and memory resources are mutable at pod-level");
     }
   }
@@ -101,7 +101,7 @@ final class PodResizeRules {
 
   private static boolean checkSameContainers(ValidatedField spec, ValidatedField oldSpec) {
     boolean same = true;
-    for (String list : LISTS) {
+    for (String list : CONTAINER_LISTS) {
       List<ValidatedField> now = spec.field(list).items();
       List<ValidatedField> old = oldSpec.field(list).items();
       if (now.size() != old.size()) {
@@ -121,10 +121,10 @@ final class PodResizeRules {
     return same;
   }
 
-  private static void checkOnlyAmountsChanged(ValidatedField spec, ValidatedField oldSpec) {
+  private static void checkOnlyCpuAndMemoryChanged(ValidatedField spec, ValidatedField oldSpec) {
     List<ValidatedField> containers = spec.field("containers").items();
     for (int i = 0; i < containers.size(); i++) {
-      if (!equalExceptAmounts(containers.get(i), oldSpec.field("containers").items().get(i))) {
+      if (!equalExceptCpuAndMemory(containers.get(i), oldSpec.field("containers").items().get(i))) {
         spec.reportForbidden("only cpu and memory resources are mutable");
       }
     }
@@ -132,7 +132,7 @@ final class PodResizeRules {
     for (int i = 0; i < inits.size(); i++) {
       ValidatedField now = inits.get(i);
       ValidatedField old = oldSpec.field("initContainers").items().get(i);
-      if (!equalExceptAmounts(now, old)) {
+      if (!equalExceptCpuAndMemory(now, old)) {
         now.reportForbidden(
             "only cpu and memory resources for init or sidecar containers are mutable");
       }
@@ -148,15 +148,15 @@ final class PodResizeRules {
     }
   }
 
-  /// Like upstream, leaves out the claims of the new container alone: one that has claims cannot be
-  /// resized.
-  private static boolean equalExceptAmounts(ValidatedField now, ValidatedField old) {
-    return withoutAmounts(now.field("resources").object().without("claims"))
-            .equals(withoutAmounts(old.field("resources").object()))
+  /// Returns whether two containers differ only in their CPU and memory. Like upstream, ignores
+  /// `claims` only in the new container, so a container that has claims cannot be resized.
+  private static boolean equalExceptCpuAndMemory(ValidatedField now, ValidatedField old) {
+    return withoutCpuAndMemory(now.field("resources").object().without("claims"))
+            .equals(withoutCpuAndMemory(old.field("resources").object()))
         && now.object().without("resources").equals(old.object().without("resources"));
   }
 
-  private static ObjectValue withoutAmounts(ObjectValue resources) {
+  private static ObjectValue withoutCpuAndMemory(ObjectValue resources) {
     ObjectValue kept = resources;
     for (String kind : List.of("requests", "limits")) {
       ObjectValue amounts =
@@ -169,7 +169,7 @@ final class PodResizeRules {
   /// Returns the parts of the specification that a resize may not change at all.
   private static ObjectValue withoutResizable(ValidatedField spec) {
     ObjectValue kept = spec.object().without("resources");
-    for (String list : LISTS) {
+    for (String list : CONTAINER_LISTS) {
       kept = kept.without(list);
     }
     return kept;

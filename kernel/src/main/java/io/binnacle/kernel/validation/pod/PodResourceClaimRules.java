@@ -24,7 +24,7 @@ final class PodResourceClaimRules {
         if (!names.add(name.text())) {
           name.reportDuplicate();
         } else {
-          name.reportFaults(NameRules.dnsLabel(name.text()));
+          name.reportErrors(NameRules.dnsLabel(name.text()));
         }
       }
       checkSource(claim);
@@ -47,10 +47,10 @@ final class PodResourceClaimRules {
           GoPodStructs.toJson("PodResourceClaim", claim));
     }
     if (existing.isPresent()) {
-      existing.reportFaults(NameRules.dnsSubdomain(existing.text()));
+      existing.reportErrors(NameRules.dnsSubdomain(existing.text()));
     }
     if (template.isPresent()) {
-      template.reportFaults(NameRules.dnsSubdomain(template.text()));
+      template.reportErrors(NameRules.dnsSubdomain(template.text()));
     }
   }
 }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Validates the status of a pod's resource claims: `validatePodResourceClaimStatuses` and
-/// `validatePodExtendedResourceClaimStatus` of Kubernetes 1.36.
+/// Validates the status of a pod's resource claims, as `validatePodResourceClaimStatuses` and
+/// `validatePodExtendedResourceClaimStatus` of Kubernetes 1.36 do.
 final class PodResourceClaimStatusRules {
   private PodResourceClaimStatusRules() {}
 
@@ -23,7 +23,7 @@ final class PodResourceClaimStatusRules {
       checkMappings(extended, spec);
       ValidatedField claim = extended.field("resourceClaimName");
       if (claim.requireNonEmpty()) {
-        claim.reportFaults(NameRules.dnsSubdomain(claim.text()));
+        claim.reportErrors(NameRules.dnsSubdomain(claim.text()));
       }
     }
   }
@@ -44,7 +44,7 @@ final class PodResourceClaimStatusRules {
       }
       ValidatedField claim = status.field("resourceClaimName");
       if (claim.isPresent()) {
-        claim.reportFaults(NameRules.dnsSubdomain(claim.text()));
+        claim.reportErrors(NameRules.dnsSubdomain(claim.text()));
       }
     }
   }
@@ -81,7 +81,7 @@ final class PodResourceClaimStatusRules {
       // Upstream's path has no index here.
       ValidatedField reported = request.withPath(extended.path() + ".requestName");
       NameRules.dnsLabel(request.text())
-          .forEach(fault -> reported.reportInvalid(fault, FieldError.quote(request.text())));
+          .forEach(error -> reported.reportInvalid(error, FieldError.quote(request.text())));
       if (!seen.add(List.of(container.text(), resource.text(), request.text()))) {
         container.reportDuplicate();
         resource.reportDuplicate();

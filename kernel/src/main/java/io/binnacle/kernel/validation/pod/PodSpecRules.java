@@ -11,22 +11,22 @@ import java.util.Set;
 
 /// Validates the specification of a pod, in the order of upstream's `ValidatePodSpec`.
 final class PodSpecRules {
-  private static final int LONGEST_OVERRIDE = 64;
+  private static final int MAX_HOSTNAME_OVERRIDE_LENGTH = 64;
 
   private PodSpecRules() {}
 
   /// Validates the specification in a pod template.
   static void checkInTemplate(ValidatedField spec, PodValidationOptions options) {
-    check(spec, "", false, options);
+    check(spec, "", /* mirror= */ false, options);
   }
 
   /// @param podName the pod's name; empty in a template
   /// @param mirror whether the pod is a mirror pod
   static void check(
       ValidatedField spec, String podName, boolean mirror, PodValidationOptions options) {
-    ValidatedField grace = spec.field("terminationGracePeriodSeconds");
-    if (!grace.isPresent()) {
-      grace.reportRequired();
+    ValidatedField gracePeriod = spec.field("terminationGracePeriodSeconds");
+    if (!gracePeriod.isPresent()) {
+      gracePeriod.reportRequired();
     }
     boolean hostUsers = !spec.field("hostUsers").isPresent() || spec.field("hostUsers").isTrue();
     Map<String, ValidatedField> volumes =
@@ -36,7 +36,7 @@ final class PodSpecRules {
         new PodContext(
             volumes,
             claims,
-            grace.integer(),
+            gracePeriod.integer(),
             spec.field("restartPolicy").text(),
             hostUsers,
             spec.field("os", "name").text(),
@@ -139,10 +139,10 @@ final class PodSpecRules {
     if (spec.field("hostNetwork").isTrue()) {
       override.reportForbidden("may not be specified when hostNetwork is true");
     }
-    if (override.text().length() > LONGEST_OVERRIDE) {
-      override.reportTooLong(LONGEST_OVERRIDE);
+    if (override.text().length() > MAX_HOSTNAME_OVERRIDE_LENGTH) {
+      override.reportTooLong(MAX_HOSTNAME_OVERRIDE_LENGTH);
     }
-    override.reportFaults(NameRules.dnsSubdomain(override.text()));
+    override.reportErrors(NameRules.dnsSubdomain(override.text()));
   }
 
   private static void checkNamesAndDeadline(ValidatedField spec) {
@@ -152,7 +152,7 @@ final class PodSpecRules {
     spec.field("activeDeadlineSeconds").requireBetween(1, Integer.MAX_VALUE);
     for (String name : List.of("hostname", "subdomain")) {
       if (!spec.field(name).isEmpty()) {
-        spec.field(name).reportFaults(NameRules.dnsLabel(spec.field(name).text()));
+        spec.field(name).reportErrors(NameRules.dnsLabel(spec.field(name).text()));
       }
     }
   }
@@ -163,7 +163,7 @@ final class PodSpecRules {
     checkSubdomain(spec.field("priorityClassName"));
     ValidatedField runtime = spec.field("runtimeClassName");
     if (runtime.isPresent()) {
-      runtime.reportFaults(NameRules.dnsSubdomain(runtime.text()));
+      runtime.reportErrors(NameRules.dnsSubdomain(runtime.text()));
     }
     if (spec.field("preemptionPolicy").isPresent()) {
       requireOneOf(spec.field("preemptionPolicy"), "PreemptLowerPriority", "Never");
@@ -172,7 +172,7 @@ final class PodSpecRules {
 
   private static void checkSubdomain(ValidatedField name) {
     if (!name.isEmpty()) {
-      name.reportFaults(NameRules.dnsSubdomain(name.text()));
+      name.reportErrors(NameRules.dnsSubdomain(name.text()));
     }
   }
 }

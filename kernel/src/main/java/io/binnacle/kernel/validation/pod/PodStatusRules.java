@@ -22,10 +22,10 @@ final class PodStatusRules {
       ValidatedField type = condition.field("type");
       checkGeneration(condition.field("observedGeneration"));
       if (!SYSTEM_CONDITIONS.contains(type.text())) {
-        for (String fault : NameRules.labelKey(type.text())) {
+        for (String error : NameRules.labelKey(type.text())) {
           // Upstream's path has the Go name of the field.
           type.withPath(condition.path() + ".Type")
-              .reportInvalid(fault, FieldError.quote(type.text()));
+              .reportInvalid(error, FieldError.quote(type.text()));
         }
       }
     }
@@ -66,7 +66,7 @@ final class PodStatusRules {
     if (node.isEmpty() || node.is(old.field("status", "nominatedNodeName").text())) {
       return;
     }
-    node.reportFaults(NameRules.dnsSubdomain(node.text()));
+    node.reportErrors(NameRules.dnsSubdomain(node.text()));
     if (!old.field("spec", "nodeName").isEmpty()) {
       node.reportForbidden("may not be set on pods that are already bound to a node");
     }

@@ -44,27 +44,39 @@ record PodValidationOptions(
 
   /// Returns the options for a new pod.
   static PodValidationOptions forNewPod() {
-    return acceptingNothingInvalid(true);
+    return acceptingNothingInvalid(/* isPod= */ true);
   }
 
   /// Returns the options for a new pod template.
   static PodValidationOptions forNewTemplate() {
-    return acceptingNothingInvalid(false);
+    return acceptingNothingInvalid(/* isPod= */ false);
   }
 
   /// Returns the options for a changed pod.
   static PodValidationOptions forPodUpdate(ValidatedField old) {
-    return acceptingInvalidValuesOf(old, true);
+    return acceptingInvalidValuesOf(old, /* isPod= */ true);
   }
 
   /// Returns the options for a changed pod template.
   static PodValidationOptions forTemplateUpdate(ValidatedField old) {
-    return acceptingInvalidValuesOf(old, false);
+    return acceptingInvalidValuesOf(old, /* isPod= */ false);
   }
 
   private static PodValidationOptions acceptingNothingInvalid(boolean isPod) {
     return new PodValidationOptions(
-        isPod, false, false, false, false, false, false, false, false, false, false, false, false);
+        isPod,
+        /* allowInvalidSelectorValues= */ false,
+        /* allowInvalidNodeValues= */ false,
+        /* allowInvalidSpreadSelectors= */ false,
+        /* allowPartialHugePages= */ false,
+        /* allowInvalidTokenPaths= */ false,
+        /* allowHostSysctls= */ false,
+        /* allowLtAndGtTolerations= */ false,
+        /* allowAnySelinuxPolicy= */ false,
+        /* allowBlockDevices= */ false,
+        /* allowHostNetwork= */ false,
+        /* allowInvalidDeletionCost= */ false,
+        /* allowRestartOnResize= */ false);
   }
 
   private static PodValidationOptions acceptingInvalidValuesOf(ValidatedField old, boolean isPod) {

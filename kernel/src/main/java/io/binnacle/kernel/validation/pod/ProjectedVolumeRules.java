@@ -9,8 +9,8 @@ import java.util.Set;
 /// `validateProjectedVolumeSource` does. Sources behind feature gates that are off by default are
 /// dropped before validation.
 final class ProjectedVolumeRules {
-  private static final long SHORTEST_TOKEN_SECONDS = 600;
-  private static final long LONGEST_TOKEN_SECONDS = 1L << 32;
+  private static final long MIN_TOKEN_SECONDS = 600;
+  private static final long MAX_TOKEN_SECONDS = 1L << 32;
 
   private ProjectedVolumeRules() {}
 
@@ -65,11 +65,11 @@ final class ProjectedVolumeRules {
       ValidatedField volume, ValidatedField token, PodValidationOptions options) {
     ValidatedField expiry = token.field("expirationSeconds");
     long seconds = expiry.integer().orElse(0);
-    if (seconds < SHORTEST_TOKEN_SECONDS) {
+    if (seconds < MIN_TOKEN_SECONDS) {
       expiry.reportInvalid(
           "may not specify a duration less than 10 minutes", Long.toString(seconds));
     }
-    if (seconds > LONGEST_TOKEN_SECONDS) {
+    if (seconds > MAX_TOKEN_SECONDS) {
       expiry.reportInvalid("may not specify a duration larger than 2^32 seconds");
     }
     // Upstream reports errors of the token's path at the volume.

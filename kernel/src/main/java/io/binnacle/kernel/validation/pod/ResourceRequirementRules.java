@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/// Validates resource requests and limits: `validateResourceRequirements` and
-/// `validatePodResources`.
+/// Validates resource requests and limits, as upstream's `validateResourceRequirements` and
+/// `validatePodResources` do.
 public final class ResourceRequirementRules {
   private static final List<String> POD_RESOURCES = List.of("cpu", "hugepages-", "memory");
 
@@ -116,7 +116,7 @@ public final class ResourceRequirementRules {
       } else {
         String request = claim.field("request").text();
         if (!request.isEmpty()) {
-          claim.field("request").reportFaults(NameRules.dnsLabel(request));
+          claim.field("request").reportErrors(NameRules.dnsLabel(request));
         }
         String key = request.isEmpty() ? name : name + "/" + request;
         if (names.contains(key)) {

@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Validates restart policies of containers: `validateContainerRestartPolicy`,
-/// `validateInitContainerRestartPolicy` and `validateResizePolicy`.
+/// Validates restart policies of containers, as upstream's `validateContainerRestartPolicy`,
+/// `validateInitContainerRestartPolicy` and `validateResizePolicy` do.
 final class RestartPolicyRules {
   private static final int MAX_RULES = 20;
   private static final int MAX_EXIT_CODES = 255;

@@ -8,7 +8,7 @@ import java.util.List;
 /// Validates the security contexts of containers and pods, as upstream's `ValidateSecurityContext`
 /// and `validatePodSpecSecurityContext` do.
 final class SecurityContextRules {
-  private static final int LONGEST_PROFILE = 4095;
+  private static final int MAX_PROFILE_LENGTH = 4095;
   private static final List<String> PROFILE_TYPES =
       List.of("Localhost", "RuntimeDefault", "Unconfined");
 
@@ -87,7 +87,7 @@ final class SecurityContextRules {
 
   private static void checkUserId(ValidatedField id) {
     if (id.integer().isPresent()) {
-      id.reportFaults(Formats.userId(id.integer().getAsLong()));
+      id.reportErrors(Formats.userId(id.integer().getAsLong()));
     }
   }
 
@@ -142,8 +142,8 @@ final class SecurityContextRules {
     } else if (text.isEmpty()) {
       path.reportRequired("must be set when AppArmor type is Localhost");
     }
-    if (text.length() > LONGEST_PROFILE) {
-      path.reportTooLong(LONGEST_PROFILE);
+    if (text.length() > MAX_PROFILE_LENGTH) {
+      path.reportTooLong(MAX_PROFILE_LENGTH);
     }
   }
 }

@@ -50,9 +50,9 @@ public final class TolerationRules {
     String shown = FieldError.quote(value.text());
     switch (operator.text()) {
       case "Equal", "" -> {
-        List<String> faults = NameRules.labelValue(value.text());
-        if (!faults.isEmpty()) {
-          operator.reportInvalid(String.join(";", faults), shown);
+        List<String> errors = NameRules.labelValue(value.text());
+        if (!errors.isEmpty()) {
+          operator.reportInvalid(String.join(";", errors), shown);
         }
       }
       case "Exists" -> {

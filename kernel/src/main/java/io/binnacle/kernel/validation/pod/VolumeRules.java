@@ -15,7 +15,7 @@ import java.util.Set;
 /// Validates the volumes of a pod, as upstream's `ValidateVolumes` and `validateVolumeSource` do: a
 /// volume has a unique name and exactly one source.
 final class VolumeRules {
-  private static final int LONGEST_ISCSI_NAMES = 64;
+  private static final int MAX_ISCSI_NAMES_LENGTH = 64;
 
   private VolumeRules() {}
 
@@ -33,19 +33,19 @@ final class VolumeRules {
     }
     Map<String, ValidatedField> valid = new HashMap<>();
     for (ValidatedField volume : volumes.items()) {
-      DeferredErrors faults = new DeferredErrors(volume);
-      checkSource(faults.field(), podName, options);
-      ValidatedField name = faults.field().field("name");
+      DeferredErrors errors = new DeferredErrors(volume);
+      checkSource(errors.field(), podName, options);
+      ValidatedField name = errors.field().field("name");
       if (name.requireNonEmpty()) {
-        name.reportFaults(NameRules.dnsLabel(name.text()));
+        name.reportErrors(NameRules.dnsLabel(name.text()));
       }
       if (valid.containsKey(name.text())) {
         name.reportDuplicate();
       }
-      if (faults.isEmpty()) {
+      if (errors.isEmpty()) {
         valid.put(name.text(), volume);
       }
-      faults.reportOn(volume);
+      errors.reportOn(volume);
       ValidatedField claim = volume.field("persistentVolumeClaim");
       if (claim.isPresent() && generatedClaims.contains(claim.field("claimName").text())) {
         claim
@@ -173,21 +173,21 @@ final class VolumeRules {
     if (driver.text().length() > 63) {
       driver.reportTooLong(63);
     }
-    driver.reportFaults(NameRules.dnsSubdomain(driver.text().toLowerCase(Locale.ROOT)));
+    driver.reportErrors(NameRules.dnsSubdomain(driver.text().toLowerCase(Locale.ROOT)));
     ValidatedField secret = source.field("nodePublishSecretRef");
     if (secret.isPresent() && secret.field("name").requireNonEmpty()) {
       // Upstream's path lacks `nodePublishSecretRef`.
       secret
           .field("name")
           .withPath(source.path() + ".name")
-          .reportFaults(NameRules.dnsSubdomain(secret.field("name").text()));
+          .reportErrors(NameRules.dnsSubdomain(secret.field("name").text()));
     }
   }
 
   private static void checkIscsiNameLength(ValidatedField volume) {
     ValidatedField iscsi = volume.field("iscsi");
     String both = volume.field("name").text() + ":" + iscsi.field("targetPortal").text();
-    if (iscsi.field("initiatorName").isPresent() && both.length() > LONGEST_ISCSI_NAMES) {
+    if (iscsi.field("initiatorName").isPresent() && both.length() > MAX_ISCSI_NAMES_LENGTH) {
       volume
           .field("name")
           .reportInvalid(
@@ -200,8 +200,8 @@ final class VolumeRules {
     ValidatedField name = volume.field("name");
     if (!podName.isEmpty() && !name.isEmpty()) {
       String claim = podName + "-" + name.text();
-      for (String fault : NameRules.dnsSubdomain(claim)) {
-        name.reportInvalid("PVC name " + FieldError.quote(claim) + ": " + fault);
+      for (String error : NameRules.dnsSubdomain(claim)) {
+        name.reportInvalid("PVC name " + FieldError.quote(claim) + ": " + error);
       }
     }
   }

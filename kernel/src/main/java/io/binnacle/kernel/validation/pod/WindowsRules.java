@@ -10,29 +10,29 @@ import java.util.regex.Pattern;
 /// `validateWindowsSecurityContextOptions`, `validateWindowsHostProcessPod`, `validateWindows` and
 /// `validateLinux` do.
 final class WindowsRules {
-  private static final int LARGEST_CREDENTIAL_SPEC = 64 * 1024;
-  private static final int LONGEST_DOMAIN = 255;
-  private static final int LONGEST_USER = 104;
-  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+  private static final int MAX_CREDENTIAL_SPEC_LENGTH = 64 * 1024;
+  private static final int MAX_DOMAIN_LENGTH = 255;
+  private static final int MAX_USER_LENGTH = 104;
+  private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
   private static final Pattern NET_BIOS =
       Pattern.compile("[^\\\\/:*?\"<>|.][^\\\\/:*?\"<>|]{0,14}");
   private static final String LABEL = "[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?";
   private static final Pattern DNS = Pattern.compile(LABEL + "(?:\\." + LABEL + ")*+");
-  private static final Pattern BLANK = Pattern.compile("[. ]+");
-  private static final Pattern ILLEGAL = Pattern.compile("[\"/\\\\:;|=,+*?<>@\\[\\]]");
-  private static final String ON_WINDOWS = "cannot be set for a windows pod";
+  private static final Pattern DOTS_AND_SPACES = Pattern.compile("[. ]+");
+  private static final Pattern ILLEGAL_CHARACTER = Pattern.compile("[\"/\\\\:;|=,+*?<>@\\[\\]]");
+  private static final String NOT_ON_WINDOWS = "cannot be set for a windows pod";
 
   private WindowsRules() {}
 
   static void checkOptions(ValidatedField options) {
     ValidatedField credential = options.field("gmsaCredentialSpecName");
     if (credential.isPresent()) {
-      credential.reportFaults(NameRules.dnsSubdomain(credential.text()));
+      credential.reportErrors(NameRules.dnsSubdomain(credential.text()));
     }
     ValidatedField content = options.field("gmsaCredentialSpec");
     if (content.isPresent() && content.text().isEmpty()) {
       content.reportInvalid("gmsaCredentialSpec cannot be an empty string");
-    } else if (content.text().length() > LARGEST_CREDENTIAL_SPEC) {
+    } else if (content.text().length() > MAX_CREDENTIAL_SPEC_LENGTH) {
       content.reportInvalid("gmsaCredentialSpec size must be under 64 KiB");
     }
     if (options.field("runAsUserName").isPresent()) {
@@ -44,7 +44,7 @@ final class WindowsRules {
     String[] parts = name.text().split("\\\\", -1);
     if (name.text().isEmpty()) {
       name.reportInvalid("runAsUserName cannot be an empty string");
-    } else if (CONTROL.matcher(name.text()).find()) {
+    } else if (CONTROL_CHARACTER.matcher(name.text()).find()) {
       name.reportInvalid("runAsUserName cannot contain control characters");
     } else if (parts.length > 2) {
       name.reportInvalid("runAsUserName cannot contain more than one backslash");
@@ -57,7 +57,7 @@ final class WindowsRules {
   }
 
   private static void checkDomain(ValidatedField name, String domain) {
-    if (domain.length() > LONGEST_DOMAIN) {
+    if (domain.length() > MAX_DOMAIN_LENGTH) {
       name.reportInvalid("runAsUserName's Domain length must be under 256 characters");
     }
     if (!NET_BIOS.matcher(domain).matches() && !DNS.matcher(domain).matches()) {
@@ -68,13 +68,13 @@ final class WindowsRules {
   private static void checkUser(ValidatedField name, String user) {
     if (user.isEmpty()) {
       name.reportInvalid("runAsUserName's User cannot be empty");
-    } else if (user.length() > LONGEST_USER) {
+    } else if (user.length() > MAX_USER_LENGTH) {
       name.reportInvalid("runAsUserName's User length must not be longer than 104 characters");
     }
-    if (BLANK.matcher(user).matches()) {
+    if (DOTS_AND_SPACES.matcher(user).matches()) {
       name.reportInvalid("runAsUserName's User cannot contain only periods or spaces");
     }
-    if (ILLEGAL.matcher(user).find()) {
+    if (ILLEGAL_CHARACTER.matcher(user).find()) {
       name.reportInvalid(
           "runAsUserName's User cannot contain the following characters: \"/\\:;|=,+*?<>@[]");
     }
@@ -148,21 +148,21 @@ final class WindowsRules {
 
   private static void checkWindows(ValidatedField spec) {
     ValidatedField context = spec.field("securityContext");
-    forbid(context, ON_WINDOWS, "appArmorProfile", "seLinuxOptions");
-    forbid(spec, ON_WINDOWS, "hostUsers");
+    forbid(context, NOT_ON_WINDOWS, "appArmorProfile", "seLinuxOptions");
+    forbid(spec, NOT_ON_WINDOWS, "hostUsers");
     for (String name : List.of("hostPID", "hostIPC")) {
       if (spec.field(name).isTrue()) {
-        spec.field(name).reportForbidden(ON_WINDOWS);
+        spec.field(name).reportForbidden(NOT_ON_WINDOWS);
       }
     }
-    forbid(context, ON_WINDOWS, "seccompProfile", "fsGroup", "fsGroupChangePolicy");
+    forbid(context, NOT_ON_WINDOWS, "seccompProfile", "fsGroup", "fsGroupChangePolicy");
     if (context.field("sysctls").size() > 0) {
-      context.field("sysctls").reportForbidden(ON_WINDOWS);
+      context.field("sysctls").reportForbidden(NOT_ON_WINDOWS);
     }
-    forbid(spec, ON_WINDOWS, "shareProcessNamespace");
+    forbid(spec, NOT_ON_WINDOWS, "shareProcessNamespace");
     forbid(
         context,
-        ON_WINDOWS,
+        NOT_ON_WINDOWS,
         "runAsUser",
         "runAsGroup",
         "supplementalGroups",
@@ -171,7 +171,7 @@ final class WindowsRules {
     for (ValidatedField container : Containers.all(spec)) {
       forbid(
           container.field("securityContext"),
-          ON_WINDOWS,
+          NOT_ON_WINDOWS,
           "appArmorProfile",
           "seLinuxOptions",
           "seccompProfile",

@@ -11,12 +11,12 @@ import java.math.BigInteger;
 import java.util.List;
 
 /// Validates PodDisruptionBudgets, as `ValidatePodDisruptionBudget` of Kubernetes 1.36 does.
-final class DisruptionBudgetRules implements KindRules {
+public final class DisruptionBudgetRules implements KindRules {
   private static final BigInteger HUNDRED_PERCENT = BigInteger.valueOf(100);
 
   @Override
   public void validateCreate(ValidatedField object) {
-    check(object.field("spec"), false);
+    check(object.field("spec"), /* allowAnyLabelValue= */ false);
   }
 
   @Override
@@ -60,9 +60,9 @@ final class DisruptionBudgetRules implements KindRules {
       amount.requireNotNegative();
       return;
     }
-    List<String> faults = Formats.percent(amount.text());
-    faults.forEach(fault -> amount.reportInvalid(fault, amount.jsonText()));
-    if (faults.isEmpty()
+    List<String> errors = Formats.percent(amount.text());
+    errors.forEach(error -> amount.reportInvalid(error, amount.jsonText()));
+    if (errors.isEmpty()
         && new BigInteger(amount.text().replace("%", "")).compareTo(HUNDRED_PERCENT) > 0) {
       amount.reportInvalid("must not be greater than 100%", amount.jsonText());
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Validates PriorityClasses, as `ValidatePriorityClass` of Kubernetes 1.36 does.
-final class PriorityClassRules implements KindRules {
+public final class PriorityClassRules implements KindRules {
   private static final long MAX_USER_PRIORITY = 1_000_000_000;
   private static final Map<String, Long> SYSTEM_PRIORITIES =
       Map.of("system-node-critical", 2_000_001_000L, "system-cluster-critical", 2_000_000_000L);
@@ -17,11 +17,11 @@ final class PriorityClassRules implements KindRules {
     ValidatedField name = object.field("metadata", "name");
     long value = object.field("value").integer().orElse(0);
     if (name.text().startsWith("system-")) {
-      String fault = systemFault(name.text(), value, object.field("globalDefault").isTrue());
-      if (!fault.isEmpty()) {
+      String error = systemError(name.text(), value, object.field("globalDefault").isTrue());
+      if (!error.isEmpty()) {
         name.reportForbidden(
             "priority class names with 'system-' prefix are reserved for system use only. error: "
-                + fault);
+                + error);
       }
     } else if (value > MAX_USER_PRIORITY) {
       object
@@ -35,7 +35,7 @@ final class PriorityClassRules implements KindRules {
     }
   }
 
-  private static String systemFault(String name, long value, boolean global) {
+  private static String systemError(String name, long value, boolean global) {
     Long requiredValue = SYSTEM_PRIORITIES.get(name);
     if (requiredValue == null) {
       return name + " is not a known system priority class";

@@ -14,12 +14,12 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// Validates RuntimeClasses, as `ValidateRuntimeClass` of Kubernetes 1.36 does.
-final class RuntimeClassRules implements KindRules {
+public final class RuntimeClassRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField handler = object.field("handler");
     if (handler.requireNonEmpty()) {
-      handler.reportFaults(NameRules.dnsLabel(handler.text()));
+      handler.reportErrors(NameRules.dnsLabel(handler.text()));
     }
     checkOverhead(object.field("overhead"));
     SelectorRules.checkLabels(object.field("scheduling", "nodeSelector"));

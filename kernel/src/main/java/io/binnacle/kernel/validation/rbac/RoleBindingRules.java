@@ -22,7 +22,7 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
     role.field("kind")
         .requireOneOfStrings(namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole"));
     if (role.field("name").requireNonEmpty()) {
-      role.field("name").reportFaults(NameRules.pathSegment(role.field("name").text()));
+      role.field("name").reportErrors(NameRules.pathSegment(role.field("name").text()));
     }
     object.field("subjects").items().forEach(this::checkSubject);
   }
@@ -45,7 +45,7 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
     switch (subject.field("kind").text()) {
       case "ServiceAccount" -> {
         if (!name.isEmpty()) {
-          name.reportFaults(NameRules.dnsSubdomain(name.text()));
+          name.reportErrors(NameRules.dnsSubdomain(name.text()));
         }
         if (!group.isEmpty()) {
           group.requireOneOfStrings(List.of(""));

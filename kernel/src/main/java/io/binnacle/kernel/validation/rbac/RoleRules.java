@@ -12,7 +12,7 @@ import io.binnacle.spi.value.ObjectValue;
 record RoleRules(boolean namespaced) implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
-    check(object, false);
+    check(object, /* allowAnyLabelValue= */ false);
   }
 
   @Override

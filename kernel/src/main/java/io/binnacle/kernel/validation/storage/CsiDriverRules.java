@@ -9,8 +9,8 @@ import java.util.Set;
 
 /// Validates CSIDrivers, as `ValidateCSIDriver` of Kubernetes 1.36 does.
 final class CsiDriverRules implements KindRules {
-  private static final long SHORTEST_TOKEN_SECONDS = 600;
-  private static final long LONGEST_TOKEN_SECONDS = 1L << 32;
+  private static final long MIN_TOKEN_SECONDS = 600;
+  private static final long MAX_TOKEN_SECONDS = 1L << 32;
 
   @Override
   public void validateCreate(ValidatedField object) {
@@ -66,10 +66,10 @@ final class CsiDriverRules implements KindRules {
         continue;
       }
       ValidatedField seconds = request.field("expirationSeconds");
-      if (seconds.integer().orElse(SHORTEST_TOKEN_SECONDS) < SHORTEST_TOKEN_SECONDS) {
+      if (seconds.integer().orElse(MIN_TOKEN_SECONDS) < MIN_TOKEN_SECONDS) {
         seconds.reportInvalid("may not specify a duration less than 10 minutes");
       }
-      if (seconds.integer().orElse(0) > LONGEST_TOKEN_SECONDS) {
+      if (seconds.integer().orElse(0) > MAX_TOKEN_SECONDS) {
         seconds.reportInvalid("may not specify a duration larger than 2^32 seconds");
       }
     }

@@ -55,7 +55,7 @@ final class StorageClassRules implements KindRules {
     if (name.requireNonEmpty()) {
       String lower = name.text().toLowerCase(Locale.ROOT);
       NameRules.labelKey(lower)
-          .forEach(fault -> name.reportInvalid(fault, FieldError.quote(lower)));
+          .forEach(error -> name.reportInvalid(error, FieldError.quote(lower)));
     }
   }
 

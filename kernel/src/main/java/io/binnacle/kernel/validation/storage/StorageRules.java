@@ -36,7 +36,7 @@ public final class StorageRules {
       SelectorRules.check(object.field("nodeTopology"));
       ValidatedField name = object.field("storageClassName");
       NameRules.dnsSubdomain(name.text())
-          .forEach(fault -> name.reportInvalid(fault, FieldError.quote(name.text())));
+          .forEach(error -> name.reportInvalid(error, FieldError.quote(name.text())));
       if (object.field("capacity").isPresent()) {
         ResourceRules.checkNotNegative(object.field("capacity"));
       }

@@ -24,11 +24,11 @@ final class VolumeAttachmentRules implements KindRules {
     checkSource(spec.field("source"));
     ValidatedField node = spec.field("nodeName");
     NameRules.dnsSubdomain(node.text())
-        .forEach(fault -> node.reportInvalid(fault, FieldError.quote(node.text())));
+        .forEach(error -> node.reportInvalid(error, FieldError.quote(node.text())));
     checkStatus(object.field("status"));
     ValidatedField volume = spec.field("source", "persistentVolumeName");
     if (volume.isPresent()) {
-      volume.reportFaults(NameRules.dnsSubdomain(volume.text()));
+      volume.reportErrors(NameRules.dnsSubdomain(volume.text()));
     }
   }
 

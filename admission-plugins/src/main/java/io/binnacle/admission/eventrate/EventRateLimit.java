@@ -1,0 +1,49 @@
+package io.binnacle.admission.eventrate;
+
+import io.binnacle.spi.Ticker;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.admission.ValidatingAdmission;
+import io.binnacle.spi.admission.Verdict;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.Status;
+import java.util.List;
+
+/// The admission plugin EventRateLimit: denies Events when too many come in too short a time, so
+/// that they do not fill the store. As upstream, it does not limit those that are written by the
+/// group `events.k8s.io`. Thread-safe.
+final class EventRateLimit implements ValidatingAdmission {
+  private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
+
+  private final List<RateLimiter> limiters;
+
+  EventRateLimit(EventRateSettings settings, Ticker ticker) {
+    limiters = settings.limits().stream().map(limit -> new RateLimiter(limit, ticker)).toList();
+  }
+
+  @Override
+  public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
+    return (operation == Operation.CREATE || operation == Operation.UPDATE)
+        && resource.equals(EVENTS);
+  }
+
+  @Override
+  public Verdict validate(AdmissionRequest request) {
+    if (request.dryRun()) {
+      return Verdict.allowed();
+    }
+    // Every limiter counts the Event, also when another one denies it.
+    List<String> reached =
+        limiters.stream()
+            .filter(limiter -> !limiter.accept(request))
+            .map(limiter -> limiter.reached(request))
+            .distinct()
+            .toList();
+    if (reached.isEmpty()) {
+      return Verdict.allowed();
+    }
+    String reasons = reached.size() == 1 ? reached.getFirst() : reached.toString();
+    return new Verdict.Denied(
+        Status.failure(429, "TooManyRequests", "Too many requests: " + reasons));
+  }
+}

@@ -1,0 +1,160 @@
+package io.binnacle.admission.imagepolicy;
+
+import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.admission.PodResources;
+import io.binnacle.admission.imagepolicy.ImagePolicySettings.ImagePolicy;
+import io.binnacle.spi.Checkable;
+import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionContext;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.admission.ValidatingAdmission;
+import io.binnacle.spi.admission.Verdict;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.spi.webhook.ReviewClient;
+import io.binnacle.spi.webhook.WebhookClient.CallFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The admission plugin ImagePolicyWebhook: a webhook decides by an ImageReview whether the images
+/// of a pod may be used. Thread-safe.
+final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle, Checkable {
+  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+  private static final String EPHEMERAL_CONTAINERS = "ephemeralcontainers";
+  private static final String GROUP = ".image-policy.k8s.io/";
+  private static final String AUDIT_PREFIX = "imagepolicywebhook" + GROUP;
+  private static final Duration LONGEST_CALL = Duration.ofSeconds(30);
+
+  private final ImagePolicy settings;
+  private final PluginContext context;
+  private volatile Supplier<Webhook> webhook =
+      () -> {
+        throw new IllegalStateException("the plugin has not been started");
+      };
+
+  /// A webhook and its cached answers. Both are replaced when the kubeconfig file changes.
+  private record Webhook(ReviewClient client, ReviewCache cache) {}
+
+  ImagePolicyWebhook(ImagePolicy settings, PluginContext context) {
+    this.settings = settings;
+    this.context = context;
+  }
+
+  @Override
+  public void check() throws SpiException {
+    var _ = open();
+  }
+
+  @Override
+  public void start() throws SpiException {
+    webhook = context.watchFiles(List.of(settings.kubeConfigFile()), this::open);
+  }
+
+  private Webhook open() throws SpiException {
+    return new Webhook(
+        context.reviewClient(settings.kubeConfigFile(), settings.firstPause()),
+        new ReviewCache(context.clock()));
+  }
+
+  @Override
+  public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
+    return (operation == Operation.CREATE || operation == Operation.UPDATE)
+        && resource.equals(PODS)
+        && (subresource.isEmpty() || subresource.equals(EPHEMERAL_CONTAINERS));
+  }
+
+  @Override
+  public Verdict validate(AdmissionRequest request, AdmissionContext admission) {
+    ObjectValue spec = reviewSpec(request);
+    Webhook current = webhook.get();
+    Optional<ObjectValue> cached = current.cache().find(spec);
+    ObjectValue status;
+    if (cached.isPresent()) {
+      status = cached.get();
+    } else {
+      try {
+        status = review(current.client(), spec, admission.remainingTime());
+      } catch (CallFailure e) {
+        return withoutAnswer(request, admission, e);
+      }
+      current
+          .cache()
+          .put(
+              spec,
+              status,
+              status.flag("allowed") ? settings.approvalsAreCached() : settings.denialsAreCached());
+    }
+    ObjectValue annotations = status.object("auditAnnotations").orElse(ObjectValue.empty());
+    for (String name : annotations.names()) {
+      admission.annotateAudit(AUDIT_PREFIX + name, annotations.text(name).orElse(""));
+    }
+    if (status.flag("allowed")) {
+      return Verdict.allowed();
+    }
+    String reason = status.text("reason").orElse("");
+    return denied(
+        request,
+        reason.isEmpty()
+            ? "one or more images rejected by webhook backend"
+            : "image policy webhook backend denied one or more images: " + reason);
+  }
+
+  private Verdict withoutAnswer(
+      AdmissionRequest request, AdmissionContext admission, CallFailure failure) {
+    if (!settings.defaultAllow()) {
+      return denied(request, String.valueOf(failure.getMessage()));
+    }
+    admission.annotateAudit(AUDIT_PREFIX + "failed-open", "true");
+    return Verdict.allowed();
+  }
+
+  private static Verdict denied(AdmissionRequest request, String reason) {
+    return new Verdict.Denied(AdmissionErrors.forbidden(request, reason));
+  }
+
+  private static ObjectValue review(ReviewClient client, ObjectValue spec, Duration remaining)
+      throws CallFailure {
+    ObjectValue review =
+        ObjectValue.builder()
+            .put("apiVersion", "imagepolicy.k8s.io/v1alpha1")
+            .put("kind", "ImageReview")
+            .put("spec", spec)
+            .build();
+    Duration timeout = remaining.compareTo(LONGEST_CALL) < 0 ? remaining : LONGEST_CALL;
+    return client.review(review, timeout).object("status").orElse(ObjectValue.empty());
+  }
+
+  private static ObjectValue reviewSpec(AdmissionRequest request) {
+    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    List<String> lists =
+        request.subresource().isEmpty()
+            ? List.of("containers", "initContainers")
+            : List.of("ephemeralContainers");
+    List<Value> containers = new ArrayList<>();
+    for (String list : lists) {
+      for (ObjectValue container : PodResources.of(pod).containers(list)) {
+        containers.add(ObjectValue.of("image", Value.of(container.text("image").orElse(""))));
+      }
+    }
+    ObjectValue.Builder annotations = ObjectValue.builder();
+    ObjectValue all = pod.object("metadata", "annotations").orElse(ObjectValue.empty());
+    for (int i = 0; i < all.size(); i++) {
+      if (all.nameAt(i).contains(GROUP)) {
+        annotations.put(all.nameAt(i), all.valueAt(i));
+      }
+    }
+    ObjectValue.Builder spec = ObjectValue.builder().put("containers", new ListValue(containers));
+    if (annotations.size() > 0) {
+      spec.put("annotations", annotations.build());
+    }
+    return spec.put("namespace", request.key().namespace()).build();
+  }
+}

@@ -1,0 +1,143 @@
+package io.binnacle.admission.node;
+
+import io.binnacle.admission.CertificateRequestSubject;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.admission.ValidatingAdmission;
+import io.binnacle.spi.admission.Verdict;
+import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The admission plugin NodeRestriction: limits the writes of a kubelet to the Node, Lease, CSINode
+/// and ResourceSlices of its own node, and to the pods on it with their claims and tokens.
+/// Thread-safe.
+final class NodeRestriction implements ValidatingAdmission {
+  private static final String USER_PREFIX = "system:node:";
+  private static final String NODES_GROUP = "system:nodes";
+  private static final String LEASES_NAMESPACE = "kube-node-lease";
+
+  private static final Set<String> RESTRICTED_RESOURCES =
+      Set.of(
+          "pods",
+          "nodes",
+          "persistentvolumeclaims",
+          "serviceaccounts",
+          "leases.coordination.k8s.io",
+          "csinodes.storage.k8s.io",
+          "resourceslices.resource.k8s.io",
+          "podcertificaterequests.certificates.k8s.io",
+          "certificatesigningrequests.certificates.k8s.io");
+
+  /// The signers whose certificates name a node.
+  private static final Set<String> NODE_SIGNERS =
+      Set.of("kubernetes.io/kubelet-serving", "kubernetes.io/kube-apiserver-client-kubelet");
+
+  private final PodRestriction pods;
+  private final TokenRestriction tokens;
+
+  NodeRestriction(ObjectReader objects, Authorizer authorizer) {
+    this.pods = new PodRestriction(objects);
+    this.tokens = new TokenRestriction(objects, authorizer);
+  }
+
+  @Override
+  public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
+    return operation != Operation.CONNECT
+        && RESTRICTED_RESOURCES.contains(resource.qualifiedResource());
+  }
+
+  @Override
+  public Verdict validate(AdmissionRequest request) throws SpiException {
+    UserInfo user = request.user();
+    if (!user.name().startsWith(USER_PREFIX) || !user.inGroup(NODES_GROUP)) {
+      return Verdict.allowed();
+    }
+    try {
+      String node = user.name().substring(USER_PREFIX.length());
+      if (node.isEmpty()) {
+        throw Refusal.of(request, "could not determine node from user \"" + user.name() + "\"");
+      }
+      check(node, request);
+      return Verdict.allowed();
+    } catch (Refusal refusal) {
+      return new Verdict.Denied(refusal.status());
+    }
+  }
+
+  private void check(String node, AdmissionRequest request) throws Refusal, SpiException {
+    switch (request.resource().qualifiedResource()) {
+      case "pods" -> pods.check(node, request);
+      case "nodes" -> NodeObjectRestriction.check(node, request);
+      case "persistentvolumeclaims" -> ClaimStatusRestriction.check(node, request);
+      case "serviceaccounts" -> tokens.check(node, request);
+      case "leases.coordination.k8s.io" -> checkLease(node, request);
+      case "csinodes.storage.k8s.io" -> checkName(node, request, "CSINode");
+      case "resourceslices.resource.k8s.io" -> checkResourceSlice(node, request);
+      // As in kube-apiserver, where the feature is disabled by default.
+      case "podcertificaterequests.certificates.k8s.io" ->
+          throw Refusal.of(request, "PodCertificateRequest feature gate is disabled");
+      default -> checkSigningRequest(node, request);
+    }
+  }
+
+  private static void checkLease(String node, AdmissionRequest request) throws Refusal {
+    if (!request.key().namespace().equals(LEASES_NAMESPACE)) {
+      throw Refusal.of(
+          request, "can only access leases in the \"" + LEASES_NAMESPACE + "\" system namespace");
+    }
+    checkName(node, request, "node lease");
+  }
+
+  private static void checkName(String node, AdmissionRequest request, String description)
+      throws Refusal {
+    String name =
+        request.operation() == Operation.CREATE
+            ? request.object().flatMap(object -> object.text("metadata", "name")).orElse("")
+            : request.key().name();
+    if (!name.equals(node)) {
+      throw Refusal.of(
+          request, "can only access " + description + " with the same name as the requesting node");
+    }
+  }
+
+  /// Checks creations and deletions. The node authorizer checks updates, but does not see the
+  /// content of new slices and of those that a deletecollection request deletes.
+  private static void checkResourceSlice(String node, AdmissionRequest request) throws Refusal {
+    if (request.operation() == Operation.UPDATE) {
+      return;
+    }
+    boolean isCreation = request.operation() == Operation.CREATE;
+    Optional<ObjectValue> slice = isCreation ? request.object() : request.oldObject();
+    if (!slice.flatMap(object -> object.text("spec", "nodeName")).equals(Optional.of(node))) {
+      throw Refusal.of(
+          request,
+          "can only "
+              + (isCreation ? "create" : "delete")
+              + " ResourceSlice with the same NodeName as the requesting node");
+    }
+  }
+
+  private static void checkSigningRequest(String node, AdmissionRequest request) throws Refusal {
+    ObjectValue object = request.object().orElse(ObjectValue.empty());
+    if (request.operation() != Operation.CREATE
+        || !NODE_SIGNERS.contains(object.text("spec", "signerName").orElse(""))) {
+      return;
+    }
+    Optional<List<String>> names =
+        CertificateRequestSubject.commonNames(object.text("spec", "request").orElse(""));
+    if (names.isEmpty()) {
+      throw Refusal.of(request, "unable to parse csr: its subject cannot be read");
+    }
+    String expected = USER_PREFIX + node;
+    if (names.get().isEmpty() || !names.get().stream().allMatch(expected::equals)) {
+      throw Refusal.of(request, "can only create a node CSR with CN=" + expected);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.binnacle.admission.node;
+
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// Lets a kubelet request tokens only for pods on its node, and for the audiences that these pods
+/// use.
+final class TokenRestriction {
+  private static final String AUDIENCE_VERB = "request-serviceaccounts-token-audience";
+
+  private final PodRestriction pods;
+  private final PodAudiences audiences;
+  private final Authorizer authorizer;
+
+  TokenRestriction(ObjectReader objects, Authorizer authorizer) {
+    this.pods = new PodRestriction(objects);
+    this.audiences = new PodAudiences(objects);
+    this.authorizer = authorizer;
+  }
+
+  void check(String node, AdmissionRequest request) throws Refusal, SpiException {
+    if (request.operation() != Operation.CREATE || !request.subresource().equals("token")) {
+      return;
+    }
+    ObjectValue token = request.object().orElse(ObjectValue.empty());
+    ObjectValue reference = token.object("spec", "boundObjectRef").orElse(ObjectValue.empty());
+    String name = reference.text("name").orElse("");
+    if (!reference.text("apiVersion").orElse("").equals("v1")
+        || !reference.text("kind").orElse("").equals("Pod")
+        || name.isEmpty()) {
+      throw Refusal.of(request, "node requested token not bound to a pod");
+    }
+    String uid = reference.text("uid").orElse("");
+    if (uid.isEmpty()) {
+      throw Refusal.of(request, "node requested token with a pod binding without a uid");
+    }
+    ObjectValue pod = pods.pod(new ObjectKey(request.key().namespace(), name));
+    if (!uid.equals(pod.text("metadata", "uid").orElse(""))) {
+      throw Refusal.of(
+          request,
+          "the UID in the bound object reference ("
+              + uid
+              + ") does not match the UID in record. The object might have been deleted and then"
+              + " recreated");
+    }
+    if (!PodRestriction.nodeOf(pod).equals(node)) {
+      throw Refusal.of(
+          request, "node requested token bound to a pod scheduled on a different node");
+    }
+    checkAudience(request, pod, token.items("spec", "audiences"));
+  }
+
+  private void checkAudience(AdmissionRequest request, ObjectValue pod, List<Value> requested)
+      throws Refusal, SpiException {
+    if (requested.size() > 1) {
+      throw Refusal.of(request, "node may only request 0 or 1 audiences");
+    }
+    String audience =
+        !requested.isEmpty() && requested.getFirst() instanceof TextValue text ? text.text() : "";
+    PodAudiences.Result result = audiences.check(pod, audience);
+    if (result.isUsed()) {
+      return;
+    }
+    if (!result.error().isEmpty()) {
+      throw Refusal.of(
+          request, "error validating audience \"" + audience + "\": " + result.error());
+    }
+    Decision decision =
+        authorizer.authorize(
+            new ResourceAccess(
+                request.user(),
+                AUDIENCE_VERB,
+                "",
+                "v1",
+                audience,
+                "",
+                request.key().namespace(),
+                request.key().name()));
+    if (!(decision instanceof Decision.Allow)) {
+      throw Refusal.of(
+          request,
+          "audience \""
+              + audience
+              + "\" not found in pod spec volume, "
+              + request.user().name()
+              + " is not authorized to request tokens for this audience");
+    }
+  }
+}

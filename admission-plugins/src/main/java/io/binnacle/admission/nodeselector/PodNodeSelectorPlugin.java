@@ -1,0 +1,74 @@
+package io.binnacle.admission.nodeselector;
+
+import io.binnacle.spi.Plugin;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.admission.AdmissionFactory;
+import io.binnacle.spi.admission.AdmissionPlugin;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Offers the admission plugin `pod-node-selector`.
+public final class PodNodeSelectorPlugin implements Plugin {
+  private static final String CLUSTER_DEFAULT = "cluster-default-node-selector";
+
+  /// The configuration of the plugin.
+  ///
+  /// @param podNodeSelectorPluginConfig labels such as `zone=west,disk=ssd`: under
+  ///   `cluster-default-node-selector` those for pods of namespaces that name none, and under the
+  ///   name of a namespace those that its pods may select
+  record PodNodeSelectorSettings(Map<String, String> podNodeSelectorPluginConfig) {
+
+    /// @throws IllegalArgumentException when a value does not have the form of labels
+    PodNodeSelectorSettings {
+      parse(podNodeSelectorPluginConfig);
+    }
+
+    private static Map<String, Map<String, String>> parse(Map<String, String> selectors) {
+      Map<String, Map<String, String>> parsed = new HashMap<>();
+      selectors.forEach((name, selector) -> parsed.put(name, parse(name, selector)));
+      return parsed;
+    }
+
+    private static Map<String, String> parse(String name, String selector) {
+      try {
+        return NodeLabels.parse(selector);
+      } catch (NodeLabels.InvalidSelectorException e) {
+        throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+      }
+    }
+
+    PodNodeSelector plugin() {
+      Map<String, Map<String, String>> selectors = parse(podNodeSelectorPluginConfig);
+      Map<String, String> clusterDefault = selectors.remove(CLUSTER_DEFAULT);
+      return new PodNodeSelector(clusterDefault == null ? Map.of() : clusterDefault, selectors);
+    }
+  }
+
+  private record Factory() implements AdmissionFactory<PodNodeSelectorSettings> {
+    @Override
+    public String name() {
+      return "pod-node-selector";
+    }
+
+    @Override
+    public int order() {
+      return 750;
+    }
+
+    @Override
+    public Class<PodNodeSelectorSettings> configType() {
+      return PodNodeSelectorSettings.class;
+    }
+
+    @Override
+    public AdmissionPlugin create(PodNodeSelectorSettings settings, PluginContext context) {
+      return settings.plugin();
+    }
+  }
+
+  @Override
+  public List<AdmissionFactory<?>> admission() {
+    return List.of(new Factory());
+  }
+}

@@ -1,0 +1,116 @@
+package io.binnacle.admission.podresize;
+
+import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.admission.PodResources;
+import io.binnacle.admission.ResourceList;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.admission.ValidatingAdmission;
+import io.binnacle.spi.admission.Verdict;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The admission plugin PodResizeValidator: a running pod cannot be resized on a node that does not
+/// run Linux, nor to more than the node has. Thread-safe.
+///
+/// @param objects reads nodes
+record PodResizeValidator(ObjectReader objects) implements ValidatingAdmission {
+  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+  private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
+  private static final int MILLI_DIGITS = 3;
+
+  @Override
+  public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
+    return operation == Operation.UPDATE && resource.equals(PODS) && subresource.equals("resize");
+  }
+
+  @Override
+  public Verdict validate(AdmissionRequest request) throws SpiException {
+    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    String nodeName = pod.text("spec", "nodeName").orElse("");
+    boolean isResized =
+        !pod.get("spec").equals(request.oldObject().flatMap(old -> old.get("spec")));
+    if (nodeName.isEmpty() || !isResized) {
+      return Verdict.allowed();
+    }
+    Optional<ObjectValue> node = objects.get(NODES, new ObjectKey("", nodeName));
+    if (node.isEmpty()) {
+      return new Verdict.Denied(
+          AdmissionErrors.forbidden(request, "node \"" + nodeName + "\" not found"));
+    }
+    String system = node.get().text("metadata", "labels", "kubernetes.io/os").orElse("linux");
+    if (!system.equals("linux")) {
+      return denied(
+          request,
+          "pod resize is only supported on linux nodes, node \""
+              + nodeName
+              + "\" is \""
+              + system
+              + "\"",
+          "UnsupportedPlatform");
+    }
+    List<String> lacking = lackingResources(pod, node.get());
+    return lacking.isEmpty()
+        ? Verdict.allowed()
+        : denied(
+            request,
+            "node didn't have enough allocatable resources: " + String.join("; ", lacking),
+            "NodeCapacity");
+  }
+
+  private static List<String> lackingResources(ObjectValue pod, ObjectValue node) {
+    ResourceList requests =
+        PodResources.of(pod).requests().plus(ResourceList.at(pod, "spec", "overhead"));
+    ResourceList allocatable = ResourceList.at(node, "status", "allocatable");
+    List<String> lacking = new ArrayList<>();
+    for (String name : List.of("cpu", "memory")) {
+      Quantity requested = requests.quantity(name);
+      Quantity available = allocatable.quantity(name);
+      if (requested.compareTo(available) > 0) {
+        int digits = name.equals("cpu") ? MILLI_DIGITS : 0;
+        lacking.add(
+            name
+                + ", requested: "
+                + wholeNumber(requested, digits)
+                + ", allocatable: "
+                + wholeNumber(available, digits));
+      }
+    }
+    return lacking;
+  }
+
+  private static String wholeNumber(Quantity quantity, int digits) {
+    return quantity
+        .amount()
+        .movePointRight(digits)
+        .setScale(0, RoundingMode.CEILING)
+        .toPlainString();
+  }
+
+  private static Verdict denied(AdmissionRequest request, String reason, String cause) {
+    Status status = AdmissionErrors.forbidden(request, reason);
+    Status.Details details = status.details().orElseThrow();
+    return new Verdict.Denied(
+        new Status(
+            status.code(),
+            status.reason(),
+            status.message(),
+            Optional.of(
+                new Status.Details(
+                    details.name(),
+                    details.group(),
+                    details.kind(),
+                    details.uid(),
+                    List.of(new Status.Cause(cause, "", "")),
+                    details.retryAfterSeconds()))));
+  }
+}

@@ -1,0 +1,195 @@
+package io.binnacle.admission.podsecurity;
+
+import static io.binnacle.admission.podsecurity.Violation.named;
+import static io.binnacle.admission.podsecurity.Violation.plural;
+import static io.binnacle.admission.podsecurity.Violation.quoted;
+
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Controls of the level `baseline`, which prevents known ways to get more rights on a node. Pure.
+final class BaselineControls {
+  private static final String APP_ARMOR_ANNOTATION =
+      "container.apparmor.security.beta.kubernetes.io/";
+  private static final Set<String> APP_ARMOR_TYPES = Set.of("RuntimeDefault", "Localhost");
+
+  /// The capabilities that container runtimes grant by default, without `NET_RAW`.
+  private static final Set<String> CAPABILITIES =
+      Set.of(
+          "AUDIT_WRITE",
+          "CHOWN",
+          "DAC_OVERRIDE",
+          "FOWNER",
+          "FSETID",
+          "KILL",
+          "MKNOD",
+          "NET_BIND_SERVICE",
+          "SETFCAP",
+          "SETGID",
+          "SETPCAP",
+          "SETUID",
+          "SYS_CHROOT");
+
+  private BaselineControls() {}
+
+  static Optional<Violation> appArmorProfile(PodTemplate pod) {
+    Predicate<ObjectValue> isForbidden = context -> forbiddenAppArmorType(context).isPresent();
+    List<String> offenders = new ArrayList<>(Offenders.of(pod, isForbidden));
+    List<String> values =
+        new ArrayList<>(
+            sorted(pod.securityContexts().flatMap(c -> forbiddenAppArmorType(c).stream())));
+    Set<String> annotations =
+        sorted(
+            pod.annotations().names().stream()
+                .filter(name -> name.startsWith(APP_ARMOR_ANNOTATION))
+                .filter(name -> !allowsAppArmorProfile(pod.annotations().text(name).orElse("")))
+                .map(name -> name + "=\"" + pod.annotations().text(name).orElse("") + "\""));
+    if (!annotations.isEmpty()) {
+      offenders.add(plural(annotations.size(), "annotation", "annotations"));
+      values.addAll(annotations);
+    }
+    return Violation.unlessEmpty(
+        offenders,
+        plural(values.size(), "forbidden AppArmor profile", "forbidden AppArmor profiles"),
+        () ->
+            Offenders.joined(offenders)
+                + " must not set AppArmor profile type to "
+                + quoted(values));
+  }
+
+  private static Optional<String> forbiddenAppArmorType(ObjectValue securityContext) {
+    return securityContext
+        .object("appArmorProfile")
+        .map(profile -> profile.text("type").orElse(""))
+        .filter(type -> !APP_ARMOR_TYPES.contains(type));
+  }
+
+  private static boolean allowsAppArmorProfile(String annotation) {
+    return annotation.isEmpty()
+        || annotation.equals("runtime/default")
+        || annotation.startsWith("localhost/");
+  }
+
+  static Optional<Violation> capabilities(PodTemplate pod) {
+    return addedCapabilities(pod, CAPABILITIES)
+        .map(detail -> new Violation("non-default capabilities", detail));
+  }
+
+  /// Tells which containers add capabilities other than those allowed.
+  static Optional<String> addedCapabilities(PodTemplate pod, Set<String> allowed) {
+    List<String> containers =
+        pod.containersWith(container -> forbidden(container, allowed).findAny().isPresent());
+    return containers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            named("container", containers)
+                + " must not include "
+                + quoted(sorted(pod.containers().stream().flatMap(c -> forbidden(c, allowed))))
+                + " in securityContext.capabilities.add");
+  }
+
+  private static Stream<String> forbidden(ObjectValue container, Set<String> allowed) {
+    return texts(PodTemplate.securityContext(container), "capabilities", "add")
+        .filter(capability -> !allowed.contains(capability));
+  }
+
+  /// Returns the texts of a list.
+  static Stream<String> texts(ObjectValue object, String... path) {
+    return object.items(path).stream()
+        .flatMap(item -> item instanceof TextValue(String text) ? Stream.of(text) : Stream.empty());
+  }
+
+  static Optional<Violation> hostNamespaces(PodTemplate pod) {
+    List<String> shared =
+        Stream.of("hostNetwork", "hostPID", "hostIPC")
+            .filter(pod.spec()::flag)
+            .map(field -> field + "=true")
+            .toList();
+    return Violation.unlessEmpty(shared, "host namespaces", () -> String.join(", ", shared));
+  }
+
+  static Optional<Violation> hostPathVolumes(PodTemplate pod) {
+    List<String> volumes =
+        PodTemplate.objects(pod.spec().items("volumes"))
+            .filter(volume -> volume.has("hostPath"))
+            .map(PodTemplate::name)
+            .toList();
+    return Violation.unlessEmpty(volumes, "hostPath volumes", () -> named("volume", volumes));
+  }
+
+  static Optional<Violation> hostPorts(PodTemplate pod) {
+    List<String> containers =
+        pod.containersWith(container -> hostPorts(container).findAny().isPresent());
+    return Violation.unlessEmpty(
+        containers,
+        "hostPort",
+        () -> {
+          // Upstream sorts the ports as text.
+          Set<String> ports =
+              sorted(pod.containers().stream().flatMap(BaselineControls::hostPorts));
+          return named("container", containers)
+              + plural(containers.size(), " uses ", " use ")
+              + plural(ports.size(), "hostPort ", "hostPorts ")
+              + String.join(", ", ports);
+        });
+  }
+
+  private static Stream<String> hostPorts(ObjectValue container) {
+    return PodTemplate.objects(container.items("ports"))
+        .flatMap(port -> port.integer("hostPort").stream())
+        .filter(port -> port != 0)
+        .map(String::valueOf);
+  }
+
+  static Optional<Violation> privileged(PodTemplate pod) {
+    List<String> containers =
+        pod.containersWith(container -> container.flag("securityContext", "privileged"));
+    return Violation.unlessEmpty(
+        containers,
+        "privileged",
+        () -> named("container", containers) + " must not set securityContext.privileged=true");
+  }
+
+  static Optional<Violation> procMount(PodTemplate pod) {
+    List<String> containers =
+        pod.containersWith(container -> unusualProcMount(container).isPresent());
+    return Violation.unlessEmpty(
+        containers,
+        "procMount",
+        () ->
+            named("container", containers)
+                + " must not set securityContext.procMount to "
+                + quoted(
+                    sorted(pod.containers().stream().flatMap(c -> unusualProcMount(c).stream()))));
+  }
+
+  private static Optional<String> unusualProcMount(ObjectValue container) {
+    return container
+        .text("securityContext", "procMount")
+        .filter(procMount -> !procMount.equals("Default"));
+  }
+
+  static Optional<Violation> windowsHostProcess(PodTemplate pod) {
+    List<String> offenders =
+        Offenders.of(pod, context -> context.flag("windowsOptions", "hostProcess"));
+    return Violation.unlessEmpty(
+        offenders,
+        "hostProcess",
+        () ->
+            Offenders.joined(offenders)
+                + " must not set securityContext.windowsOptions.hostProcess=true");
+  }
+
+  /// Returns distinct texts in their order.
+  static Set<String> sorted(Stream<String> texts) {
+    return texts.collect(Collectors.toCollection(TreeSet::new));
+  }
+}

@@ -1,0 +1,119 @@
+package io.binnacle.admission.podsecurity;
+
+import static io.binnacle.admission.podsecurity.Violation.plural;
+
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.Ticker;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Finds the pods of a namespace that violate its new policy. They keep running, and whoever
+/// changes the policy is warned of them.
+///
+/// @param exemptRuntimeClasses the RuntimeClasses whose pods are not checked
+record ExistingPods(ObjectReader objects, Ticker ticker, Set<String> exemptRuntimeClasses) {
+  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+  private static final int MAX_PODS = 3_000;
+  private static final Duration MAX_DURATION = Duration.ofSeconds(1);
+
+  /// Returns the warnings. Large namespaces are checked in part, first one pod of each controller.
+  ///
+  /// @param enforced the new policy
+  /// @param remaining how long the client still waits
+  List<String> warnings(String namespace, LevelVersion enforced, Duration remaining) {
+    long start = ticker.nanoTime();
+    long limit = Math.min(MAX_DURATION.toNanos(), remaining.dividedBy(2).toNanos());
+    List<ObjectValue> pods;
+    try {
+      pods = inOrderOfImportance(objects.list(PODS, namespace));
+    } catch (SpiException e) {
+      return List.of("failed to list pods while checking new PodSecurity enforce level");
+    }
+    Map<String, TreeSet<String>> podsByReason = new TreeMap<>();
+    int checked = 0;
+    while (checked < Math.min(pods.size(), MAX_PODS)) {
+      ObjectValue pod = pods.get(checked++);
+      List<Violation> violations = PodSecurityStandards.violations(enforced, PodTemplate.of(pod));
+      if (!violations.isEmpty()) {
+        podsByReason
+            .computeIfAbsent(Violation.reasons(violations), _ -> new TreeSet<>())
+            .add(pod.text("metadata", "name").orElse(""));
+      }
+      if (ticker.nanoTime() - start > limit) {
+        break;
+      }
+    }
+    return describe(namespace, enforced, podsByReason, checked, pods.size());
+  }
+
+  private static List<String> describe(
+      String namespace,
+      LevelVersion enforced,
+      Map<String, TreeSet<String>> podsByReason,
+      int checked,
+      int total) {
+    List<String> warnings = new ArrayList<>();
+    if (checked < total) {
+      warnings.add(
+          "new PodSecurity enforce level only checked against the first "
+              + checked
+              + " of "
+              + total
+              + " existing pods");
+    }
+    if (!podsByReason.isEmpty()) {
+      warnings.add(
+          "existing pods in namespace \""
+              + namespace
+              + "\" violate the new PodSecurity enforce level \""
+              + enforced
+              + "\"");
+      podsByReason.entrySet().stream()
+          .map(entry -> describe(entry.getValue()) + ": " + entry.getKey())
+          .sorted()
+          .forEach(warnings::add);
+    }
+    return warnings;
+  }
+
+  private static String describe(TreeSet<String> pods) {
+    int others = pods.size() - 1;
+    return others == 0
+        ? pods.first()
+        : pods.first() + " (and " + others + plural(others, " other pod)", " other pods)");
+  }
+
+  /// Returns the pods that are checked: those without a controller and the first of each
+  /// controller, then the others, which are probably alike.
+  private List<ObjectValue> inOrderOfImportance(List<ObjectValue> pods) {
+    List<ObjectValue> first = new ArrayList<>();
+    List<ObjectValue> others = new ArrayList<>();
+    Set<String> controllers = new HashSet<>();
+    for (ObjectValue pod : pods) {
+      if (pod.text("spec", "runtimeClassName").filter(exemptRuntimeClasses::contains).isPresent()) {
+        continue;
+      }
+      boolean isFirst = controller(pod).map(controllers::add).orElse(true);
+      (isFirst ? first : others).add(pod);
+    }
+    first.addAll(others);
+    return first;
+  }
+
+  private static Optional<String> controller(ObjectValue pod) {
+    return PodTemplate.objects(pod.items("metadata", "ownerReferences"))
+        .filter(owner -> owner.flag("controller"))
+        .flatMap(owner -> owner.text("uid").stream())
+        .findFirst();
+  }
+}

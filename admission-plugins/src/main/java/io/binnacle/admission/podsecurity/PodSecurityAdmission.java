@@ -1,0 +1,174 @@
+package io.binnacle.admission.podsecurity;
+
+import io.binnacle.admission.podsecurity.PodSecuritySettings.Exemptions;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionContext;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.admission.ValidatingAdmission;
+import io.binnacle.spi.admission.Verdict;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The admission plugin PodSecurity: holds pods to the level of the Pod Security Standards that
+/// their namespace's labels name, and warns of controllers whose pods will be refused. Thread-safe.
+final class PodSecurityAdmission implements ValidatingAdmission {
+  private static final String PODS = "pods";
+  private static final String NAMESPACES = "namespaces";
+
+  /// The subresources of pods that do not change what runs in them.
+  private static final Set<String> IGNORED_SUBRESOURCES =
+      Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
+
+  private static final String[] TEMPLATE = {"spec", "template"};
+
+  /// Where controllers have the template of their pods.
+  private static final Map<String, String[]> TEMPLATES =
+      Map.of(
+          "replicationcontrollers", TEMPLATE,
+          "podtemplates", new String[] {"template"},
+          "replicasets.apps", TEMPLATE,
+          "deployments.apps", TEMPLATE,
+          "statefulsets.apps", TEMPLATE,
+          "daemonsets.apps", TEMPLATE,
+          "jobs.batch", TEMPLATE,
+          "cronjobs.batch", new String[] {"spec", "jobTemplate", "spec", "template"});
+
+  private final NamespacePolicy defaultPolicy;
+  private final Exemptions exemptions;
+  private final PodSecurityMetrics metrics;
+  private final PodEvaluation evaluation;
+  private final NamespaceLabelCheck namespaces;
+
+  PodSecurityAdmission(
+      NamespacePolicy defaultPolicy, Exemptions exemptions, PluginContext context) {
+    this.defaultPolicy = defaultPolicy;
+    this.exemptions = exemptions;
+    this.metrics = new PodSecurityMetrics(context.kubernetesMeters());
+    this.evaluation = new PodEvaluation(metrics);
+    this.namespaces =
+        new NamespaceLabelCheck(
+            defaultPolicy,
+            exemptions,
+            new ExistingPods(
+                context.objects(), context.ticker(), Set.copyOf(exemptions.runtimeClasses())));
+  }
+
+  @Override
+  public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
+    if (operation != Operation.CREATE && operation != Operation.UPDATE) {
+      return false;
+    }
+    String name = resource.qualifiedResource();
+    return name.equals(PODS)
+        ? !IGNORED_SUBRESOURCES.contains(subresource)
+        : subresource.isEmpty() && (name.equals(NAMESPACES) || TEMPLATES.containsKey(name));
+  }
+
+  @Override
+  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+    String resource = request.resource().qualifiedResource();
+    if (resource.equals(NAMESPACES)) {
+      return namespaces.validate(request, context);
+    }
+    Optional<String> exemption = exemption(request);
+    if (exemption.isPresent()) {
+      return exempt(exemption.get(), request, context);
+    }
+    return resource.equals(PODS)
+        ? validatePod(request, context)
+        : validateController(request, context);
+  }
+
+  private Optional<String> exemption(AdmissionRequest request) {
+    if (exemptions.namespaces().contains(request.key().namespace())) {
+      return Optional.of("namespace");
+    }
+    return exemptions.usernames().contains(request.user().name())
+        ? Optional.of("user")
+        : Optional.empty();
+  }
+
+  private Verdict exempt(String reason, AdmissionRequest request, AdmissionContext context) {
+    metrics.countExemption(request);
+    context.annotateAudit(PolicyLabels.PREFIX + "exempt", reason);
+    return Verdict.allowed();
+  }
+
+  private Verdict validatePod(AdmissionRequest request, AdmissionContext context) {
+    PolicyLabels labels;
+    try {
+      labels = labels(context);
+    } catch (SpiException e) {
+      metrics.countError(/* fatal= */ true, request);
+      return new Verdict.Denied(namespaceUnknown(request));
+    }
+    if (labels.errors().isEmpty() && labels.policy().isPrivileged()) {
+      metrics.countPrivileged(request);
+      context.annotateAudit(PodEvaluation.ENFORCED, LevelVersion.PRIVILEGED.toString());
+      return Verdict.allowed();
+    }
+    ObjectValue pod = request.object().orElse(ObjectValue.empty());
+    if (request.operation() == Operation.UPDATE
+        && !PodUpdate.isSignificant(pod, request.oldObject().orElse(ObjectValue.empty()))) {
+      return Verdict.allowed();
+    }
+    return evaluate(pod, labels, request, context, /* enforces= */ true);
+  }
+
+  /// Controllers are never refused: only the pods that they create are.
+  private Verdict validateController(AdmissionRequest request, AdmissionContext context) {
+    PolicyLabels labels;
+    try {
+      labels = labels(context);
+    } catch (SpiException e) {
+      metrics.countError(/* fatal= */ true, request);
+      context.annotateAudit(
+          PodEvaluation.ERROR,
+          "failed to lookup namespace \"" + request.key().namespace() + "\": " + e.getMessage());
+      return Verdict.allowed();
+    }
+    NamespacePolicy policy = labels.policy();
+    if (labels.errors().isEmpty()
+        && policy.warn().isPrivileged()
+        && policy.audit().isPrivileged()) {
+      return Verdict.allowed();
+    }
+    String[] path = TEMPLATES.getOrDefault(request.resource().qualifiedResource(), TEMPLATE);
+    Optional<ObjectValue> template = request.object().flatMap(object -> object.object(path));
+    return template.isPresent()
+        ? evaluate(template.get(), labels, request, context, /* enforces= */ false)
+        : Verdict.allowed();
+  }
+
+  private Verdict evaluate(
+      ObjectValue pod,
+      PolicyLabels labels,
+      AdmissionRequest request,
+      AdmissionContext context,
+      boolean enforces) {
+    if (pod.text("spec", "runtimeClassName")
+        .filter(exemptions.runtimeClasses()::contains)
+        .isPresent()) {
+      return exempt("runtimeClass", request, context);
+    }
+    return evaluation.evaluate(PodTemplate.of(pod), labels, request, context, enforces);
+  }
+
+  private PolicyLabels labels(AdmissionContext context) throws SpiException {
+    return PolicyLabels.of(context.namespace().orElse(ObjectValue.empty()), defaultPolicy);
+  }
+
+  private static Status namespaceUnknown(AdmissionRequest request) {
+    String namespace = request.key().namespace();
+    return Status.failure(
+        500,
+        "InternalError",
+        "Internal error occurred: failed to lookup namespace \"" + namespace + "\"");
+  }
+}

@@ -1,0 +1,129 @@
+package io.binnacle.admission.podsecurity;
+
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import java.util.Locale;
+
+/// Counts evaluations, exemptions and errors, as kube-apiserver does. Thread-safe.
+final class PodSecurityMetrics {
+  /// The minor version of Kubernetes that this server corresponds to.
+  private static final int CURRENT_MINOR = 36;
+
+  private final Meters meters;
+
+  /// The counters of pods in namespaces without a policy, which are most. Counters that are looked
+  /// up by their labels cost more.
+  private final Meters.Counter privilegedCreates;
+
+  private final Meters.Counter privilegedUpdates;
+
+  PodSecurityMetrics(Meters meters) {
+    this.meters = meters;
+    this.privilegedCreates =
+        evaluations("allow", LevelVersion.PRIVILEGED, "enforce", "create", "pod", "");
+    this.privilegedUpdates =
+        evaluations("allow", LevelVersion.PRIVILEGED, "enforce", "update", "pod", "");
+    for (String resource : new String[] {"pod", "controller"}) {
+      exemptions("create", resource, "");
+      exemptions("update", resource, "");
+    }
+  }
+
+  /// Counts a pod that needed no check, since the policy of its namespace allows everything.
+  void countPrivileged(AdmissionRequest request) {
+    if (!request.subresource().isEmpty()) {
+      countEvaluation(/* allowed= */ true, LevelVersion.PRIVILEGED, "enforce", request);
+    } else if (request.operation() == Operation.CREATE) {
+      privilegedCreates.increment();
+    } else {
+      privilegedUpdates.increment();
+    }
+  }
+
+  /// @param mode `enforce`, `audit` or `warn`
+  void countEvaluation(
+      boolean allowed, LevelVersion standard, String mode, AdmissionRequest request) {
+    evaluations(
+            allowed ? "allow" : "deny",
+            standard,
+            mode,
+            operation(request),
+            resource(request),
+            request.subresource())
+        .increment();
+  }
+
+  void countExemption(AdmissionRequest request) {
+    exemptions(operation(request), resource(request), request.subresource()).increment();
+  }
+
+  /// @param fatal whether the pod was not evaluated at all
+  void countError(boolean fatal, AdmissionRequest request) {
+    meters
+        .counter(
+            "pod_security_errors",
+            "fatal",
+            Boolean.toString(fatal),
+            "request_operation",
+            operation(request),
+            "resource",
+            resource(request),
+            "subresource",
+            request.subresource())
+        .increment();
+  }
+
+  private Meters.Counter evaluations(
+      String decision,
+      LevelVersion standard,
+      String mode,
+      String operation,
+      String resource,
+      String subresource) {
+    return meters.counter(
+        "pod_security_evaluations",
+        "decision",
+        decision,
+        "policy_level",
+        standard.level().toString(),
+        "policy_version",
+        version(standard),
+        "mode",
+        mode,
+        "request_operation",
+        operation,
+        "resource",
+        resource,
+        "subresource",
+        subresource);
+  }
+
+  private Meters.Counter exemptions(String operation, String resource, String subresource) {
+    return meters.counter(
+        "pod_security_exemptions",
+        "request_operation",
+        operation,
+        "resource",
+        resource,
+        "subresource",
+        subresource);
+  }
+
+  /// Returns the version for a label. Labels of namespaces could otherwise make any number of them.
+  private static String version(LevelVersion standard) {
+    PolicyVersion version = standard.version();
+    if (standard.isPrivileged() || version.equals(PolicyVersion.LATEST)) {
+      return PolicyVersion.LATEST.toString();
+    }
+    return version.minor() > CURRENT_MINOR ? "future" : version.toString();
+  }
+
+  private static String operation(AdmissionRequest request) {
+    return request.operation().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String resource(AdmissionRequest request) {
+    return request.resource().qualifiedResource().equals("pods") ? "pod" : "controller";
+  }
+}

@@ -1,0 +1,48 @@
+package io.binnacle.admission.tolerationrestriction;
+
+import io.binnacle.spi.Plugin;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.admission.AdmissionFactory;
+import io.binnacle.spi.admission.AdmissionPlugin;
+import java.util.List;
+
+/// Offers the admission plugin `pod-toleration-restriction`.
+public final class PodTolerationRestrictionPlugin implements Plugin {
+
+  /// The configuration of the plugin.
+  ///
+  /// @param defaultTolerations what new pods tolerate if their namespace does not say it
+  /// @param whitelist what pods may tolerate if their namespace does not say it; everything if
+  ///   empty
+  record PodTolerationRestrictionSettings(
+      List<Toleration> defaultTolerations, List<Toleration> whitelist) {}
+
+  private record Factory() implements AdmissionFactory<PodTolerationRestrictionSettings> {
+    @Override
+    public String name() {
+      return "pod-toleration-restriction";
+    }
+
+    @Override
+    public int order() {
+      return 950;
+    }
+
+    @Override
+    public Class<PodTolerationRestrictionSettings> configType() {
+      return PodTolerationRestrictionSettings.class;
+    }
+
+    @Override
+    public AdmissionPlugin create(
+        PodTolerationRestrictionSettings settings, PluginContext context) {
+      return new PodTolerationRestriction(
+          settings.defaultTolerations(), settings.whitelist(), context);
+    }
+  }
+
+  @Override
+  public List<AdmissionFactory<?>> admission() {
+    return List.of(new Factory());
+  }
+}

@@ -1,0 +1,58 @@
+package io.binnacle.auth;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/// An LRU cache of authentication results, by hashes of the tokens. Each result expires at a given
+/// time. Thread-safe.
+public final class TokenCache<V> {
+  private static final int MAX_TOKENS = 4_096;
+
+  /// Guarded by itself.
+  private final Map<String, Cached<V>> cached =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Cached<V>> eldest) {
+          return size() > MAX_TOKENS;
+        }
+      };
+
+  private record Cached<V>(V value, Instant validUntil) {}
+
+  /// Returns the key for a token that is presented for these audiences.
+  public static String key(String token, Collection<String> audiences) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update(token.getBytes(StandardCharsets.UTF_8));
+      for (String audience : new TreeSet<>(audiences)) {
+        digest.update((byte) 0);
+        digest.update(audience.getBytes(StandardCharsets.UTF_8));
+      }
+      return HexFormat.of().formatHex(digest.digest());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+
+  public Optional<V> find(String key, Instant now) {
+    synchronized (cached) {
+      return Optional.ofNullable(cached.get(key))
+          .filter(known -> now.isBefore(known.validUntil()))
+          .map(Cached::value);
+    }
+  }
+
+  public void put(String key, V value, Instant validUntil) {
+    synchronized (cached) {
+      cached.put(key, new Cached<>(value, validUntil));
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.binnacle.auth.oidc;
+
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The claims of a verified token. Immutable.
+record Claims(ObjectValue values) {
+
+  /// @param json the claims as the library for tokens reads them
+  static Claims of(Map<String, Object> json) {
+    return new Claims((ObjectValue) value(json));
+  }
+
+  /// Every number becomes a float, as in Go, so that expressions give the same results.
+  private static Value value(@Nullable Object json) {
+    return switch (json) {
+      case null -> NullValue.NULL;
+      case Map<?, ?> map -> {
+        ObjectValue.Builder members = ObjectValue.builder(map.size());
+        map.forEach((name, member) -> members.append(String.valueOf(name), value(member)));
+        yield members.build();
+      }
+      case List<?> list -> {
+        List<Value> items = new ArrayList<>(list.size());
+        list.forEach(item -> items.add(value(item)));
+        yield new ListValue(items);
+      }
+      case Boolean flag -> Value.of(flag);
+      case Number number -> NumberValue.of(number.doubleValue());
+      default -> new TextValue(json.toString());
+    };
+  }
+
+  boolean has(String claim) {
+    return values.has(claim);
+  }
+
+  /// @throws InvalidTokenException when the claim is missing or is no text
+  String text(String claim) throws InvalidTokenException {
+    return switch (requireClaim(claim)) {
+      case TextValue(String text) -> text;
+      case NullValue _ -> "";
+      case Value other -> throw mismatch(other, "string");
+    };
+  }
+
+  /// @throws InvalidTokenException when the claim is missing or is neither true nor false
+  boolean flag(String claim) throws InvalidTokenException {
+    return switch (requireClaim(claim)) {
+      case BoolValue flag -> flag.flag();
+      case NullValue _ -> false;
+      case Value other -> throw mismatch(other, "bool");
+    };
+  }
+
+  private Value requireClaim(String claim) throws InvalidTokenException {
+    Optional<Value> value = values.get(claim);
+    if (value.isEmpty()) {
+      throw new InvalidTokenException("claim not present");
+    }
+    return value.get();
+  }
+
+  /// Returns a claim that is a text or a list of texts.
+  ///
+  /// @throws InvalidTokenException when the claim is missing or is something else
+  List<String> texts(String claim) throws InvalidTokenException {
+    if (requireClaim(claim) instanceof ListValue list
+        && list.items().stream().allMatch(item -> item instanceof TextValue)) {
+      return list.items().stream().map(item -> ((TextValue) item).text()).toList();
+    }
+    return requireClaim(claim) == NullValue.NULL ? List.of() : List.of(text(claim));
+  }
+
+  Claims with(String claim, Value value) {
+    return new Claims(values.with(claim, value));
+  }
+
+  private static InvalidTokenException mismatch(Value value, String expected) {
+    return new InvalidTokenException(
+        "json: cannot unmarshal "
+            + switch (value) {
+              case ObjectValue _ -> "object";
+              case ListValue _ -> "array";
+              case NumberValue _ -> "number";
+              case BoolValue _ -> "bool";
+              case TextValue _ -> "string";
+              case NullValue _ -> "null";
+            }
+            + " into Go value of type "
+            + expected);
+  }
+}

@@ -1,0 +1,75 @@
+package io.binnacle.auth.oidc;
+
+import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.Jwt;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.authentication.AuthenticationResult;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Authenticates the tokens of one issuer. Thread-safe.
+///
+/// @param distributed resolves a distributed groups claim; empty if groups do not come from a claim
+record JwtAuthenticator(
+    IdTokenVerifier verifier,
+    ClaimMapper mapper,
+    Optional<DistributedClaims> distributed,
+    IssuerMetrics issuerMetrics) {
+
+  /// @param algorithms the algorithms that tokens may be signed with
+  static JwtAuthenticator of(
+      Jwt jwt, ClaimRules rules, List<String> algorithms, Clock clock, IssuerMetrics issuerMetrics)
+      throws SpiException {
+    Issuer issuer = jwt.issuer();
+    ProviderClient client =
+        new ProviderClient(
+            issuer.certificateAuthority().isEmpty()
+                ? Optional.empty()
+                : Optional.of(TrustedCertificates.of(issuer.certificateAuthority())));
+    IdTokenVerifier verifier =
+        new IdTokenVerifier(
+            issuer.url(),
+            algorithms,
+            issuer.audiences(),
+            new Provider(
+                issuer.url(), issuer.discoveryUrl(), client, clock, Optional.of(issuerMetrics)),
+            clock);
+    String groups = jwt.claimMappings().groups().claim();
+    return new JwtAuthenticator(
+        verifier,
+        new ClaimMapper(rules),
+        groups.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new DistributedClaims(groups, client, verifier)),
+        issuerMetrics);
+  }
+
+  AuthenticationResult authenticate(String token) throws SpiException {
+    Instant started = verifier.clock().instant();
+    AuthenticationResult result = verify(token);
+    issuerMetrics.recordToken(
+        result instanceof AuthenticationResult.Authenticated,
+        Duration.between(started, verifier.clock().instant()));
+    return result;
+  }
+
+  private AuthenticationResult verify(String token) throws SpiException {
+    Claims claims;
+    try {
+      claims = Claims.of(verifier.verify(token));
+    } catch (InvalidTokenException e) {
+      return new AuthenticationResult.Rejected("oidc: verify token: " + e.reason());
+    }
+    try {
+      if (distributed.isPresent()) {
+        claims = distributed.get().resolve(claims);
+      }
+      return new AuthenticationResult.Authenticated(mapper.user(claims));
+    } catch (InvalidTokenException e) {
+      return new AuthenticationResult.Rejected(e.reason());
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.binnacle.auth.oidc;
+
+import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimMappings;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimValidationRule;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.Jwt;
+import io.binnacle.spi.Default;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The configuration of the authenticator: either a file with an AuthenticationConfiguration, or
+/// the settings of one issuer, which are named after kube-apiserver's flags `--oidc-*`.
+///
+/// @param configFile the file with the AuthenticationConfiguration
+/// @param usernamePrefix the prefix of user names; `-` for none. By default it is the issuer and
+///   `#`, or none for the claim `email`
+/// @param requiredClaims claims that must have these values
+public record OidcConfiguration(
+    Optional<Path> configFile,
+    Optional<String> issuerUrl,
+    Optional<String> clientId,
+    Optional<Path> caFile,
+    @Default("sub") String usernameClaim,
+    @Default("") String usernamePrefix,
+    @Default("") String groupsClaim,
+    @Default("") String groupsPrefix,
+    @Default("RS256") List<String> signingAlgs,
+    Map<String, String> requiredClaims) {
+  private static final List<String> ALGORITHMS =
+      List.of("ES256", "ES384", "ES512", "PS256", "PS384", "PS512", "RS256", "RS384", "RS512");
+
+  public OidcConfiguration {
+    if (configFile.isPresent() && (issuerUrl.isPresent() || clientId.isPresent())) {
+      throw new IllegalArgumentException("config-file and issuer-url are mutually exclusive");
+    }
+    if (configFile.isEmpty() && (issuerUrl.isEmpty() || clientId.isEmpty())) {
+      throw new IllegalArgumentException("needs config-file, or issuer-url and client-id together");
+    }
+    for (String algorithm : signingAlgs) {
+      if (!ALGORITHMS.contains(algorithm)) {
+        throw new IllegalArgumentException(
+            "unsupported signing alg: \"" + algorithm + "\"; supported are " + ALGORITHMS);
+      }
+    }
+  }
+
+  /// Returns the files on which the configuration depends.
+  List<Path> files() {
+    return Stream.concat(configFile.stream(), caFile.stream()).toList();
+  }
+
+  /// Returns the current content of `configFile`; empty if there is no such file.
+  Optional<byte[]> content() throws SpiException {
+    if (configFile.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Files.readAllBytes(configFile.get()));
+    } catch (IOException e) {
+      throw SpiException.misconfigured(configFile.get() + ": cannot be read: " + e);
+    }
+  }
+
+  /// Returns the algorithms that tokens may be signed with. With a configuration file these are all
+  /// supported ones, as in kube-apiserver.
+  List<String> algorithms() {
+    return configFile.isPresent() ? ALGORITHMS : signingAlgs;
+  }
+
+  /// Returns the prefix of error messages: the name of the file, if there is one.
+  String messagePrefix() {
+    return configFile.map(file -> file + ": ").orElse("");
+  }
+
+  AuthenticationConfiguration read(PluginContext context) throws SpiException {
+    if (configFile.isEmpty()) {
+      return new AuthenticationConfiguration(List.of(issuer()), Optional.empty());
+    }
+    try {
+      return AuthenticationConfiguration.of(context.readFile(configFile.get()));
+    } catch (SpiException e) {
+      String message = String.valueOf(e.getMessage());
+      throw message.startsWith(messagePrefix())
+          ? e
+          : SpiException.misconfigured(messagePrefix() + message);
+    }
+  }
+
+  private Jwt issuer() throws SpiException {
+    String url = issuerUrl.orElseThrow();
+    String prefix =
+        switch (usernamePrefix) {
+          case "-" -> "";
+          case "" -> usernameClaim.equals("email") ? "" : url + "#";
+          default -> usernamePrefix;
+        };
+    return new Jwt(
+        new Issuer(url, "", certificateAuthority(), List.of(clientId.orElseThrow()), "", ""),
+        requiredClaims.entrySet().stream()
+            .map(claim -> new ClaimValidationRule(claim.getKey(), claim.getValue(), "", ""))
+            .toList(),
+        new ClaimMappings(
+            ClaimOrExpression.claim(usernameClaim, prefix),
+            groupsClaim.isEmpty()
+                ? ClaimOrExpression.NONE
+                : ClaimOrExpression.claim(groupsClaim, groupsPrefix),
+            ClaimOrExpression.NONE,
+            List.of()),
+        List.of());
+  }
+
+  private String certificateAuthority() throws SpiException {
+    if (caFile.isEmpty()) {
+      return "";
+    }
+    try {
+      return Files.readString(caFile.get(), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(caFile.get() + ": cannot be read: " + e);
+    }
+  }
+}

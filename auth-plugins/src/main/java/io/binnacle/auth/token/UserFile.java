@@ -1,0 +1,242 @@
+package io.binnacle.auth.token;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.UserInfo;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Reads a file with lines of `token,user,uid,"group1,group2"`, written by hand or by a
+/// spreadsheet; the first column may also have passwords. Accepts what kube-apiserver accepts,
+/// except empty and duplicate entries. Warns of each line that probably does not mean what its
+/// author intended.
+///
+/// @param secret whether the first column contains tokens or passwords
+/// @param warnings receives the warnings
+record UserFile(Path file, Secret secret, Consumer<String> warnings) {
+  private static final int MIN_COLUMNS = 3;
+  private static final int GROUPS_COLUMN = 3;
+  private static final Set<String> USER_TITLES = Set.of("user", "username", "user name", "name");
+  private static final Set<String> UID_TITLES = Set.of("uid", "userid", "user id", "user uid");
+  private static final String TYPOGRAPHIC_QUOTES = "\u201C\u201D\u201E\u00AB\u00BB";
+
+  /// The credentials in the first column.
+  enum Secret {
+    /// Each token may occur only once; a user may have several.
+    TOKEN,
+    /// Each user may occur only once.
+    PASSWORD;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// A line of the file.
+  record Entry(String secret, UserInfo user) {
+    /// Omits the secret, so that it does not reach a log.
+    @Override
+    public String toString() {
+      return "Entry[" + user.name() + "]";
+    }
+  }
+
+  /// Returns the entries of the file.
+  ///
+  /// @throws SpiException with the file, the line and what is expected there, but never a secret
+  List<Entry> read() throws SpiException {
+    List<Entry> entries = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    boolean mayBeHeader = true;
+    int lineNumber = 0;
+    for (String line : readText().split("\\r\\n|\\r|\\n", -1)) {
+      lineNumber++;
+      if (line.stripLeading().startsWith("#")) {
+        if (line.chars().filter(letter -> letter == ',').count() >= MIN_COLUMNS - 1) {
+          warn(
+              lineNumber,
+              "is a comment; to begin a " + secret + " with #, put it in quotation marks");
+        }
+        continue;
+      }
+      List<String> columns = splitColumns(line, lineNumber);
+      if (columns.stream().allMatch(String::isEmpty)) {
+        continue;
+      }
+      if (mayBeHeader && isHeader(columns)) {
+        warn(
+            lineNumber,
+            "is treated as a header line; the " + secret + " \"" + secret + "\" is not accepted");
+      } else {
+        check(columns, line, lineNumber);
+        boolean isNew = seen.add(columns.get(secret == Secret.TOKEN ? 0 : 1));
+        if (!isNew) {
+          throw invalid(lineNumber, "duplicate " + (secret == Secret.TOKEN ? "token" : "user"));
+        }
+        entries.add(new Entry(columns.getFirst(), user(columns)));
+      }
+      mayBeHeader = false;
+    }
+    if (entries.isEmpty()) {
+      warnings.accept(file + ": contains no " + secret + "s");
+    }
+    return entries;
+  }
+
+  private SpiException invalid(int lineNumber, String reason) {
+    return SpiException.misconfigured(file + ":" + lineNumber + ": " + reason);
+  }
+
+  private void warn(int lineNumber, String problem) {
+    warnings.accept(file + ":" + lineNumber + ": " + problem);
+  }
+
+  private String readText() throws SpiException {
+    byte[] content;
+    try {
+      content = Files.readAllBytes(file);
+    } catch (IOException e) {
+      String reason =
+          switch (e) {
+            case NoSuchFileException _ -> "there is no such file";
+            case AccessDeniedException _ -> "permission denied";
+            default -> String.valueOf(e.getMessage());
+          };
+      throw SpiException.misconfigured(
+          file + ": the " + secret + " file cannot be read (" + reason + ")");
+    }
+    boolean utf16 =
+        content.length >= 2
+            && ((content[0] == (byte) 0xFF && content[1] == (byte) 0xFE)
+                || (content[0] == (byte) 0xFE && content[1] == (byte) 0xFF));
+    return decode(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+  }
+
+  /// Decodes the file without its byte-order mark, which would become a part of the first token.
+  private String decode(byte[] content, Charset encoding) throws SpiException {
+    CharsetDecoder decoder = encoding.newDecoder();
+    CharBuffer decoded = CharBuffer.allocate(content.length + 1);
+    CoderResult result = decoder.decode(ByteBuffer.wrap(content), decoded, true);
+    String text = decoded.flip().toString();
+    if (result.isError()) {
+      int line = 1 + (int) text.chars().filter(letter -> letter == '\n').count();
+      throw invalid(line, "is not " + encoding + " text; save the file as UTF-8");
+    }
+    if (text.indexOf('\0') >= 0) {
+      throw invalid(1, "is UTF-16 without a byte-order mark, or not text; save the file as UTF-8");
+    }
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  /// Whether a line is a header. It must not define a user, because anyone who knows the file's
+  /// format could guess the token `token`.
+  private boolean isHeader(List<String> columns) {
+    return columns.size() >= MIN_COLUMNS
+        && columns.get(0).toLowerCase(Locale.ROOT).equals(secret.toString())
+        && USER_TITLES.contains(columns.get(1).toLowerCase(Locale.ROOT))
+        && UID_TITLES.contains(columns.get(2).toLowerCase(Locale.ROOT));
+  }
+
+  private void check(List<String> columns, String line, int lineNumber) throws SpiException {
+    if (columns.size() < MIN_COLUMNS) {
+      throw invalid(
+          lineNumber, "a line needs at least " + secret + ", user and uid" + separatorHint(line));
+    }
+    if (columns.getFirst().isEmpty()) {
+      throw invalid(lineNumber, "the " + secret + " is empty");
+    }
+    if (columns.get(1).isEmpty() && secret == Secret.PASSWORD) {
+      throw invalid(lineNumber, "the user is empty");
+    }
+    if (columns.get(1).isEmpty()) {
+      warn(lineNumber, "has a token without a user name");
+    }
+    if (columns.getFirst().chars().filter(letter -> letter == ';').count() >= 2) {
+      warn(
+          lineNumber,
+          "has a " + secret + " with semicolons in it; the columns are separated by commas");
+    }
+    if (columns.stream().skip(GROUPS_COLUMN + 1).anyMatch(column -> !column.isEmpty())) {
+      warn(
+          lineNumber,
+          "has more than four columns, and the rest is ignored; several groups are one column,"
+              + " \"group1,group2\" in quotation marks");
+    }
+    if (columns.stream()
+        .anyMatch(
+            column -> !column.isEmpty() && TYPOGRAPHIC_QUOTES.indexOf(column.charAt(0)) >= 0)) {
+      warn(
+          lineNumber,
+          "has typographic quotation marks, which do not quote a column; write \" instead");
+    }
+  }
+
+  private static String separatorHint(String line) {
+    String separator =
+        line.indexOf(';') >= 0 ? "semicolons" : line.indexOf('\t') >= 0 ? "tabs" : "";
+    return separator.isEmpty() ? "" : ", separated by commas and not by " + separator;
+  }
+
+  private static UserInfo user(List<String> columns) {
+    List<String> groups = new ArrayList<>();
+    if (columns.size() > GROUPS_COLUMN) {
+      for (String group : columns.get(GROUPS_COLUMN).split(",", -1)) {
+        if (!trimmed(group).isEmpty()) {
+          groups.add(trimmed(group));
+        }
+      }
+    }
+    return new UserInfo(columns.get(1), columns.get(2), groups, Map.of());
+  }
+
+  /// Splits a line of comma-separated values into its columns, and removes the quotes of quoted
+  /// ones.
+  private List<String> splitColumns(String line, int lineNumber) throws SpiException {
+    List<String> columns = new ArrayList<>();
+    StringBuilder column = new StringBuilder();
+    boolean quoted = false;
+    for (int i = 0; i < line.length(); i++) {
+      char c = line.charAt(i);
+      if (c == '"') {
+        boolean doubled = quoted && i + 1 < line.length() && line.charAt(i + 1) == '"';
+        if (doubled) {
+          column.append('"');
+          i++;
+        } else {
+          quoted = !quoted;
+        }
+      } else if (c == ',' && !quoted) {
+        columns.add(trimmed(column.toString()));
+        column.setLength(0);
+      } else {
+        column.append(c);
+      }
+    }
+    if (quoted) {
+      throw invalid(lineNumber, "a quotation mark is not closed");
+    }
+    columns.add(trimmed(column.toString()));
+    return columns;
+  }
+
+  /// Removes white space and invisible characters at both ends.
+  private static String trimmed(String text) {
+    return text.replaceAll("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$", "");
+  }
+}

@@ -1,0 +1,134 @@
+package io.binnacle.auth.webhook;
+
+import io.binnacle.spi.Checkable;
+import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.authentication.AuthenticationResult;
+import io.binnacle.spi.authentication.Authenticator;
+import io.binnacle.spi.authentication.Credentials;
+import io.binnacle.spi.authentication.TokenTrust;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.spi.webhook.ReviewClient;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Authenticates users by sending their tokens to a webhook in TokenReviews. Caches the results,
+/// except errors. Thread-safe.
+final class TokenWebhookAuthenticator implements Authenticator, Lifecycle, Checkable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private final TokenWebhookPlugin.Configuration configuration;
+  private final PluginContext context;
+  private volatile Supplier<Webhook> webhook =
+      () -> {
+        throw new IllegalStateException("the authenticator has not been started");
+      };
+
+  /// A webhook and its cached results. Both are replaced when the configuration file changes.
+  private record Webhook(ReviewClient client, TokenReviewCache cache) {}
+
+  TokenWebhookAuthenticator(TokenWebhookPlugin.Configuration configuration, PluginContext context) {
+    this.configuration = configuration;
+    this.context = context;
+  }
+
+  @Override
+  public void check() throws SpiException {
+    var _ = context.reviewClient(configuration.configFile());
+  }
+
+  @Override
+  public void start() throws SpiException {
+    webhook =
+        context.watchFiles(
+            List.of(configuration.configFile()),
+            () ->
+                new Webhook(
+                    context.reviewClient(configuration.configFile()),
+                    new TokenReviewCache(configuration.cacheTtl(), context.clock())));
+  }
+
+  @Override
+  public AuthenticationResult authenticate(Credentials credentials) throws SpiException {
+    if (credentials.bearerToken().isEmpty()) {
+      return AuthenticationResult.noOpinion();
+    }
+    String token = credentials.bearerToken().get();
+    Collection<String> serverAudiences =
+        context.tokenTrust().map(TokenTrust::audiences).orElse(List.of());
+    Collection<String> audiences =
+        credentials.audiences().isEmpty() ? serverAudiences : credentials.audiences();
+    Webhook current = webhook.get();
+    return current
+        .cache()
+        .get(token, audiences, () -> review(current.client(), token, audiences, serverAudiences));
+  }
+
+  /// @param serverAudiences the API server's audiences, which apply if the webhook returns none
+  private AuthenticationResult review(
+      ReviewClient client,
+      String token,
+      Collection<String> audiences,
+      Collection<String> serverAudiences)
+      throws SpiException {
+    ObjectValue review =
+        ObjectValue.builder()
+            .put("apiVersion", "authentication.k8s.io/" + configuration.version())
+            .put("kind", "TokenReview")
+            .put(
+                "spec",
+                ObjectValue.of("token", Value.of(token))
+                    .with(
+                        "audiences",
+                        new ListValue(audiences.stream().<Value>map(TextValue::new).toList())))
+            .build();
+    ObjectValue status =
+        client.review(review, TIMEOUT).object("status").orElse(ObjectValue.empty());
+    List<String> returnedAudiences = texts(status.items("audiences"));
+    Set<String> common =
+        (returnedAudiences.isEmpty() ? serverAudiences : returnedAudiences)
+            .stream().filter(audiences::contains).collect(Collectors.toSet());
+    if (common.isEmpty() && !audiences.isEmpty()) {
+      return AuthenticationResult.noOpinion();
+    }
+    if (!status.flag("authenticated")) {
+      String error = status.text("error").orElse("");
+      return error.isEmpty()
+          ? AuthenticationResult.noOpinion()
+          : new AuthenticationResult.Rejected(error);
+    }
+    return new AuthenticationResult.Authenticated(
+        user(status.object("user").orElse(ObjectValue.empty())), common);
+  }
+
+  private static UserInfo user(ObjectValue user) {
+    Map<String, List<String>> extra = new TreeMap<>();
+    ObjectValue members = user.object("extra").orElse(ObjectValue.empty());
+    for (String key : members.names()) {
+      extra.put(key, texts(members.items(key)));
+    }
+    return new UserInfo(
+        user.text("username").orElse(""),
+        user.text("uid").orElse(""),
+        texts(user.items("groups")),
+        extra);
+  }
+
+  private static List<String> texts(List<Value> values) {
+    return values.stream()
+        .filter(TextValue.class::isInstance)
+        .map(value -> ((TextValue) value).text())
+        .toList();
+  }
+}

@@ -1,0 +1,115 @@
+package io.binnacle.authz.node;
+
+import io.binnacle.authz.node.RelatedObject.Kind;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Collects the objects to which a pod refers, by the rules of upstream's `VisitPodSecretNames` and
+/// `VisitPodConfigmapNames`. Confined to one thread.
+final class PodReferences {
+  private static final String MIRROR = "kubernetes.io/config.mirror";
+
+  /// The field with the name of a Secret, by the type of the volume.
+  private static final Map<String, List<String>> SECRETS_OF_VOLUMES =
+      Map.ofEntries(
+          Map.entry("azureFile", List.of("secretName")),
+          Map.entry("secret", List.of("secretName")),
+          Map.entry("cephfs", List.of("secretRef", "name")),
+          Map.entry("cinder", List.of("secretRef", "name")),
+          Map.entry("flexVolume", List.of("secretRef", "name")),
+          Map.entry("rbd", List.of("secretRef", "name")),
+          Map.entry("scaleIO", List.of("secretRef", "name")),
+          Map.entry("iscsi", List.of("secretRef", "name")),
+          Map.entry("storageos", List.of("secretRef", "name")),
+          Map.entry("csi", List.of("nodePublishSecretRef", "name")));
+
+  private final Set<RelatedObject> found = new HashSet<>();
+  private final ObjectValue pod;
+  private final String namespace;
+
+  private PodReferences(ObjectValue pod) {
+    this.pod = pod;
+    this.namespace = pod.text("metadata", "namespace").orElse("");
+  }
+
+  /// Returns the objects that the pod's node needs, the pod among them. A mirror pod, which a node
+  /// creates itself, gives access to nothing else.
+  static Set<RelatedObject> of(ObjectValue pod) {
+    PodReferences references = new PodReferences(pod);
+    references.add(Kind.POD, pod, "metadata", "name");
+    if (pod.at("metadata", "annotations", MIRROR).isEmpty()) {
+      references.collect();
+    }
+    return references.found;
+  }
+
+  private void collect() {
+    add(Kind.SERVICE_ACCOUNT, pod, "spec", "serviceAccountName");
+    for (ObjectValue reference : objects(pod, "spec", "imagePullSecrets")) {
+      add(Kind.SECRET, reference, "name");
+    }
+    for (String containers : List.of("containers", "initContainers", "ephemeralContainers")) {
+      objects(pod, "spec", containers).forEach(this::collectEnvironment);
+    }
+    objects(pod, "spec", "volumes").forEach(this::collectVolume);
+    collectResourceClaims();
+  }
+
+  private void collectEnvironment(ObjectValue container) {
+    for (ObjectValue source : objects(container, "envFrom")) {
+      add(Kind.SECRET, source, "secretRef", "name");
+      add(Kind.CONFIG_MAP, source, "configMapRef", "name");
+    }
+    for (ObjectValue variable : objects(container, "env")) {
+      add(Kind.SECRET, variable, "valueFrom", "secretKeyRef", "name");
+      add(Kind.CONFIG_MAP, variable, "valueFrom", "configMapKeyRef", "name");
+    }
+  }
+
+  private void collectVolume(ObjectValue volume) {
+    SECRETS_OF_VOLUMES.forEach(
+        (type, path) ->
+            volume
+                .object(type)
+                .ifPresent(source -> add(Kind.SECRET, source, path.toArray(String[]::new))));
+    add(Kind.CONFIG_MAP, volume, "configMap", "name");
+    for (ObjectValue source : objects(volume, "projected", "sources")) {
+      add(Kind.SECRET, source, "secret", "name");
+      add(Kind.CONFIG_MAP, source, "configMap", "name");
+    }
+    add(Kind.CLAIM, volume, "persistentVolumeClaim", "claimName");
+    if (volume.object("ephemeral").isPresent()) {
+      String claim = pod.text("metadata", "name").orElse("") + "-" + volume.text("name").orElse("");
+      found.add(new RelatedObject(Kind.CLAIM, namespace, claim));
+    }
+  }
+
+  private void collectResourceClaims() {
+    for (ObjectValue claim : objects(pod, "spec", "resourceClaims")) {
+      add(Kind.RESOURCE_CLAIM, claim, "resourceClaimName");
+    }
+    // The names of claims that were made from templates.
+    for (ObjectValue status : objects(pod, "status", "resourceClaimStatuses")) {
+      add(Kind.RESOURCE_CLAIM, status, "resourceClaimName");
+    }
+    add(Kind.RESOURCE_CLAIM, pod, "status", "extendedResourceClaimStatus", "resourceClaimName");
+  }
+
+  private void add(Kind kind, ObjectValue object, String... path) {
+    object
+        .text(path)
+        .filter(name -> !name.isEmpty())
+        .ifPresent(name -> found.add(new RelatedObject(kind, namespace, name)));
+  }
+
+  private static List<ObjectValue> objects(ObjectValue object, String... path) {
+    return object.items(path).stream()
+        .filter(ObjectValue.class::isInstance)
+        .<ObjectValue>map((Value item) -> (ObjectValue) item)
+        .toList();
+  }
+}

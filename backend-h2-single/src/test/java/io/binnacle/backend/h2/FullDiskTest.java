@@ -1,0 +1,135 @@
+package io.binnacle.backend.h2;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.mvcc.HistoryLimits;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.value.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A store on a disk of its own that runs full goes on when there is space again.
+class FullDiskTest {
+  private static final int VALUE_BYTES = 20 << 10;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir private Path directory = Path.of("unset");
+  private final Map<Integer, Long> acknowledged = new TreeMap<>();
+
+  @BeforeEach
+  void mount() throws Exception {
+    Files.createDirectories(disk());
+    Assumptions.assumeTrue(
+        run("mount", "-t", "tmpfs", "-o", "size=40m", "tmpfs", disk().toString()),
+        "SKIPPED: not allowed to mount a small disk");
+  }
+
+  @AfterEach
+  void unmount() throws Exception {
+    run("umount", "--lazy", disk().toString());
+  }
+
+  @Test
+  void theTablesComeBackWithoutARestart() throws Exception {
+    H2Backend store = open();
+    int next = fill(store);
+    await(() -> !store.health().equals(StorageHealth.serving()));
+    assertThat(store.health().message()).containsIgnoringCase("space");
+
+    assertThat(run("mount", "-o", "remount,size=400m", disk().toString())).isTrue();
+    await(() -> tryPut(store, next) && store.health().equals(StorageHealth.serving()));
+    assertThat(store.health()).isEqualTo(StorageHealth.serving());
+    store.maintenance().defragment();
+    assertAllThere(store);
+    store.close();
+
+    assertThat(backend().maintenance().verify()).isEmpty();
+    H2Backend again = open();
+    assertAllThere(again);
+    again.close();
+  }
+
+  private void assertAllThere(H2Backend store) throws StorageException {
+    for (Map.Entry<Integer, Long> write : acknowledged.entrySet()) {
+      assertThat(store.store().read(key(write.getKey()), ReadOptions.latest()).entry())
+          .as("key %s", write.getKey())
+          .hasValueSatisfying(entry -> assertThat(entry.modRevision()).isEqualTo(write.getValue()));
+    }
+  }
+
+  /// Returns the number of the first key that was refused.
+  private int fill(H2Backend store) {
+    int i = 0;
+    while (tryPut(store, i)) {
+      i++;
+    }
+    return i;
+  }
+
+  private boolean tryPut(H2Backend store, int i) {
+    byte[] value = new byte[VALUE_BYTES];
+    new Random(i).nextBytes(value);
+    Change put = new Change.Put(key(i), Bytes.wrap(value), 0);
+    try {
+      acknowledged.put(
+          i,
+          store.store().commit(new Commit(List.of(), List.of(put), Deadline.usual())).revision());
+      return true;
+    } catch (StorageException e) {
+      assertThat(e.reason()).isEqualTo(StorageException.Code.NO_SPACE);
+      return false;
+    }
+  }
+
+  private static void await(BooleanSupplier condition) {
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.getAsBoolean() && System.nanoTime() < end) {
+      LockSupport.parkNanos(20_000_000);
+    }
+  }
+
+  private static Bytes key(int i) {
+    return Bytes.utf8("/key/" + i);
+  }
+
+  private Path disk() {
+    return directory.resolve("disk");
+  }
+
+  private H2Backend open() throws SpiException {
+    H2Backend store = backend();
+    store.start();
+    return store;
+  }
+
+  private H2Backend backend() {
+    return new H2Backend(disk().resolve("store"), HistoryLimits.NONE, (reason, cause) -> {});
+  }
+
+  private static boolean run(String... command) throws IOException, InterruptedException {
+    try {
+      return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package io.binnacle.backend.raft.peer;
+
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.spi.storage.StorageException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Passes the events of the state machine to the parts of this member that need them. Called by the
+/// thread that applies log entries.
+final class StateMachineListener implements RatisStateMachine.Listener {
+  private static final Logger LOG = LoggerFactory.getLogger(StateMachineListener.class);
+
+  private final ProposalBatcher batcher;
+  private final LeaseManager leases;
+  private final MemberLookup members;
+  private final AppliedIndex applied;
+  private final ReplicationLag lag;
+  private final LeaderCalls leaderCalls;
+  private final CommitIndexNotifier commitNotifier;
+  private final boolean hasNetwork;
+  private final Consumer<String> whenRemoved;
+  private final CountDownLatch leaderReady = new CountDownLatch(1);
+
+  /// @param hasNetwork whether there may be other members
+  /// @param whenRemoved called with the id of a member that was removed from the cluster
+  StateMachineListener(
+      ProposalBatcher batcher,
+      LeaseManager leases,
+      MemberLookup members,
+      AppliedIndex applied,
+      ReplicationLag lag,
+      LeaderCalls leaderCalls,
+      CommitIndexNotifier commitNotifier,
+      boolean hasNetwork,
+      Consumer<String> whenRemoved) {
+    this.batcher = batcher;
+    this.leases = leases;
+    this.members = members;
+    this.applied = applied;
+    this.lag = lag;
+    this.leaderCalls = leaderCalls;
+    this.commitNotifier = commitNotifier;
+    this.hasNetwork = hasNetwork;
+    this.whenRemoved = whenRemoved;
+  }
+
+  /// Waits until this member is the leader and has applied all entries of earlier leaders.
+  ///
+  /// @return false if the time has passed before
+  boolean awaitLeadership(long seconds) throws InterruptedException {
+    return leaderReady.await(seconds, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public void onApplied(Operation operation, Outcome outcome) {
+    leases.onApplied(operation, outcome);
+    batcher.onApplied(operation, outcome);
+    if (operation instanceof Operation.RemoveMember removal) {
+      whenRemoved.accept(removal.memberId());
+    }
+    if (operation instanceof Operation.PutMember || operation instanceof Operation.RemoveMember) {
+      members.saveAddresses();
+    }
+  }
+
+  @Override
+  public void onSnapshotLoaded(long index) {
+    applied.advance(index);
+  }
+
+  @Override
+  public void onAppliedUpTo(long index) {
+    applied.advance(index);
+    commitNotifier.notifyFollowers(index);
+    lag.update();
+  }
+
+  @Override
+  public void onLeaderElected(String leader) {
+    leaderCalls.onLeaderElected(leader);
+    if (hasNetwork) {
+      LOG.atInfo().addKeyValue("leader", members.name(leader)).log("leader elected");
+    }
+  }
+
+  @Override
+  public void onLeaderReady() {
+    leases.renewAll();
+    leaderReady.countDown();
+  }
+
+  @Override
+  public void onStateReplaced(StoreStateMachine previous) {
+    previous
+        .timeline()
+        .close(
+            new StorageException(
+                StorageException.Code.NO_LEADER, "this member caught up by a snapshot"));
+    batcher.onEntriesSkipped();
+    members.saveAddresses();
+  }
+}

@@ -1,0 +1,175 @@
+package io.binnacle.backend.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.backend.raft.channel.ConnectionType;
+import io.binnacle.backend.raft.channel.PeerIdentityCheck;
+import io.binnacle.backend.raft.channel.PeerTraffic;
+import io.binnacle.backend.raft.channel.TlsPeerConnections;
+import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.tls.CertifiedNetwork;
+import io.binnacle.backend.raft.tls.PeerAuthority;
+import io.binnacle.backend.raft.tls.TestNetwork;
+import io.binnacle.mvcc.HistoryLimits;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.CommitResult;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member can use no id but its own, also while members of an earlier release, whose certificates
+/// have no ids, are in the cluster.
+class MemberCertificateTest {
+  private static final byte PROGRESS = 22;
+
+  /// A busy machine may take longer for a handshake than members wait.
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir private Path directory = Path.of("unset");
+
+  private final Map<String, CertifiedNetwork> networks = new LinkedHashMap<>();
+  private final Map<String, RaftBackend> running = new LinkedHashMap<>();
+
+  @AfterEach
+  void stop() {
+    running.values().forEach(RaftBackend::close);
+  }
+
+  private void start(String member, CertifiedNetwork network) throws Exception {
+    networks.put(member, network);
+    RaftBackend backend =
+        new RaftBackend(
+            directory.resolve(member),
+            HistoryLimits.NONE,
+            Duration.ZERO,
+            LogLimits.DEFAULT,
+            Optional.of(network),
+            (reason, cause) -> {});
+    running.put(member, backend);
+    backend.start();
+  }
+
+  private RaftBackend backend(String member) {
+    return Objects.requireNonNull(running.get(member));
+  }
+
+  private CertifiedNetwork network(String member) {
+    return Objects.requireNonNull(networks.get(member));
+  }
+
+  private Entrance.Join join() {
+    Map<String, String> members = new LinkedHashMap<>();
+    networks.forEach((name, network) -> members.put(name, network.advertisedAddress()));
+    return new Entrance.Join(cluster(), members, false);
+  }
+
+  private String cluster() {
+    return backend("a").membership().orElseThrow().cluster();
+  }
+
+  private String id(String member) throws IOException {
+    return Files.readAllLines(directory.resolve(member).resolve("member")).get(1);
+  }
+
+  /// Waits until a member can write, which needs a leader that it reaches.
+  private void awaitWrite(String member) throws InterruptedException {
+    Change change = new Change.Put(Bytes.utf8("/by-" + member), Bytes.utf8("1"), 0);
+    Cluster.await(
+        () -> {
+          try {
+            return backend(member)
+                    .store()
+                    .commit(new Commit(List.of(), List.of(change), Deadline.usual()))
+                instanceof CommitResult.Committed;
+          } catch (StorageException e) {
+            return false;
+          }
+        });
+  }
+
+  /// Calls the member `a` with the certificate of one member and the id of another, and returns why
+  /// it refuses.
+  private String refusal(String certificate, String id) throws Exception {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    String answer;
+    do {
+      answer = tryRefusal(certificate, id);
+    } while (!answer.isEmpty() && !answer.contains("certificate") && System.nanoTime() < deadline);
+    return answer;
+  }
+
+  private String tryRefusal(String certificate, String id) throws Exception {
+    try (TlsPeerConnections connections =
+        new TlsPeerConnections(
+            network(certificate),
+            UUID.fromString(cluster()),
+            id(id),
+            new PeerIdentityCheck(),
+            member -> Optional.of(network("a").advertisedAddress()),
+            new PeerTraffic(),
+            removed -> {})) {
+      connections
+          .call(id("a"), ConnectionType.REQUESTS, PROGRESS, new byte[0])
+          .get(60, TimeUnit.SECONDS);
+      return "";
+    } catch (ExecutionException e) {
+      return Objects.toString(e.getCause());
+    }
+  }
+
+  @Test
+  void aMemberUsesOnlyItsOwnIdDuringAnUpgradeAndAfterARename() throws Exception {
+    PeerAuthority authority = new PeerAuthority();
+    start(
+        "a",
+        new CertifiedNetwork(authority, "a", TestNetwork.freePort(), new Entrance.Init(), true));
+    start("b", new CertifiedNetwork(authority, "b", TestNetwork.freePort(), join(), true));
+    boolean earlier = false;
+    int port = TestNetwork.freePort();
+    start("c", new CertifiedNetwork(authority, "c", port, join(), earlier));
+    awaitWrite("b");
+    awaitWrite("c");
+
+    assertThat(refusal("b", "b")).isEmpty();
+    assertThat(refusal("c", "c")).isEmpty();
+    assertThat(refusal("b", "c"))
+        .endsWith("its certificate is that of the member " + id("b") + ", not " + id("c"));
+    assertThat(refusal("c", "b"))
+        .endsWith("its certificate has no id, but that of the member " + id("b") + " has one");
+
+    backend("c").close();
+    start("c", new CertifiedNetwork(authority, "renamed", port, new Entrance.Init(), true));
+    awaitWrite("c");
+    Cluster.await(() -> names().contains("renamed"));
+    assertThat(names()).containsExactlyInAnyOrder("a", "b", "renamed");
+    assertThat(refusal("c", "c")).isEmpty();
+    assertThat(refusal("c", "b"))
+        .endsWith("its certificate is that of the member " + id("c") + ", not " + id("b"));
+  }
+
+  private List<String> names() {
+    try {
+      return backend("a").membership().orElseThrow().members().stream().map(Member::id).toList();
+    } catch (StorageException e) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.binnacle.test;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Gives each test a Kubernetes control plane of its own, in the state that [Manifests] describe.
+/// Tests, their constructors and `@BeforeEach` methods receive it as parameters of these types:
+///
+/// - [ControlPlane]
+/// - fabric8's `KubernetesClient` or the official client's `ApiClient`, of the administrator
+/// - `String` or `Path` with [Kubeconfig]
+///
+/// An annotation on a method replaces that on its class. It can also be used as a meta-annotation.
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Inherited
+@Documented
+@ExtendWith(ControlPlaneExtension.class)
+public @interface BinnacleTest {
+  /// The controllers to run, by their names in kube-controller-manager, for example
+  /// `garbage-collector-controller`; `*` for all, with the scheduler and a simulated node. None by
+  /// default, so that tests can write every status themselves.
+  String[] controllers() default {};
+
+  /// Additional flags of `binnacle dev`, for example `--enable-admission-plugins=ResourceQuota`.
+  String[] flags() default {};
+
+  /// Whether all tests of the class use the same control plane.
+  boolean shared() default false;
+}

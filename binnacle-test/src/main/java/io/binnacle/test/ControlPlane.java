@@ -1,0 +1,139 @@
+package io.binnacle.test;
+
+import io.binnacle.embedded.ControlPlaneException;
+import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.HttpCall;
+import io.binnacle.embedded.HttpReply;
+import io.binnacle.embedded.Manifest;
+import io.binnacle.embedded.ObjectChange;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/// A running Kubernetes control plane. Thread-safe. Methods throw a [ControlPlaneException] when
+/// they fail.
+public final class ControlPlane implements AutoCloseable {
+  private static final Duration QUIESCENCE_TIMEOUT = Duration.ofSeconds(30);
+
+  private final EmbeddedControlPlane server;
+
+  private ControlPlane(EmbeddedControlPlane server) {
+    this.server = server;
+  }
+
+  /// Starts a control plane and returns when it is ready.
+  ///
+  /// @param flags of `binnacle dev`, for example `--controllers=garbage-collector-controller`; no
+  ///   controller runs by default
+  public static ControlPlane start(String... flags) {
+    return new ControlPlane(ProviderLoader.provider().start(List.of(flags)));
+  }
+
+  /// Starts a control plane with the same objects, definitions and flags, in a few milliseconds.
+  /// Later changes of one are not visible in the other.
+  public ControlPlane fork() {
+    return new ControlPlane(server.fork());
+  }
+
+  /// Creates or updates the objects in manifests. Returns when the CustomResourceDefinitions among
+  /// them are served.
+  ///
+  /// @param paths files of YAML or JSON, or folders of them, on the class path or relative to the
+  ///   working directory
+  public void load(String... paths) {
+    // Frameworks such as Quarkus load tests by a class loader of their own.
+    ClassLoader classPath = Thread.currentThread().getContextClassLoader();
+    apply(
+        ManifestFiles.read(
+            List.of(paths), classPath == null ? ControlPlane.class.getClassLoader() : classPath));
+  }
+
+  /// Creates or updates objects as `kubectl apply --server-side` does.
+  ///
+  /// @param manifests documents of YAML or JSON
+  public void apply(String manifests) {
+    apply(List.of(new Manifest("manifests", manifests)));
+  }
+
+  void apply(List<Manifest> manifests) {
+    server.apply(manifests);
+  }
+
+  /// Returns the URL of the API server. The control plane listens on no port before the first call
+  /// of this method or of [#kubeconfig].
+  public URI url() {
+    return server.listen();
+  }
+
+  /// Returns the administrator's kubeconfig.
+  public String kubeconfig() {
+    return server.kubeconfig();
+  }
+
+  /// Handles a request of the administrator directly, without a client or a port.
+  public HttpReply send(HttpCall call) {
+    return server.send(call);
+  }
+
+  /// Returns the time of the control plane's clock.
+  public Instant now() {
+    return server.now();
+  }
+
+  /// Advances the control plane's clock: Leases and tokens expire, CronJobs start, finished Jobs
+  /// are removed.
+  public void advance(Duration duration) {
+    server.advance(duration);
+  }
+
+  /// Waits until the control plane is idle: no request is running, all watch events are delivered,
+  /// and the queues of its controllers are empty. Fails after 30 seconds. Does not wait for a
+  /// controller of your own that still handles an event: wait for its result instead.
+  public void awaitQuiescence() {
+    try {
+      if (!server.awaitQuiescence(QUIESCENCE_TIMEOUT)) {
+        List<String> lines = server.timeline().lines().toList();
+        throw new ControlPlaneException(
+            "the control plane was still busy after "
+                + QUIESCENCE_TIMEOUT.toSeconds()
+                + " s; the last requests and events:\n"
+                + String.join("\n", lines.subList(Math.max(0, lines.size() - 50), lines.size())));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ControlPlaneException("interrupted while waiting for quiescence", e);
+    }
+  }
+
+  /// Begins a rule by which requests fail or are delayed, for example `when("update",
+  /// "configmaps").refuse(409)`.
+  ///
+  /// @param verb as in RBAC, for example `create`, `watch` or `*`; `webhook` for calls of admission
+  ///   webhooks
+  /// @param resource as in RBAC, with its group, for example `pods`, `deployments.apps`,
+  ///   `pods/status` or `*`; for calls of webhooks the webhook's name
+  public FaultRule when(String verb, String resource) {
+    return new FaultRule(server, verb, resource);
+  }
+
+  /// Returns all changes of an object since the start or the fork, oldest first, even if it has
+  /// been deleted.
+  ///
+  /// @param path for example `/api/v1/namespaces/default/configmaps/settings`
+  public List<ObjectChange> history(String path) {
+    return server.history(path);
+  }
+
+  /// Returns the last 20,000 requests and Events since the start or the fork, one per line, oldest
+  /// first.
+  public String timeline() {
+    return server.timeline();
+  }
+
+  /// Stops the control plane. No thread, port or file is left.
+  @Override
+  public void close() {
+    server.close();
+  }
+}

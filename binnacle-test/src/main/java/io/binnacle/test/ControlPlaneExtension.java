@@ -1,0 +1,82 @@
+package io.binnacle.test;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/// Resolves the parameters of [BinnacleTest]. A control plane starts when the first such parameter
+/// of a test is resolved, and is closed after the test.
+final class ControlPlaneExtension
+    implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+  private static final Namespace NAMESPACE = Namespace.create(ControlPlaneExtension.class);
+
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    Class<?> type = parameter.getParameter().getType();
+    return parameter.isAnnotated(Kubeconfig.class)
+        ? type == String.class || type == Path.class
+        : type == ControlPlane.class || ClientLibrary.of(type).isPresent();
+  }
+
+  @Override
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    Class<?> type = parameter.getParameter().getType();
+    TestSettings settings = TestSettings.of(context);
+    if (!settings.isShared() && context.getTestMethod().isEmpty()) {
+      throw new ParameterResolutionException(
+          "there is no control plane outside a test, since each test has its own: use the "
+              + type.getSimpleName()
+              + " in the test or in @BeforeEach, or write @BinnacleTest(shared = true) to share"
+              + " one");
+    }
+    ExtensionContext owner = settings.owner();
+    return owner
+        .getStore(NAMESPACE)
+        .getOrComputeIfAbsent(
+            owner.getUniqueId(),
+            id -> new TestControlPlane(settings.fork()),
+            TestControlPlane.class)
+        .resolve(type);
+  }
+
+  /// Makes JUnit 5.12 and later construct the test's instance within the test's own context, so
+  /// that constructors can take its control plane.
+  @Override
+  public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+    return ExtensionContextScope.TEST_METHOD;
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    String owner = TestSettings.of(context).owner().getUniqueId();
+    TestControlPlane testControlPlane =
+        context.getStore(NAMESPACE).get(owner, TestControlPlane.class);
+    if (testControlPlane != null) {
+      context
+          .getExecutionException()
+          .ifPresent(
+              failure -> FailureReport.add(failure, context, testControlPlane.controlPlane()));
+    }
+    close(context);
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    close(context);
+  }
+
+  /// Closes the control plane that this context owns. JUnit does that automatically only since
+  /// version 5.13.
+  private static void close(ExtensionContext owner) {
+    TestControlPlane testControlPlane =
+        owner.getStore(NAMESPACE).remove(owner.getUniqueId(), TestControlPlane.class);
+    if (testControlPlane != null) {
+      testControlPlane.close();
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package io.binnacle.test;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Marks a parameter that receives the administrator's kubeconfig: its text as a `String`, or a
+/// file as a `Path`. The file is deleted after the test.
+@Target(ElementType.PARAMETER)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+public @interface Kubeconfig {}

@@ -1,0 +1,6 @@
+/// Kubernetes control planes for tests: [BinnacleTest] for JUnit, [ControlPlane] for other
+/// frameworks.
+@NullMarked
+package io.binnacle.test;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package io.binnacle.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.Ended;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests for envtest pass on the folder that `envtest-assets` writes.
+class EnvtestIT {
+  /// Libraries come from the cache that the other programs in Go are built from.
+  private static final Map<String, String> CACHED = Map.of("GOFLAGS", "-trimpath -vet=off");
+
+  @TempDir static Path folder;
+  private static EnvtestAssets assets;
+
+  @BeforeAll
+  static void write() throws Exception {
+    assets = EnvtestAssets.ofJar(folder.resolve("assets"));
+  }
+
+  @Test
+  void theSuiteOfControllerRuntimesClientPasses() throws Exception {
+    Ended ended = assets.run(GoProgram.controllerRuntimeSuite("client"));
+    assertThat(ended.out()).contains("Passed | 0 Failed").contains("\nPASS");
+    assertThat(ended.status()).as(ended.out()).isZero();
+  }
+
+  @Test
+  void theExampleOperatorPassesItsTests() throws Exception {
+    GoProgram.require();
+    Path example = BuildFolder.toldBy("binnacle.clients.sources").resolveSibling("examples");
+    Path project = folder.resolve("website-operator");
+    copy(example.resolve("website-operator"), project);
+    Ended ended = assets.run(project, List.of("go", "test", "./..."), CACHED);
+    assertThat(ended.out()).contains("ok  \texample.com/website-operator/internal/controller");
+    assertThat(ended.status()).as("%s%s", ended.out(), ended.err()).isZero();
+  }
+
+  private static void copy(Path from, Path to) throws Exception {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file).toString()));
+      }
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.binnacle.compatibility.cluster;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/// Watches which term and vote each member has on its disk. A node that goes back to an earlier
+/// term, or takes back a vote, could help to elect two leaders at once.
+final class VoteWatch implements AutoCloseable {
+  private static final long POLL_MILLIS = 20;
+
+  private final Violations violations;
+  private final Map<String, Vote> last = new HashMap<>();
+  private final Thread thread;
+  private volatile boolean closed;
+
+  /// @param candidate who got the vote; empty when nobody did
+  private record Vote(long term, String candidate) {}
+
+  VoteWatch(List<Node> nodes, Violations violations) {
+    this.violations = violations;
+    this.thread = Thread.ofVirtual().name("votes").start(() -> watch(nodes));
+  }
+
+  private void watch(List<Node> nodes) {
+    try {
+      while (!closed) {
+        for (Node node : nodes) {
+          look(node.name(), node.data());
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Compares what a node has on its disk with what it had as the same member. A node that joins
+  /// anew is another member, which has not voted.
+  ///
+  /// @param data its data directory
+  void look(String node, Path data) {
+    Optional<String> member = member(data);
+    if (member.isEmpty()) {
+      return;
+    }
+    try {
+      Optional<Vote> vote = read(data.resolve("store/log"));
+      if (vote.isPresent() && member.equals(member(data))) {
+        judge(node, member.get(), vote.get());
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // The directory may be removed while it is read.
+      if (member.equals(member(data))) {
+        violations.add(node + " has a vote that cannot be read: " + e);
+      }
+    }
+  }
+
+  /// The file that names the member is the first of its directory to be written, and to be removed.
+  private static Optional<String> member(Path data) {
+    try {
+      return Optional.of(Files.readString(data.resolve("store/member")));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Vote> read(Path groups) throws IOException {
+    if (!Files.isDirectory(groups)) {
+      return Optional.empty();
+    }
+    try (Stream<Path> all = Files.list(groups)) {
+      for (Path group : (Iterable<Path>) all::iterator) {
+        Path file = group.resolve("current/raft-meta");
+        if (Files.exists(file)) {
+          return Optional.of(vote(file));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Vote vote(Path file) throws IOException {
+    Properties content = new Properties();
+    try (Reader reader = Files.newBufferedReader(file)) {
+      content.load(reader);
+    }
+    return new Vote(
+        Long.parseLong(content.getProperty("term")), content.getProperty("votedFor", ""));
+  }
+
+  private void judge(String node, String member, Vote now) {
+    Vote before = last.put(member, now);
+    if (before == null) {
+      return;
+    }
+    if (now.term() < before.term()) {
+      violations.add(
+          node
+              + " went back from term "
+              + before.term()
+              + " to "
+              + now.term()
+              + ", a rename is lost");
+    } else if (now.term() == before.term()
+        && !before.candidate().isEmpty()
+        && !now.candidate().equals(before.candidate())) {
+      violations.add(
+          node + " forgot its vote for " + before.candidate() + " in term " + now.term());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    closed = true;
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/// A small HTTPS server with WebSockets, for the kubelet of hollow nodes.
-@NullMarked
-package io.binnacle.controllers.hollownode.endpoint;
-
-import org.jspecify.annotations.NullMarked;

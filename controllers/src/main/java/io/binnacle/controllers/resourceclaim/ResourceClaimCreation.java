@@ -1,0 +1,146 @@
+package io.binnacle.controllers.resourceclaim;
+
+import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.OwnerReference;
+import io.binnacle.controllers.pod.PodClaims;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Creates the ResourceClaims that a pod needs from templates, and records their names in its
+/// status. Reserves the claims of pods that were assigned to a node without the scheduler.
+final class ResourceClaimCreation {
+  private static final int MAX_CONSUMERS = 256;
+  private static final Function<ObjectValue, List<String>> OWNER = ResourceClaimCreation::ownerOf;
+
+  private final Informer claims;
+  private final Informer templates;
+  private final Informer.Index claimsByOwner;
+
+  ResourceClaimCreation(Informer claims, Informer templates) {
+    this.claims = claims;
+    this.templates = templates;
+    claimsByOwner = claims.index(OWNER);
+  }
+
+  private static List<String> ownerOf(ObjectValue claim) {
+    return OwnerReference.controllerOf(claim).map(OwnerReference::uid).stream().toList();
+  }
+
+  Result reconcile(ObjectValue pod, ControllerClient client) throws SpiException {
+    List<Value> created = new ArrayList<>();
+    for (PodResourceClaim entry : PodResourceClaim.of(pod)) {
+      if (entry.template().isEmpty() || entry.isUnneeded() || hasClaim(pod, entry)) {
+        continue;
+      }
+      Optional<ObjectValue> template =
+          templates.get(new ObjectKey(ObjectMeta.namespace(pod), entry.template().get()));
+      if (template.isEmpty()) {
+        String missing =
+            "resource claim template \"%1$s\": resourceclaimtemplate.resource.k8s.io \"%1$s\" not found"
+                .formatted(entry.template().get());
+        report(pod, entry, missing, client);
+        return new Result.GiveUp(missing);
+      }
+      created.add(
+          ObjectValue.builder()
+              .put("name", entry.name())
+              .put(
+                  "resourceClaimName",
+                  ObjectMeta.name(claimFor(pod, entry, template.get(), client)))
+              .build());
+    }
+    if (!created.isEmpty()) {
+      Pods.patchStatus(
+          pod, ObjectValue.of("resourceClaimStatuses", new ListValue(created)), client);
+    }
+    if (!Pods.node(pod).isEmpty()) {
+      reserveClaims(pod, client);
+    }
+    return new Result.Done();
+  }
+
+  /// Whether the claim that the pod's status names exists and is the pod's own.
+  private boolean hasClaim(ObjectValue pod, PodResourceClaim entry) {
+    return find(pod, entry).filter(claim -> PodClaims.wasCreatedFor(pod, claim)).isPresent();
+  }
+
+  private Optional<ObjectValue> find(ObjectValue pod, PodResourceClaim entry) {
+    return entry
+        .claim()
+        .flatMap(name -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), name)));
+  }
+
+  /// Returns the claim for an entry: one that exists but is missing in the pod's status, or a new
+  /// one.
+  private ObjectValue claimFor(
+      ObjectValue pod, PodResourceClaim entry, ObjectValue template, ControllerClient client)
+      throws SpiException {
+    Optional<ObjectValue> existing =
+        claimsByOwner.get(ObjectMeta.uid(pod)).stream()
+            .filter(claim -> GeneratedClaim.entryOf(claim).equals(Optional.of(entry.name())))
+            .findFirst();
+    if (existing.isPresent()) {
+      return existing.get();
+    }
+    try {
+      return client.create(
+          ResourceClaimController.CLAIMS,
+          ObjectMeta.namespace(pod),
+          GeneratedClaim.of(pod, entry.name(), template));
+    } catch (SpiException e) {
+      report(pod, entry, "create ResourceClaim : " + e.getMessage(), client);
+      throw e;
+    }
+  }
+
+  private static void report(
+      ObjectValue pod, PodResourceClaim entry, String message, ControllerClient client) {
+    client.recordEvent(
+        ObjectMeta.withType(pod, Pods.KIND),
+        EventType.WARNING,
+        "FailedResourceClaimCreation",
+        "PodResourceClaim %s: %s".formatted(entry.name(), message));
+  }
+
+  private void reserveClaims(ObjectValue pod, ControllerClient client) throws SpiException {
+    for (PodResourceClaim entry : PodResourceClaim.of(pod)) {
+      Optional<ObjectValue> claim = find(pod, entry).filter(found -> canReserve(found, pod, entry));
+      if (claim.isPresent()) {
+        List<Value> consumers = new ArrayList<>(claim.get().items("status", "reservedFor"));
+        consumers.add(
+            ObjectValue.builder()
+                .put("resource", "pods")
+                .put("name", ObjectMeta.name(pod))
+                .put("uid", ObjectMeta.uid(pod))
+                .build());
+        var _ =
+            client.update(
+                ResourceClaimController.CLAIMS,
+                "status",
+                claim.get().withAt(new ListValue(consumers), "status", "reservedFor"));
+      }
+    }
+  }
+
+  private static boolean canReserve(ObjectValue claim, ObjectValue pod, PodResourceClaim entry) {
+    List<ObjectValue> consumers = FieldValues.objects(claim, "status", "reservedFor");
+    return claim.at("status", "allocation").isPresent()
+        && consumers.size() < MAX_CONSUMERS
+        && consumers.stream()
+            .noneMatch(consumer -> consumer.text("uid").equals(Optional.of(ObjectMeta.uid(pod))))
+        && (entry.template().isEmpty() || PodClaims.wasCreatedFor(pod, claim));
+  }
+}

@@ -1,0 +1,123 @@
+package io.binnacle.controllers.scheduler.volumes;
+
+import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.framework.NodeFilter;
+import io.binnacle.controllers.scheduler.framework.Rejection;
+import io.binnacle.controllers.scheduler.volumes.VolumePlan.Binding;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Excludes nodes that cannot reach the volumes of a pod, or on which its missing volumes can be
+/// neither bound nor provisioned.
+///
+/// @param bound the volumes that its claims have
+/// @param boundToMissingVolume whether a claim is bound to a volume that does not exist
+/// @param unbound the claims that get a volume when the pod has a node, the smallest request first
+/// @param available the existing volumes that these claims could get
+/// @param capacities the storage from which volumes can be provisioned for these claims, by
+///   StorageClass
+record VolumeBindingFilter(
+    VolumeObjects objects,
+    List<PersistentVolume> bound,
+    boolean boundToMissingVolume,
+    List<ObjectValue> unbound,
+    List<PersistentVolume> available,
+    Map<String, List<StorageCapacity>> capacities)
+    implements NodeFilter {
+  static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+  private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
+  private static final String NO_VOLUME =
+      "node(s) didn't find available persistent volumes to bind";
+
+  @Override
+  public Optional<Rejection> check(NodeInfo node) {
+    List<String> reasons = plan(node.node()).reasons();
+    return reasons.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Rejection(reasons, /* isUnresolvable= */ true));
+  }
+
+  VolumePlan plan(Node node) {
+    if (boundToMissingVolume) {
+      return VolumePlan.impossible(
+          "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
+    }
+    if (!bound.stream().allMatch(volume -> volume.isReachableFrom(node))) {
+      return VolumePlan.impossible("node(s) didn't match PersistentVolume's node affinity");
+    }
+    List<Binding> bindings = new ArrayList<>();
+    List<ObjectValue> provisions = new ArrayList<>();
+    Set<String> taken = new HashSet<>();
+    for (ObjectValue claim : unbound) {
+      Optional<String> selected = ObjectMeta.annotation(claim, SELECTED_NODE);
+      if (selected.filter(name -> !name.equals(node.name())).isPresent()) {
+        return VolumePlan.impossible(NO_VOLUME);
+      }
+      Optional<PersistentVolume> volume =
+          selected.isPresent()
+              ? Optional.empty()
+              : PersistentVolume.match(claim, available, node, taken);
+      if (volume.isPresent()) {
+        taken.add(volume.get().name());
+        bindings.add(new Binding(volume.get(), claim));
+      } else {
+        provisions.add(claim);
+      }
+    }
+    return provisions.stream()
+        .flatMap(claim -> rejectionReason(claim, node).stream())
+        .findFirst()
+        .map(VolumePlan::impossible)
+        .orElseGet(() -> new VolumePlan(List.copyOf(bindings), List.copyOf(provisions), List.of()));
+  }
+
+  /// Returns why no volume can be provisioned for a claim; empty if one can.
+  private Optional<String> rejectionReason(ObjectValue claim, Node node) {
+    Optional<ObjectValue> storageClass = objects.classOf(claim);
+    String provisioner = storageClass.flatMap(object -> object.text("provisioner")).orElse("");
+    if (provisioner.isEmpty()
+        || provisioner.equals(NO_PROVISIONER)
+        || !isAllowed(storageClass.orElseThrow(), node)) {
+      return Optional.of(NO_VOLUME);
+    }
+    return hasCapacity(claim, node)
+        ? Optional.empty()
+        : Optional.of("node(s) did not have enough free storage");
+  }
+
+  /// Whether the StorageClass creates volumes that can be used on a node.
+  private static boolean isAllowed(ObjectValue storageClass, Node node) {
+    List<ObjectValue> topologies = FieldValues.objects(storageClass, "allowedTopologies");
+    return topologies.isEmpty()
+        || topologies.stream()
+            .map(term -> FieldValues.objects(term, "matchLabelExpressions"))
+            .anyMatch(
+                expressions ->
+                    expressions.stream()
+                        .allMatch(
+                            expression ->
+                                node.labels()
+                                    .text(expression.text("key").orElse(""))
+                                    .filter(FieldValues.texts(expression, "values")::contains)
+                                    .isPresent()));
+  }
+
+  /// Whether a CSI driver that reports its capacity has enough for a claim.
+  private boolean hasCapacity(ObjectValue claim, Node node) {
+    List<StorageCapacity> reported = capacities.get(VolumeObjects.className(claim));
+    if (reported == null) {
+      return true;
+    }
+    Quantity size = PersistentVolume.requestedSize(claim);
+    return reported.stream().anyMatch(capacity -> capacity.suffices(size, node));
+  }
+}

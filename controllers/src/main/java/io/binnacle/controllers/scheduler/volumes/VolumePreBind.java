@@ -1,0 +1,120 @@
+package io.binnacle.controllers.scheduler.volumes;
+
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.scheduler.framework.PreBind;
+import io.binnacle.controllers.scheduler.framework.WrittenVersions;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Binds the volumes of a pod before the pod itself: writes which claim gets which existing volume,
+/// and for which node the others must be provisioned. Then it waits until all claims are bound.
+final class VolumePreBind implements PreBind {
+  private final VolumeObjects objects;
+  private final Node node;
+  private final List<ObjectValue> volumes;
+  private final List<ObjectValue> provisions;
+  private final List<ObjectKey> claims;
+  private final Runnable release;
+
+  private final WrittenVersions written = new WrittenVersions();
+  private boolean isWritten;
+
+  /// The volumes and claims as [#run] last saw them.
+  private List<Optional<ObjectValue>> seen = List.of();
+
+  /// @param volumes the existing volumes, bound to their claims
+  /// @param provisions the claims for which volumes are provisioned, with the annotation that names
+  ///   the node
+  /// @param claims all claims that must get a volume
+  VolumePreBind(
+      VolumeObjects objects,
+      Node node,
+      List<ObjectValue> volumes,
+      List<ObjectValue> provisions,
+      List<ObjectKey> claims,
+      Runnable release) {
+    this.objects = objects;
+    this.node = node;
+    this.volumes = List.copyOf(volumes);
+    this.provisions = List.copyOf(provisions);
+    this.claims = List.copyOf(claims);
+    this.release = release;
+  }
+
+  @Override
+  public String plugin() {
+    return "VolumeBinding";
+  }
+
+  @Override
+  public Progress run(ControllerClient client) throws ApiFailure {
+    if (!isWritten) {
+      for (ObjectValue volume : volumes) {
+        written.add(client.update(VolumeObjects.VOLUMES, "", volume));
+      }
+      for (ObjectValue claim : provisions) {
+        written.add(client.update(VolumeObjects.CLAIMS, "", claim));
+      }
+      isWritten = true;
+    }
+    seen = current();
+    for (ObjectValue volume : volumes) {
+      Optional<ObjectValue> current = objects.volumes().get(ObjectMeta.key(volume));
+      if (current.isEmpty()) {
+        return failed("persistentvolume \"" + ObjectMeta.name(volume) + "\" not found");
+      }
+      if (!written.isOutdated(current.get())
+          && current.get().text("spec", "claimRef", "uid").orElse("").isEmpty()) {
+        return failed("ClaimRef got reset for pv \"" + ObjectMeta.name(volume) + "\"");
+      }
+    }
+    boolean isComplete = true;
+    for (ObjectKey key : claims) {
+      Optional<ObjectValue> current = objects.claims().get(key);
+      if (current.isEmpty()) {
+        return failed("persistentvolumeclaim \"" + key.name() + "\" not found");
+      }
+      if (written.isOutdated(current.get())) {
+        return new Progress.Waiting();
+      }
+      if (isProvisioned(key)
+          && !ObjectMeta.annotation(current.get(), VolumeBindingFilter.SELECTED_NODE)
+              .equals(Optional.of(node.name()))) {
+        return failed("provisioning failed for PVC \"" + key.name() + "\"");
+      }
+      isComplete &= VolumeBinding.isBound(current.get());
+    }
+    return isComplete ? new Progress.Done() : new Progress.Waiting();
+  }
+
+  private List<Optional<ObjectValue>> current() {
+    return Stream.concat(
+            volumes.stream().map(volume -> objects.volumes().get(ObjectMeta.key(volume))),
+            claims.stream().map(claim -> objects.claims().get(claim)))
+        .toList();
+  }
+
+  @Override
+  public boolean isDue() {
+    return isWritten && !seen.equals(current());
+  }
+
+  private boolean isProvisioned(ObjectKey claim) {
+    return provisions.stream().anyMatch(provision -> ObjectMeta.key(provision).equals(claim));
+  }
+
+  private static Progress failed(String reason) {
+    return new Progress.Failed("binding volumes: " + reason);
+  }
+
+  @Override
+  public void release() {
+    release.run();
+  }
+}

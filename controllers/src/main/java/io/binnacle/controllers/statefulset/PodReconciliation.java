@@ -1,0 +1,150 @@
+package io.binnacle.controllers.statefulset;
+
+import io.binnacle.controllers.history.Revision;
+import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Creates, deletes and replaces pods as the `spec` of a StatefulSet demands. Each call does what
+/// is possible now; the changes of the pods then cause the next reconciliation.
+///
+/// @param pods the existing pods by their ordinals
+/// @param update the revision of the present template
+/// @param current the revision from which a rolling update started
+record PodReconciliation(
+    StatefulSetSpec spec,
+    Map<Integer, ObjectValue> pods,
+    Revision current,
+    Revision update,
+    StatefulPods control,
+    Instant now) {
+  /// The maximum number of pods that one reconciliation creates.
+  private static final int MAX_CREATIONS = 500;
+
+  void advance() throws SpiException, InterruptedException {
+    boolean mayReplace = spec.isOrdered() ? advanceInOrder() : advanceInParallel();
+    if (mayReplace && spec.isRollingUpdate()) {
+      replaceOutdated();
+    }
+  }
+
+  /// Creates pods in ascending order, each after the one before it is available; then deletes
+  /// surplus pods in descending order.
+  ///
+  /// @return whether the pods are complete
+  private boolean advanceInOrder() throws SpiException {
+    for (int ordinal : spec.ordinals()) {
+      if (!ensure(ordinal)) {
+        return false;
+      }
+    }
+    List<Surplus> surplus = surplus();
+    for (Surplus each : surplus) {
+      control.claims().setOwners(each.pod(), each.ordinal());
+    }
+    if (surplus.isEmpty()) {
+      return true;
+    }
+    // An unavailable pod is deleted only if it is the only one.
+    ObjectValue last = surplus.getFirst().pod();
+    if (isAvailable(last) || surplus.stream().skip(1).allMatch(each -> isAvailable(each.pod()))) {
+      control.delete(last);
+    }
+    return false;
+  }
+
+  private boolean advanceInParallel() throws SpiException, InterruptedException {
+    ConcurrentCalls.slowStart(
+            ordinalsToEnsure(),
+            ordinal -> {
+              var _ = ensure(ordinal); // The other pods do not wait until it is available.
+            })
+        .check();
+    ConcurrentCalls.slowStart(
+            surplus(),
+            each -> {
+              control.claims().setOwners(each.pod(), each.ordinal());
+              control.delete(each.pod());
+            })
+        .check();
+    return true;
+  }
+
+  /// Returns the ordinals of the existing pods and of the first missing ones.
+  private List<Integer> ordinalsToEnsure() {
+    List<Integer> ordinals = new ArrayList<>();
+    int missing = 0;
+    for (int ordinal : spec.ordinals()) {
+      if (!pods.containsKey(ordinal) && ++missing > MAX_CREATIONS) {
+        break;
+      }
+      ordinals.add(ordinal);
+    }
+    return ordinals;
+  }
+
+  /// A pod whose ordinal the StatefulSet no longer includes.
+  private record Surplus(int ordinal, ObjectValue pod) {}
+
+  /// Returns the surplus pods, the one with the highest ordinal first.
+  private List<Surplus> surplus() {
+    return pods.entrySet().stream()
+        .filter(entry -> !spec.contains(entry.getKey()))
+        .map(entry -> new Surplus(entry.getKey(), entry.getValue()))
+        .sorted(Comparator.comparingInt(Surplus::ordinal).reversed())
+        .toList();
+  }
+
+  /// Creates a pod if it is missing, and replaces it if it has ended.
+  ///
+  /// @return whether it is available
+  private boolean ensure(int ordinal) throws SpiException {
+    Optional<ObjectValue> pod = pod(ordinal);
+    if (pod.isEmpty()) {
+      control.create(ordinal, spec.keepsOldTemplate(ordinal) ? current : update);
+      return false;
+    }
+    if (Pods.hasEnded(pod.get())) {
+      control.delete(pod.get());
+      return false;
+    }
+    control.restore(pod.get(), ordinal);
+    return isAvailable(pod.get());
+  }
+
+  private Optional<ObjectValue> pod(int ordinal) {
+    return Optional.ofNullable(pods.get(ordinal));
+  }
+
+  private boolean isAvailable(ObjectValue pod) {
+    return Pods.phase(pod).equals("Running")
+        && Pods.isAvailable(pod, spec.minReadySeconds(), now)
+        && !ObjectMeta.isBeingDeleted(pod);
+  }
+
+  /// Deletes the last pod with an old template, unless one after it is not available yet.
+  private void replaceOutdated() throws SpiException {
+    for (int ordinal : spec.ordinals().reversed()) {
+      Optional<ObjectValue> pod = pod(ordinal);
+      if (pod.isEmpty() || spec.keepsOldTemplate(ordinal)) {
+        return;
+      }
+      boolean isOutdated = !PodIdentity.revisionOf(pod.get()).equals(update.name());
+      if (isOutdated && !ObjectMeta.isBeingDeleted(pod.get())) {
+        control.delete(pod.get());
+        return;
+      }
+      if (!isAvailable(pod.get())) {
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.binnacle.controllers.hollownode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.Conditions;
+import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PodSimulationTest {
+  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+  private static ObjectValue pod(String annotations, String spec) {
+    return TestCluster.parse(
+        """
+        metadata: {name: web, namespace: default, uid: u, generation: 1, annotations: {%s}}
+        spec: {terminationGracePeriodSeconds: 30, %s}
+        """
+            .formatted(annotations, spec));
+  }
+
+  private static PodSimulation.Step at(int second, ObjectValue pod) {
+    return new PodSimulation(pod, "10.0.0.1", Optional.of("10.1.0.2"), START.plusSeconds(second))
+        .advance();
+  }
+
+  /// Lets a pod live, each time until something changes.
+  ///
+  /// @return the states of the containers, init containers first, at each change: `SECOND PHASE
+  ///   STATE...`
+  private static String story(ObjectValue pod, int changes) {
+    StringBuilder story = new StringBuilder();
+    ObjectValue current = pod;
+    int second = 0;
+    for (int i = 0; i < changes; i++) {
+      PodSimulation.Step step = at(second, current);
+      current = step.pod();
+      story.append(second).append(' ').append(Pods.phase(current));
+      for (String field : List.of("initContainerStatuses", "containerStatuses")) {
+        FieldValues.objects(current, "status", field)
+            .forEach(status -> story.append(' ').append(state(status)));
+      }
+      assertThat(at(second, current).pod()).as("it does not change twice").isEqualTo(current);
+      if (step.next().isEmpty()) {
+        return story.toString();
+      }
+      story.append(", ");
+      second = (int) (step.next().get().getEpochSecond() - START.getEpochSecond());
+    }
+    return story.append("...").toString();
+  }
+
+  private static String state(ObjectValue status) {
+    String restarts = "/" + FieldValues.number(status, "restartCount");
+    if (status.object("state", "running").isPresent()) {
+      return (status.flag("ready") ? "ready" : "runs") + restarts;
+    }
+    return status
+            .text("state", "waiting", "reason")
+            .orElseGet(() -> "exit" + FieldValues.number(status, "state", "terminated", "exitCode"))
+        + restarts;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "'' # '' # 0 Running ready/0",
+        "binnacle.io/start-delay: 5s # '' # 0 Pending ContainerCreating/0, 5 Running ready/0",
+        "binnacle.io/ready-delay: 5s # '' # 0 Running runs/0, 5 Running ready/0",
+        "binnacle.io/ready-delay: never # '' # 0 Running runs/0",
+        "binnacle.io/waiting-reason: ErrImagePull # '' # 0 Pending ErrImagePull/0",
+        "binnacle.io/duration: 5s # 'restartPolicy: Never' # 0 Running ready/0, 5 Succeeded"
+            + " exit0/0",
+        "'binnacle.io/duration: 5s, binnacle.io/exit-code: \"2\"' # 'restartPolicy: Never'"
+            + " # 0 Running ready/0, 5 Failed exit2/0",
+        "'binnacle.io/duration: 5s, binnacle.io/exit-code: \"2\"' # 'restartPolicy: OnFailure'"
+            + " # '0 Running ready/0, 5 Running ready/1, 10 Running CrashLoopBackOff/1,"
+            + " 20 Running ready/2, 25 Running CrashLoopBackOff/2, 45 Running ready/3, ...'",
+        "'' # 'activeDeadlineSeconds: 7' # 0 Running ready/0, 7 Failed exit0/0",
+        "binnacle.io/duration.init: 3s # 'initContainers: [{name: init}, {name: side,"
+            + " restartPolicy: Always}]' # '0 Pending ready/0 PodInitializing/0 PodInitializing/0,"
+            + " 3 Running exit0/0 ready/0 ready/0'",
+        "binnacle.io/exit-code.init: '1' # 'restartPolicy: Never, initContainers: [{name: init}]'"
+            + " # 0 Failed exit1/0 PodInitializing/0",
+        "binnacle.io/duration: 3s"
+            + " # 'restartPolicy: Never, initContainers: [{name: side, restartPolicy: Always}]'"
+            + " # 0 Running ready/0 ready/0, 3 Succeeded exit0/0 exit0/0",
+      })
+  void aPodLivesAsItsRulesSay(String annotations, String spec, String story) {
+    String more = spec.isEmpty() ? "" : ", " + spec;
+    assertThat(story(pod(annotations, "containers: [{name: main, image: nginx}]" + more), 6))
+        .isEqualTo(story);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0s, 0, 0", "5s, 5, 0", "60s, 30, 137"})
+  void aDeletedPodEndsInItsGracePeriod(String delay, int end, int exitCode) {
+    ObjectValue running =
+        at(
+                0,
+                pod(
+                    "binnacle.io/termination-delay: " + delay,
+                    "containers: [{name: main, image: nginx}]"))
+            .pod();
+    ObjectValue deleted =
+        running
+            .withAt(new TextValue("2026-01-01T00:01:30Z"), "metadata", "deletionTimestamp")
+            .withAt(Value.of(30), "metadata", "deletionGracePeriodSeconds");
+    if (end > 0) {
+      assertThat(at(60, deleted))
+          .isEqualTo(
+              new PodSimulation.Step(deleted, Optional.of(START.plusSeconds(60 + end)), false));
+    }
+    PodSimulation.Step last = at(60 + end, deleted);
+    assertThat(last.isOver()).isTrue();
+    assertThat(
+            FieldValues.objects(last.pod(), "status", "containerStatuses")
+                .getFirst()
+                .integer("state", "terminated", "exitCode"))
+        .contains((long) exitCode);
+    assertThat(Pods.phase(last.pod())).isEqualTo(exitCode == 0 ? "Succeeded" : "Failed");
+  }
+
+  @Test
+  void readinessGatesAreAwaited() {
+    ObjectValue pod =
+        at(
+                0,
+                pod(
+                    "",
+                    "readinessGates: [{conditionType: lb}], containers: [{name: main, image: a}]"))
+            .pod();
+    assertThat(Conditions.find(pod, "Ready").flatMap(ready -> ready.text("message")))
+        .contains("corresponding condition of pod readiness gate \"lb\" does not exist.");
+    assertThat(Conditions.isTrue(pod, "ContainersReady")).isTrue();
+
+    ObjectValue open = Conditions.with(pod, new Conditions.Condition("lb", "True", "", ""), START);
+    assertThat(Pods.isReady(at(1, open).pod())).isTrue();
+  }
+
+  @Test
+  void resourcesFollowTheSpecification() {
+    ObjectValue small =
+        at(0, pod("", "containers: [{name: main, image: a, resources: {requests: {cpu: 1}}}]"))
+            .pod();
+    ObjectValue resized =
+        TestCluster.parse(
+                "spec: {containers: [{name: main, image: a, resources: {requests: {cpu: 2}}}]}")
+            .with("metadata", small.object("metadata").orElseThrow())
+            .with("status", small.object("status").orElseThrow());
+    assertThat(
+            FieldValues.objects(at(1, resized).pod(), "status", "containerStatuses")
+                .getFirst()
+                .integer("allocatedResources", "cpu"))
+        .contains(2L);
+  }
+
+  @Test
+  void wrongRulesAreNamed() {
+    assertThat(
+            new PodRules(pod("binnacle.io/duration: soon, binnacle.io/exit-code.main: '1'", ""))
+                .problems())
+        .containsExactly("the annotation binnacle.io/duration must be a duration or forever");
+  }
+}

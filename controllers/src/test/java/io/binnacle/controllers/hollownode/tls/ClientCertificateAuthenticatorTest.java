@@ -1,0 +1,47 @@
+package io.binnacle.controllers.hollownode.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.spi.model.UserInfo;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClientCertificateAuthenticatorTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "'O=developers,O=testers,CN=jane', jane developers testers system:authenticated",
+    "'CN=admin,CN=jane', jane system:authenticated",
+    "'O=developers', ",
+    "'O=developers,CN=', ",
+  })
+  void theSubjectIsTheUser(String subject, String user) throws Exception {
+    KeyPair authority = ClientCertificates.keyPair();
+    String name = "CN=authority";
+    X509Certificate root =
+        ClientCertificates.sign(
+            new X500Name(name),
+            authority.getPrivate(),
+            name,
+            authority.getPublic(),
+            /* isAuthority= */ true);
+    X509Certificate client =
+        ClientCertificates.sign(
+            new X500Name(name),
+            authority.getPrivate(),
+            subject,
+            ClientCertificates.keyPair().getPublic(),
+            /* isAuthority= */ false);
+    Optional<UserInfo> found =
+        new ClientCertificateAuthenticator(ClientCertificates.pem("CERTIFICATE", root.getEncoded()))
+            .authenticate(List.of(client), Instant.now());
+    assertThat(found.map(known -> known.name() + " " + String.join(" ", known.groups())))
+        .isEqualTo(Optional.ofNullable(user));
+  }
+}

@@ -1,0 +1,103 @@
+package io.binnacle.controllers.meta;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ControllerRefManagerTest {
+  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+  private static final ObjectValue OWNER =
+      TestCluster.parse(
+          """
+          metadata: {name: web, namespace: default, uid: "1"}
+          spec: {selector: {matchLabels: {app: web}}}
+          """);
+  private static final ObjectValue ORPHAN = pod("labels: {app: web}");
+
+  private final ControllerRefManager refManager =
+      new ControllerRefManager(
+          new GroupVersionResource("apps", "v1", "replicasets"),
+          new GroupVersionKind("apps", "v1", "ReplicaSet"),
+          PODS,
+          new FakeInformer(List.of(ORPHAN)));
+
+  private static ObjectValue pod(String metadata) {
+    return TestCluster.parse("metadata: {name: a, namespace: default, %s}".formatted(metadata));
+  }
+
+  private static LabelSelector selectorOf(ObjectValue owner) {
+    return LabelSelector.of(owner.object("spec", "selector"));
+  }
+
+  /// Knows certain objects.
+  private record FakeInformer(List<ObjectValue> objects) implements Informer {
+    @Override
+    public boolean hasSynced() {
+      return true;
+    }
+
+    @Override
+    public Optional<ObjectValue> get(ObjectKey key) {
+      return objects.stream().filter(object -> ObjectMeta.key(object).equals(key)).findFirst();
+    }
+
+    @Override
+    public List<ObjectValue> list(String namespace) {
+      return objects;
+    }
+
+    @Override
+    public Index index(Function<ObjectValue, ? extends Collection<String>> values) {
+      return value ->
+          objects.stream().filter(object -> values.apply(object).contains(value)).toList();
+    }
+  }
+
+  @Test
+  void nothingIsClaimedForAnOwnerThatIsGone(@TempDir Path directory) throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory)) {
+      assertThatThrownBy(() -> refManager.claim(OWNER, selectorOf(OWNER), cluster.client()))
+          .hasMessage("ReplicaSet default/web has just been deleted");
+    }
+  }
+
+  @Test
+  void changesReconcileOwnersAndThoseWhoMayAdopt() {
+    ChangeTrigger.Keys keys =
+        refManager
+            .trigger(new FakeInformer(List.of(OWNER)), ControllerRefManagerTest::selectorOf)
+            .keys();
+    ObjectKey web = new ObjectKey("default", "web");
+    assertThat(keys.of(Optional.empty(), Optional.of(ORPHAN))).containsExactly(web);
+    ObjectValue running = ORPHAN.withAt(TestCluster.parse("phase: Running"), "status");
+    assertThat(keys.of(Optional.of(ORPHAN), Optional.of(running)))
+        .as("a change of the status")
+        .isEmpty();
+    assertThat(keys.of(Optional.of(pod("labels: {app: db}")), Optional.of(ORPHAN)))
+        .as("new labels")
+        .containsExactly(web);
+    ObjectValue owned =
+        pod(
+            "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: old, uid: '2',"
+                + " controller: true}]");
+    assertThat(keys.of(Optional.of(owned), Optional.empty()))
+        .containsExactly(new ObjectKey("default", "old"));
+    assertThat(keys.of(Optional.of(owned), Optional.of(ORPHAN)))
+        .as("released")
+        .containsExactly(new ObjectKey("default", "old"), web);
+  }
+}

@@ -1,0 +1,35 @@
+package io.binnacle.distribution.command;
+
+import io.binnacle.distribution.command.ServerStarter.RunningServer;
+import io.binnacle.kernel.server.BinnacleServer;
+import io.binnacle.kernel.server.StartException;
+import java.net.URI;
+
+/// Adapts [BinnacleServer] to [RunningServer], by which commands control a server.
+///
+/// @param whenReady called once the server is ready
+public record KernelServer(BinnacleServer server, Runnable whenReady) implements RunningServer {
+  @Override
+  public boolean awaitReady() throws StartException, InterruptedException {
+    boolean isReady = server.awaitReady();
+    if (isReady) {
+      whenReady.run();
+    }
+    return isReady;
+  }
+
+  @Override
+  public URI address() {
+    return server.address();
+  }
+
+  @Override
+  public boolean awaitStop() throws InterruptedException {
+    return server.awaitStop();
+  }
+
+  @Override
+  public void stop() {
+    server.close();
+  }
+}

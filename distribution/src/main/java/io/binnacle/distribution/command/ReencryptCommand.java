@@ -1,0 +1,64 @@
+package io.binnacle.distribution.command;
+
+import io.binnacle.distribution.client.ApiClient;
+import io.binnacle.distribution.configuration.Configuration;
+import io.binnacle.kernel.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Has a server encrypt all stored objects again, and all servers forget the earlier values.
+final class ReencryptCommand {
+  private static final String PATH = "/binnacle/reencrypt";
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration PURGE_TIMEOUT = Duration.ofMinutes(5);
+
+  private ReencryptCommand() {}
+
+  static int run(Configuration configuration, CommandEnvironment environment) throws SpiException {
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      long rewritten = 0;
+      Optional<Long> purge = Optional.empty();
+      while (purge.isEmpty()) {
+        ObjectValue pass = client.post(PATH, ObjectValue.empty()).object();
+        rewritten += pass.integer("rewritten").orElse(0L);
+        purge = pass.integer("purge");
+      }
+      environment.out().println("encrypted again: " + rewritten + " objects");
+      environment.out().flush();
+      awaitPurge(client, purge.get());
+      environment.out().println("removed from the files of all servers: their earlier values");
+      return ExitStatus.CLEAN;
+    }
+  }
+
+  private static void awaitPurge(ApiClient client, long purge) throws SpiException {
+    long end = System.nanoTime() + PURGE_TIMEOUT.toNanos();
+    while (true) {
+      List<String> waitingFor =
+          client.get(PATH + "/" + purge).object().items("waitingFor").stream()
+              .map(name -> name instanceof TextValue(String text) ? text : "")
+              .toList();
+      if (waitingFor.isEmpty()) {
+        return;
+      }
+      if (System.nanoTime() - end >= 0) {
+        throw new StartException(
+            ErrorKind.UNAVAILABLE,
+            "the files of these servers still have the earlier values: "
+                + String.join(", ", waitingFor)
+                + "; they remove them as soon as they run and no member is behind");
+      }
+      try {
+        Thread.sleep(POLL_INTERVAL);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new StartException(ErrorKind.UNAVAILABLE, "interrupted");
+      }
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package io.binnacle.distribution.jar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.kernel.discovery.ServerVersion;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The folder for envtest, whose programs are started and polled as envtest does it.
+class EnvtestAssetsIT {
+  /// Three JVMs start in turn, on machines that may be busy.
+  private static final long SECONDS = 240;
+
+  @TempDir private static Path directory;
+
+  private final List<ProcessHandle> started = new ArrayList<>();
+
+  @BeforeAll
+  static void writeFolder() throws Exception {
+    JarProcess.Ended ended = JarProcess.run(directory, "envtest-assets", "the assets");
+    assertThat(ended.status()).as(ended.err()).isZero();
+    assertThat(ended.out())
+        .isEqualTo("export KUBEBUILDER_ASSETS='" + directory.resolve("the assets") + "'\n");
+  }
+
+  @AfterEach
+  void endProcesses() {
+    started.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd, --unsafe-no-fsync, --foo", "kube-apiserver, --etcd-servers, --insecure-port"})
+  void helpListsTheFlagsWithoutJava(String program, String known, String unknown) throws Exception {
+    ProcessBuilder help = new ProcessBuilder(path(program), "--help").redirectErrorStream(true);
+    help.environment().put("BINNACLE_JAVA_HOME", "/nowhere");
+    Process process = help.start();
+    String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).isZero();
+    assertThat(text.lines().map(String::strip)).contains(known).doesNotContain(unknown);
+  }
+
+  @Test
+  void theVersionIsThatOfTheApi() throws Exception {
+    Process process = new ProcessBuilder(path("kube-apiserver"), "--version").start();
+    assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .isEqualTo("Kubernetes " + ServerVersion.KUBERNETES + "\n");
+  }
+
+  @Test
+  void objectsLiveAsLongAsEtcd() throws Exception {
+    int etcdPort = freePort();
+    Process etcd = start(etcd(etcdPort));
+    eventually(() -> status("http://127.0.0.1:" + etcdPort + "/health") == 200);
+
+    int port = freePort();
+    URI server = URI.create("https://127.0.0.1:" + port);
+    Process first = start(apiServer(etcdPort, port, "--v=0"));
+    eventually(() -> status(server + "/healthz") == 200);
+    String maps = server + "/api/v1/namespaces/default/configmaps";
+    assertThat(request("POST", maps, "{\"metadata\":{\"name\":\"kept\"}}")).isEqualTo(201);
+    first.destroy();
+    assertThat(first.waitFor(SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(first.exitValue()).isZero();
+
+    Process second = start(apiServer(etcdPort, port, "--anonymous-auth=true"));
+    eventually(() -> status(server + "/healthz") == 200);
+    assertThat(status(maps + "/kept")).isEqualTo(200);
+    second.destroyForcibly();
+    eventually(() -> status(server + "/healthz") < 0);
+
+    Process third = start(apiServer(etcdPort, port, "--v=0"));
+    eventually(() -> status(server + "/healthz") == 200);
+    etcd.destroyForcibly();
+    assertThat(third.waitFor(SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(third.exitValue()).isEqualTo(1);
+  }
+
+  @Test
+  void endsWithTheTestThatStartedIt() throws Exception {
+    int port = freePort();
+    List<String> command = new ArrayList<>(List.of("timeout", "600"));
+    command.addAll(etcd(port));
+    Process test = start(command);
+    eventually(() -> status("http://127.0.0.1:" + port + "/health") == 200);
+    test.descendants().forEach(started::add);
+    test.destroyForcibly();
+    eventually(() -> status("http://127.0.0.1:" + port + "/health") < 0);
+  }
+
+  @Test
+  void runsOnWhenTheShellThatStartedItEnds() throws Exception {
+    int port = freePort();
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "\"$@\" > /dev/null 2>&1 & echo $!", "sh"));
+    command.addAll(etcd(port));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("BINNACLE_FAST_START", "false");
+    Process shell = builder.start();
+    String id = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    started.add(ProcessHandle.of(Long.parseLong(id)).orElseThrow());
+    assertThat(shell.waitFor()).isZero();
+    eventually(() -> status("http://127.0.0.1:" + port + "/health") == 200);
+  }
+
+  private static String path(String program) {
+    return directory.resolve("the assets").resolve(program).toString();
+  }
+
+  private static List<String> etcd(int port) throws IOException {
+    String url = "http://127.0.0.1:" + port;
+    return List.of(
+        path("etcd"),
+        "--listen-peer-urls=http://127.0.0.1:0",
+        "--data-dir=" + Files.createTempDirectory(directory, "etcd"),
+        "--advertise-client-urls=" + url,
+        "--listen-client-urls=" + url,
+        "--unsafe-no-fsync=true");
+  }
+
+  private static List<String> apiServer(int etcdPort, int port, String flag) {
+    return List.of(
+        path("kube-apiserver"),
+        "--etcd-servers=http://127.0.0.1:" + etcdPort,
+        "--bind-address=127.0.0.1",
+        "--secure-port=" + port,
+        "--authorization-mode=AlwaysAllow",
+        "--allow-privileged=true",
+        "--disable-admission-plugins=ServiceAccount",
+        flag);
+  }
+
+  private Process start(List<String> command) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().put("BINNACLE_FAST_START", "false");
+    Process process = builder.start();
+    started.add(process.toHandle());
+    return process;
+  }
+
+  private static void eventually(Polling.Condition condition) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+    while (!condition.holds()) {
+      assertThat(System.nanoTime() - end).as("nanoseconds since the deadline").isNegative();
+      LockSupport.parkNanos(100_000_000);
+    }
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  /// Returns the status of a GET request; -1 when nobody answers.
+  private static int status(String url) throws Exception {
+    try {
+      return request("GET", url, "");
+    } catch (IOException e) {
+      return -1;
+    }
+  }
+
+  private static int request(String method, String url, String body) throws Exception {
+    HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+    if (connection instanceof HttpsURLConnection secure) {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {new TrustsAll()}, new SecureRandom());
+      secure.setSSLSocketFactory(context.getSocketFactory());
+    }
+    connection.setRequestMethod(method);
+    if (!body.isEmpty()) {
+      connection.setRequestProperty("Content-Type", "application/json");
+      connection.setDoOutput(true);
+      connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+    }
+    int status = connection.getResponseCode();
+    connection.disconnect();
+    return status;
+  }
+
+  /// As envtest, which does not verify the certificate when it polls.
+  private static final class TrustsAll implements X509TrustManager {
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

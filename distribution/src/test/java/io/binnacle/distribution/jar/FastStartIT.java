@@ -1,0 +1,139 @@
+package io.binnacle.distribution.jar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.launcher.ServerJvm;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The jar as users start it, without options for the JVM: the process begins anew with options and
+/// a cache of loaded classes, and nobody notices.
+@DisabledOnOs(OS.WINDOWS)
+class FastStartIT {
+  private static final List<String> SERVER =
+      List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "data");
+
+  @TempDir Path folder;
+  private Path caches;
+  private Path cache;
+
+  @BeforeEach
+  void findCache() {
+    caches = folder.resolve("caches");
+    File found =
+        new ServerJvm(List.of(), Map.of("XDG_CACHE_HOME", caches.toString()))
+            .cache(
+                JarProcess.jar().toFile(),
+                new File(System.getProperty("java.home")),
+                Runtime.getRuntime().maxMemory(),
+                "--ephemeral")
+            .orElseThrow();
+    cache = found.toPath();
+  }
+
+  private JarProcess start(List<String> arguments) throws Exception {
+    return JarProcess.startPlain(
+        folder, Map.of("XDG_CACHE_HOME", caches.toString()), arguments.toArray(String[]::new));
+  }
+
+  /// Lets no process make a cache, as if another one did.
+  private void reserveCache() throws Exception {
+    Files.createDirectories(cache.resolveSibling(cache.getFileName() + ".new"));
+  }
+
+  private static List<String> commandLine(JarProcess server) {
+    return List.of(server.process().info().arguments().orElseThrow());
+  }
+
+  private static void assertServes(JarProcess server) throws Exception {
+    try (AdminClient admin = server.admin()) {
+      assertThat(admin.get("/readyz").statusCode()).isEqualTo(200);
+    }
+    assertThat(server.stop()).isZero();
+    assertThat(server.complaints().lines().filter(line -> !line.matches("\\d{4}-.*")))
+        .as("what the JVM complains of, beside the server's log")
+        .isEmpty();
+  }
+
+  @Test
+  void theProcessStaysTheSameAndUsesTheCache() throws Exception {
+    Path built = JarProcess.jar().resolveSibling("binnacle.aot");
+    Assumptions.assumeTrue(Files.exists(built), "no cache beside the jar");
+    Files.createDirectories(caches.resolve("binnacle"));
+    Files.createSymbolicLink(cache, built.toAbsolutePath());
+    try (JarProcess server = start(SERVER)) {
+      server.readyLine();
+      assertThat(server.process().children()).isEmpty();
+      assertThat(commandLine(server))
+          .contains("-XX:AOTCache=" + cache, "-XX:TieredStopAtLevel=1", "-jar")
+          .endsWith(SERVER.toArray(String[]::new));
+      assertServes(server);
+    }
+    assertThat(cache).as("a cache that was accepted").exists();
+  }
+
+  @Test
+  void aBrokenCacheIsRemovedAndNotMissed() throws Exception {
+    reserveCache();
+    Files.writeString(cache, "no cache");
+    Files.setLastModifiedTime(cache, FileTime.from(Instant.EPOCH));
+    try (JarProcess server = start(SERVER)) {
+      server.readyLine();
+      Polling.eventually(() -> Files.notExists(cache));
+      assertServes(server);
+    }
+  }
+
+  @Test
+  void aFolderThatCannotBeWrittenIsNotMissed() throws Exception {
+    Files.writeString(caches, "a file");
+    try (JarProcess server = start(SERVER)) {
+      server.readyLine();
+      assertServes(server);
+    }
+  }
+
+  @Test
+  void aMistakeHasTheSameStatus() throws Exception {
+    List<String> mistaken = new ArrayList<>(SERVER);
+    mistaken.add("--bogus");
+    try (JarProcess server = start(mistaken)) {
+      assertThat(server.awaitExit(Duration.ofSeconds(30))).isEqualTo(2);
+      assertThat(server.complaints()).startsWith("binnacle: unknown flag --bogus");
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "binnacle.first-start", matches = "true")
+  void ofTwoFirstServersOneMakesTheCache() throws Exception {
+    try (JarProcess one = start(SERVER);
+        JarProcess two =
+            start(List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "other"))) {
+      one.readyLine();
+      two.readyLine();
+      Polling.eventually(Duration.ofMinutes(5), () -> Files.exists(cache));
+      assertServes(one);
+      assertServes(two);
+    }
+    try (JarProcess server = start(SERVER)) {
+      server.readyLine();
+      assertThat(commandLine(server)).contains("-XX:AOTCache=" + cache);
+      assertServes(server);
+    }
+    assertThat(cache).exists();
+  }
+}

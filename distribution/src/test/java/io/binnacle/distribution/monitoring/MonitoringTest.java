@@ -1,0 +1,180 @@
+package io.binnacle.distribution.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.client.ClientException;
+import io.binnacle.distribution.release.ServerHere;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Compares the metrics of a server with what `docs/monitoring.md`, the alert rules and the
+/// dashboard say of them.
+class MonitoringTest {
+  private static final Path DOCS = Path.of("..", "docs");
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| `([a-z_]+)` \\| ([^|]*) \\| [KE, ]+ \\| ([^|]+) \\|$");
+  private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z0-9_:]+)(?:\\{(.*)\\})? \\S+");
+  private static final Pattern LABEL = Pattern.compile("([a-zA-Z_]+) *(?:=~|!~|!=|=) *\"");
+
+  /// A metric in an expression: what else looks like one is a function, a keyword or a label.
+  private static final Pattern METRIC =
+      Pattern.compile(
+          "\\b((?:apiserver|binnacle|etcd|jvm|process|workqueue)_[a-z_]+)(?:\\{([^}]*)\\})?");
+
+  /// There are no samples of these before something has gone wrong, or without other members.
+  private static final Set<String> ONLY_SOMETIMES =
+      Set.of(
+          "apiserver_audit_error_total",
+          "apiserver_flowcontrol_rejected_requests_total",
+          "apiserver_request_terminations_total",
+          "apiserver_storage_transformation_operations_total",
+          "binnacle_file_broken",
+          "etcd_network_peer_round_trip_time_seconds_bucket");
+
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  @TempDir private static Path folder;
+  private static ServerHere server;
+
+  /// The labels of each metric.
+  private static final Map<String, Set<String>> METRICS = new HashMap<>();
+
+  @BeforeAll
+  static void start() throws Exception {
+    server =
+        ServerHere.start(
+            folder.resolve("data"),
+            "--backup-dir",
+            folder.resolve("backups").toString(),
+            "--controllers",
+            "deployment-controller",
+            "--scheduler=false",
+            "--nodes",
+            "0");
+    get("/api/v1/namespaces");
+    get(
+        "/api/v1/namespaces?watch=true&timeoutSeconds=1&sendInitialEvents=true"
+            + "&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true");
+    scrapeWithControllers()
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .forEach(MonitoringTest::add);
+  }
+
+  /// Controllers begin to work a while after the server is ready.
+  private static String scrapeWithControllers() throws Exception {
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    String text = get("/metrics");
+    while (!text.contains("workqueue_queue_duration_seconds_bucket") && System.nanoTime() < end) {
+      Thread.sleep(PAUSE);
+      text = get("/metrics");
+    }
+    return text;
+  }
+
+  /// Tries again while a busy machine does not even accept connections.
+  private static String get(String path) throws ClientException, InterruptedException {
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try {
+        return server.admin().get(path).text();
+      } catch (ClientException unreachable) {
+        if (System.nanoTime() > end) {
+          throw unreachable;
+        }
+        Thread.sleep(PAUSE);
+      }
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static void add(String line) {
+    Matcher sample = SAMPLE.matcher(line);
+    assertThat(sample.matches()).as(line).isTrue();
+    Set<String> labels = METRICS.computeIfAbsent(sample.group(1), _ -> new HashSet<>());
+    if (sample.group(2) != null) {
+      labels.addAll(labels(sample.group(2)));
+    }
+  }
+
+  private static List<String> labels(String text) {
+    return LABEL.matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  /// @param here what the table says of the metric in this server
+  record Row(String metric, List<String> labels, String here) {}
+
+  static Stream<Row> rows() throws IOException {
+    return ROW.matcher(Files.readString(DOCS.resolve("monitoring.md")))
+        .results()
+        .map(
+            row ->
+                new Row(
+                    row.group(1),
+                    Pattern.compile("`([a-zA-Z_]+)`")
+                        .matcher(row.group(2))
+                        .results()
+                        .map(label -> label.group(1))
+                        .toList(),
+                    row.group(3)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("rows")
+  void metricsOfOtherDashboardsAreThereOrHaveAReason(Row row) {
+    String name = METRICS.containsKey(row.metric()) ? row.metric() : row.metric() + "_bucket";
+    if (row.here().equals("yes")) {
+      assertThat(METRICS).containsKey(name);
+      assertThat(METRICS.get(name)).containsAll(row.labels());
+    } else if (row.here().startsWith("no: ")) {
+      assertThat(METRICS).doesNotContainKey(name);
+    }
+  }
+
+  @Test
+  void theTableIsRead() throws Exception {
+    assertThat(rows()).hasSizeGreaterThan(40);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"alerts.yaml", "dashboard.json"})
+  void ourAlertRulesAndDashboardFindTheirMetrics(String file) throws Exception {
+    String text = Files.readString(DOCS.resolve("monitoring").resolve(file)).replace("\\\"", "\"");
+    List<MatchResult> found = METRIC.matcher(text).results().toList();
+    assertThat(found).hasSizeGreaterThan(10);
+    for (MatchResult metric : found) {
+      if (!ONLY_SOMETIMES.contains(metric.group(1))) {
+        assertThat(METRICS).containsKey(metric.group(1));
+        if (metric.group(2) != null) {
+          // Prometheus adds this one.
+          assertThat(METRICS.get(metric.group(1)))
+              .containsAll(
+                  labels(metric.group(2)).stream().filter(l -> !l.equals("instance")).toList());
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,3 @@
+podNodeSelectorPluginConfig:
+  clusterDefaultNodeSelector: zone=west
+  listed: "zone=west,disk=ssd"

@@ -1,0 +1,14 @@
+package io.binnacle.embedded;
+
+import java.util.List;
+
+/// Starts control planes within this JVM. Thread-safe.
+public interface ControlPlaneProvider {
+  /// Starts a control plane and returns when it is ready. It has no port until
+  /// [EmbeddedControlPlane#listen] is called, and leaves nothing on the disk.
+  ///
+  /// @param arguments flags of `binnacle dev`, for example
+  ///   `--controllers=garbage-collector-controller`
+  /// @throws ControlPlaneException when a flag is wrong or the control plane cannot start
+  EmbeddedControlPlane start(List<String> arguments);
+}

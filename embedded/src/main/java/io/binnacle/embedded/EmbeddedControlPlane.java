@@ -1,0 +1,74 @@
+package io.binnacle.embedded;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/// A running control plane within this JVM. Thread-safe. Methods throw a [ControlPlaneException]
+/// when they cannot do what they were asked to.
+public interface EmbeddedControlPlane extends AutoCloseable {
+  /// Handles a request as the administrator, without a socket. It passes the same authorization and
+  /// admission as a request from the network.
+  HttpReply send(HttpCall call);
+
+  /// Creates or changes the objects of the manifests, as server-side apply does, and sets their
+  /// statuses too. Namespaces and CustomResourceDefinitions come first, wherever they stand in the
+  /// manifests. Returns when the definitions are served.
+  void apply(List<Manifest> manifests);
+
+  /// Listens on a free port of 127.0.0.1, if it does not yet, and returns the URL.
+  URI listen();
+
+  /// The administrator's kubeconfig. Listens, as [#listen] does.
+  String kubeconfig();
+
+  /// Starts a control plane with the same objects, definitions and flags. From then on neither sees
+  /// changes of the other. Its clock continues from this one's time.
+  EmbeddedControlPlane fork();
+
+  /// The time by the control plane's clock. It follows the system's clock until [#advance].
+  Instant now();
+
+  /// Advances the control plane's clock. Everything that falls due in between happens, in its
+  /// order: Leases and tokens expire, CronJobs start, finished Jobs are removed. The clock stands
+  /// still at each of these moments until their work is done. [#awaitQuiescence] waits for the
+  /// result of the last.
+  ///
+  /// Timeouts of requests and connections are real time. The certificate in [#kubeconfig] is valid
+  /// for a year by this clock; [#send] needs none. Nodes and controllers have something to do every
+  /// few seconds, so an hour with them takes seconds, and without them milliseconds.
+  ///
+  /// @param duration not negative, and 200 years at most
+  void advance(Duration duration);
+
+  /// Waits until the control plane has nothing left to do: no request is running but watches, all
+  /// events are written to the connections of their watches, and no controller has an object to
+  /// reconcile, or to try again within a second.
+  ///
+  /// This is exact for all parts of the control plane. It cannot know how a client reacts to an
+  /// event: wait for the result of your own controller, or call this again after its last request.
+  ///
+  /// @return false when the control plane still had work at the end of the timeout
+  boolean awaitQuiescence(Duration timeout) throws InterruptedException;
+
+  /// Makes requests fail or wait, as a rule specifies. The newest rule that matches a request
+  /// applies.
+  ///
+  /// @return a handle that removes the rule when it is closed
+  FaultHandle inject(Fault fault);
+
+  /// All changes of an object since the start or the fork, oldest first, even if the object has
+  /// been deleted. When the changes of all objects exceed 16 MiB, the oldest are forgotten.
+  ///
+  /// @param path the object's path, for example `/api/v1/namespaces/default/configmaps/settings`
+  List<ObjectChange> history(String path);
+
+  /// The last 20,000 requests and Events since the start or the fork, as text for people: a line
+  /// each, oldest first, with time, status, verb, path, user and duration.
+  String timeline();
+
+  /// Stops the control plane. Afterwards none of its threads, ports and files is left.
+  @Override
+  void close();
+}

@@ -1,0 +1,38 @@
+package io.binnacle.kernel.access;
+
+import io.binnacle.kernel.metrics.AccessMetrics;
+import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.Decision;
+import java.time.Duration;
+
+/// Checks the permissions that one mode of impersonation needs, and counts the checks.
+///
+/// @param mode the mode's name in the metrics
+record ImpersonationPermissions(
+    AuthorizationChain authorization, AccessMetrics metrics, String mode) {
+
+  /// @throws io.binnacle.kernel.error.ApiException 403 unless the request is allowed
+  void require(AccessRequest request) {
+    Decision decision = decide(request);
+    if (!(decision instanceof Decision.Allow)) {
+      throw AuthorizationChain.forbidden(request, decision.reason());
+    }
+  }
+
+  boolean allow(AccessRequest request) {
+    return decide(request) instanceof Decision.Allow;
+  }
+
+  private Decision decide(AccessRequest request) {
+    long started = System.nanoTime();
+    boolean isAllowed = false;
+    try {
+      Decision decision = authorization.decide(request);
+      isAllowed = decision instanceof Decision.Allow;
+      return decision;
+    } finally {
+      metrics.recordImpersonationCheck(
+          mode, isAllowed, Duration.ofNanos(System.nanoTime() - started));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.binnacle.kernel.encryption;
+
+import io.binnacle.kernel.encryption.EncryptionConfiguration.Rule;
+import io.binnacle.kernel.encryption.EncryptionProvider.NamedKey;
+import io.binnacle.kernel.metrics.EncryptionMetrics;
+import io.binnacle.spi.SpiException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/// Creates the ciphers of an [EncryptionConfiguration]. Thread-safe.
+public final class EncryptionFactory {
+  private final StorageResources resources;
+  private final EncryptionMetrics metrics;
+  private final RandomGenerator random;
+  private final KeyServices keyServices;
+
+  /// Opens the key services that a configuration names.
+  @FunctionalInterface
+  public interface KeyServices {
+    KeyService open(EncryptionProvider.KeyService provider);
+  }
+
+  /// @param random a cryptographically strong source
+  public EncryptionFactory(
+      StorageResources resources,
+      EncryptionMetrics metrics,
+      RandomGenerator random,
+      KeyServices keyServices) {
+    this.keyServices = keyServices;
+    this.resources = resources;
+    this.metrics = metrics;
+    this.random = random;
+  }
+
+  /// @throws SpiException when an earlier rule masks a later one
+  public Encryption create(EncryptionConfiguration configuration) throws SpiException {
+    Map<ResourceName, List<PrefixedCiphers.Entry>> byResource = new HashMap<>();
+    List<EnvelopeCipher> envelopes = new ArrayList<>();
+    for (Rule rule : configuration.rules()) {
+      List<PrefixedCiphers.Entry> ciphers =
+          rule.providers().stream().map(provider -> cipher(provider, envelopes)).toList();
+      for (String text : rule.resources()) {
+        ResourceName resource = ResourceName.parse(text);
+        for (ResourceName earlier : List.of(resource.wholeGroup(), ResourceName.ALL)) {
+          if (byResource.containsKey(earlier)) {
+            throw SpiException.misconfigured(
+                "resource \"" + resource + "\" is masked by earlier rule \"" + earlier + "\"");
+          }
+        }
+        byResource.computeIfAbsent(resource, _ -> new ArrayList<>()).addAll(ciphers);
+      }
+    }
+    Map<ResourceName, ValueCipher> ciphers = new HashMap<>();
+    byResource.forEach(
+        (resource, entries) ->
+            ciphers.put(
+                resource, new PrefixedCiphers(entries, "no matching prefix found", metrics)));
+    envelopes.forEach(EnvelopeCipher::check);
+    return new Encryption(resources, ciphers, envelopes);
+  }
+
+  private PrefixedCiphers.Entry cipher(
+      EncryptionProvider provider, List<EnvelopeCipher> envelopes) {
+    return switch (provider) {
+      case EncryptionProvider.Identity _ -> PrefixedCiphers.Entry.of("", IdentityCipher.INSTANCE);
+      case EncryptionProvider.LocalKeys(EncryptionAlgorithm algorithm, List<NamedKey> keys) ->
+          PrefixedCiphers.Entry.of(
+              algorithm.prefix(),
+              new PrefixedCiphers(
+                  keys.stream()
+                      .map(
+                          key ->
+                              PrefixedCiphers.Entry.of(
+                                  key.name() + ":",
+                                  algorithm.cipher(key.secret().unsafeArray(), random)))
+                      .toList(),
+                  algorithm.noKeyFits(),
+                  metrics));
+      case EncryptionProvider.KeyService service -> {
+        EnvelopeCipher cipher =
+            new EnvelopeCipher(service.name(), keyServices.open(service), metrics, random);
+        envelopes.add(cipher);
+        yield PrefixedCiphers.Entry.of("k8s:enc:kms:v2:" + service.name() + ":", cipher);
+      }
+    };
+  }
+}

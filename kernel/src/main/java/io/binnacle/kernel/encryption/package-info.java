@@ -1,0 +1,6 @@
+/// Encrypts the values of objects in the store, in the form and with the configuration of
+/// kube-apiserver. [EncryptedBackend] is the store in which everything else sees plain values.
+@NullMarked
+package io.binnacle.kernel.encryption;
+
+import org.jspecify.annotations.NullMarked;

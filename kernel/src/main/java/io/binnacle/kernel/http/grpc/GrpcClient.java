@@ -1,0 +1,115 @@
+package io.binnacle.kernel.http.grpc;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Calls the methods of a gRPC service at a Unix socket. Thread-safe; blocks.
+public final class GrpcClient {
+  /// The names of gRPC's statuses by their numbers.
+  private static final List<String> STATUSES =
+      List.of(
+          "OK",
+          "Canceled",
+          "Unknown",
+          "InvalidArgument",
+          "DeadlineExceeded",
+          "NotFound",
+          "AlreadyExists",
+          "PermissionDenied",
+          "ResourceExhausted",
+          "FailedPrecondition",
+          "Aborted",
+          "OutOfRange",
+          "Unimplemented",
+          "Internal",
+          "Unavailable",
+          "DataLoss",
+          "Unauthenticated");
+
+  /// The compression flag and the length before each message.
+  private static final int MESSAGE_HEAD = 5;
+
+  private final Path socket;
+  private final Duration timeout;
+
+  public GrpcClient(Path socket, Duration timeout) {
+    this.socket = socket;
+    this.timeout = timeout;
+  }
+
+  /// Calls a method with one message, and returns the response.
+  ///
+  /// @param method such as `/v2.KeyManagementService/Status`
+  public byte[] call(String method, byte[] message) throws GrpcException {
+    AtomicBoolean late = new AtomicBoolean();
+    try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+      Thread guard = closeAfterTimeout(channel, late);
+      try {
+        // Also waits, when the service accepts no more connections.
+        var _ = channel.connect(UnixDomainSocketAddress.of(socket));
+        Http2Call call = new Http2Call(channel);
+        call.send(method, timeout, framed(message));
+        return response(call.receive());
+      } finally {
+        guard.interrupt();
+      }
+    } catch (IOException | RuntimeException e) {
+      if (late.get()) {
+        throw new GrpcException("DeadlineExceeded", "context deadline exceeded", e);
+      }
+      throw new GrpcException(
+          "Unavailable", "cannot call the service at " + socket + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// Channels have no timeout of their own.
+  private Thread closeAfterTimeout(SocketChannel channel, AtomicBoolean late) {
+    return Thread.ofVirtual()
+        .name("grpc-timeout")
+        .start(
+            () -> {
+              try {
+                Thread.sleep(timeout);
+                late.set(true);
+                channel.close();
+              } catch (InterruptedException | IOException ended) {
+                // The call has ended.
+              }
+            });
+  }
+
+  private static byte[] framed(byte[] message) {
+    return ByteBuffer.allocate(MESSAGE_HEAD + message.length)
+        .put((byte) 0)
+        .putInt(message.length)
+        .put(message)
+        .array();
+  }
+
+  private static byte[] response(Http2Call.Response response) throws GrpcException {
+    if (response.grpcStatus().isEmpty()) {
+      throw new GrpcException(
+          "Unknown", "the response has no grpc-status; its HTTP status is " + response.status());
+    }
+    int status = Integer.parseInt(response.grpcStatus());
+    if (status != 0) {
+      throw new GrpcException(
+          status < STATUSES.size() ? STATUSES.get(status) : "Code(" + status + ")",
+          response.grpcMessage());
+    }
+    ByteBuffer body = ByteBuffer.wrap(response.body().unsafeArray());
+    if (body.remaining() < MESSAGE_HEAD || body.get() != 0 || body.getInt() != body.remaining()) {
+      throw new GrpcException("Internal", "the response is not one uncompressed message");
+    }
+    byte[] message = new byte[body.remaining()];
+    body.get(message);
+    return message;
+  }
+}

@@ -1,0 +1,218 @@
+package io.binnacle.kernel.http.grpc;
+
+import io.binnacle.spi.value.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.MetaData;
+import org.eclipse.jetty.http2.hpack.HpackDecoder;
+import org.eclipse.jetty.http2.hpack.HpackException;
+
+/// The only request of an HTTP/2 connection. Request and response are smaller than the windows that
+/// both sides begin with. Confined to one thread.
+final class Http2Call {
+  private static final byte[] PREFACE =
+      "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  private static final int DATA = 0;
+  private static final int HEADERS = 1;
+  private static final int RST_STREAM = 3;
+  private static final int SETTINGS = 4;
+  private static final int PING = 6;
+  private static final int GOAWAY = 7;
+  private static final int CONTINUATION = 9;
+
+  private static final int ACK = 1;
+  private static final int END_STREAM = 1;
+  private static final int END_HEADERS = 4;
+  private static final int PADDED = 8;
+  private static final int PRIORITY = 32;
+
+  private static final int FRAME_HEAD = 9;
+  private static final int PRIORITY_BYTES = 5;
+  private static final int STREAM = 1;
+
+  /// What both sides accept until they agree on more.
+  private static final int LARGEST_FRAME = 16 << 10;
+
+  private static final int LARGEST_HEADERS = 64 << 10;
+
+  private final SocketChannel channel;
+  private final HpackDecoder decoder = new HpackDecoder(LARGEST_HEADERS, System::nanoTime);
+  private final ByteArrayOutputStream headers = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+  private int status;
+  private String grpcStatus = "";
+  private String grpcMessage = "";
+
+  /// @param status the HTTP status
+  /// @param grpcStatus the header or trailer `grpc-status`; empty if there is none
+  record Response(int status, String grpcStatus, String grpcMessage, Bytes body) {}
+
+  private record Frame(int type, int flags, Bytes payload) {
+    boolean has(int flag) {
+      return (flags & flag) != 0;
+    }
+  }
+
+  Http2Call(SocketChannel channel) {
+    this.channel = channel;
+  }
+
+  void send(String path, Duration timeout, byte[] content) throws IOException {
+    write(ByteBuffer.wrap(PREFACE));
+    write(SETTINGS, 0, 0, new byte[0]);
+    ByteArrayOutputStream fields = new ByteArrayOutputStream();
+    putField(fields, ":method", "POST");
+    putField(fields, ":scheme", "http");
+    putField(fields, ":path", path);
+    putField(fields, ":authority", "localhost");
+    putField(fields, "content-type", "application/grpc");
+    putField(fields, "te", "trailers");
+    putField(fields, "grpc-timeout", Math.min(timeout.toMillis(), 99_999_999) + "m");
+    write(HEADERS, END_HEADERS, STREAM, fields.toByteArray());
+    for (int start = 0; start < content.length; start += LARGEST_FRAME) {
+      int length = Math.min(LARGEST_FRAME, content.length - start);
+      byte[] part = new byte[length];
+      System.arraycopy(content, start, part, 0, length);
+      write(DATA, start + length == content.length ? END_STREAM : 0, STREAM, part);
+    }
+  }
+
+  /// Writes a header field as HPACK's literal without indexing and without Huffman's code.
+  private static void putField(ByteArrayOutputStream fields, String name, String value) {
+    fields.write(0);
+    for (String text : new String[] {name, value}) {
+      byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+      fields.write(bytes.length); // One byte, as all are shorter than 127.
+      fields.writeBytes(bytes);
+    }
+  }
+
+  private void write(int type, int flags, int stream, byte[] payload) throws IOException {
+    write(
+        ByteBuffer.allocate(FRAME_HEAD + payload.length)
+            .put((byte) (payload.length >> 16))
+            .putShort((short) payload.length)
+            .put((byte) type)
+            .put((byte) flags)
+            .putInt(stream)
+            .put(payload)
+            .flip());
+  }
+
+  private void write(ByteBuffer bytes) throws IOException {
+    while (bytes.hasRemaining()) {
+      var _ = channel.write(bytes);
+    }
+  }
+
+  Response receive() throws IOException {
+    while (!receive(readFrame())) {
+      // The response has more frames.
+    }
+    return new Response(status, grpcStatus, grpcMessage, Bytes.wrap(body.toByteArray()));
+  }
+
+  /// @return whether the response is complete
+  private boolean receive(Frame frame) throws IOException {
+    switch (frame.type()) {
+      case DATA -> {
+        body.writeBytes(content(frame));
+        return frame.has(END_STREAM);
+      }
+      case HEADERS -> {
+        headers.writeBytes(content(frame));
+        Frame last = frame;
+        while (!last.has(END_HEADERS)) {
+          last = readFrame();
+          if (last.type() != CONTINUATION) {
+            throw new IOException("the response has incomplete headers");
+          }
+          headers.writeBytes(last.payload().unsafeArray());
+        }
+        readHeaders();
+        return frame.has(END_STREAM);
+      }
+      case SETTINGS -> {
+        if (!frame.has(ACK)) {
+          write(SETTINGS, ACK, 0, new byte[0]);
+        }
+      }
+      case PING -> {
+        if (!frame.has(ACK)) {
+          write(PING, ACK, 0, frame.payload().unsafeArray());
+        }
+      }
+      case RST_STREAM, GOAWAY -> throw new IOException("the service ended the call");
+      default -> {
+        // Windows are never full, and other frames only inform.
+      }
+    }
+    return false;
+  }
+
+  /// Returns the payload without padding and priority.
+  private static byte[] content(Frame frame) throws IOException {
+    byte[] payload = frame.payload().unsafeArray();
+    int start = frame.has(PADDED) ? 1 : 0;
+    int end = frame.has(PADDED) ? payload.length - (payload[0] & 0xff) : payload.length;
+    if (frame.type() == HEADERS && frame.has(PRIORITY)) {
+      start += PRIORITY_BYTES;
+    }
+    if (start > end) {
+      throw new IOException("the response has invalid padding");
+    }
+    return Arrays.copyOfRange(payload, start, end);
+  }
+
+  private void readHeaders() throws IOException {
+    try {
+      MetaData decoded = decoder.decode(ByteBuffer.wrap(headers.toByteArray()));
+      headers.reset();
+      if (decoded instanceof MetaData.Response response) {
+        status = response.getStatus();
+      }
+      for (HttpField field : decoded.getHttpFields()) {
+        switch (field.getLowerCaseName()) {
+          case "grpc-status" -> grpcStatus = field.getValue();
+          case "grpc-message" -> grpcMessage = field.getValue();
+          default -> {
+            // Of no meaning here.
+          }
+        }
+      }
+    } catch (HpackException e) {
+      throw new IOException("the response has invalid headers", e);
+    }
+  }
+
+  private Frame readFrame() throws IOException {
+    ByteBuffer head = ByteBuffer.allocate(FRAME_HEAD);
+    read(head);
+    head.flip();
+    int length = (head.get() & 0xff) << 16 | (head.getShort() & 0xffff);
+    if (length > LARGEST_FRAME) {
+      throw new IOException("the response has a frame of " + length + " bytes");
+    }
+    int type = head.get();
+    int flags = head.get();
+    byte[] payload = new byte[length];
+    read(ByteBuffer.wrap(payload));
+    return new Frame(type, flags, Bytes.wrap(payload));
+  }
+
+  private void read(ByteBuffer bytes) throws IOException {
+    while (bytes.hasRemaining()) {
+      if (channel.read(bytes) < 0) {
+        throw new EOFException("the service closed the connection");
+      }
+    }
+  }
+}

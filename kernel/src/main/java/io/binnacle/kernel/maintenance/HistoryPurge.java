@@ -1,0 +1,99 @@
+package io.binnacle.kernel.maintenance;
+
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Has every server remove the history from its own files. A request is a key in the store; each
+/// server that has done it writes a key of its own. So it also reaches servers that are down now.
+/// Thread-safe.
+public final class HistoryPurge {
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryPurge.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+  private static final Bytes REQUEST = Bytes.utf8("/binnacle/history-purge");
+
+  private final StorageBackend storage;
+  private final String node;
+
+  /// @param node the name of this server
+  public HistoryPurge(StorageBackend storage, String node) {
+    this.storage = storage;
+    this.node = node;
+  }
+
+  /// Compacts the history up to now, and requests that all servers remove it from their files.
+  ///
+  /// @return the number of the request
+  long request() throws StorageException {
+    long revision = storage.store().revision(Consistency.LINEARIZABLE);
+    // First, so that a server that sees the request takes no snapshot with the history.
+    storage.maintenance().compact(revision);
+    write(REQUEST, revision);
+    return revision;
+  }
+
+  /// Returns the servers that have not done it yet.
+  List<String> waitingFor(long request) throws StorageException {
+    List<String> servers = new ArrayList<>();
+    if (storage.membership().isPresent()) {
+      storage.membership().get().members().stream().map(Member::id).forEach(servers::add);
+    } else {
+      servers.add(node);
+    }
+    List<String> waiting = new ArrayList<>();
+    for (String server : servers) {
+      if (read(doneBy(server)) < request) {
+        waiting.add(server);
+      }
+    }
+    return waiting;
+  }
+
+  /// Does what is requested, until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      try {
+        long request = read(REQUEST);
+        if (request > read(doneBy(node))) {
+          storage.maintenance().purgeHistory();
+          write(doneBy(node), request);
+          LOG.atInfo().log("removed the history from the files of the store");
+        }
+        Thread.sleep(POLL_INTERVAL);
+      } catch (StorageException | RuntimeException e) {
+        LOG.atWarn()
+            .addKeyValue("cause", e.getMessage())
+            .log("cannot remove the history from the files of the store; trying again");
+        Thread.sleep(RETRY_DELAY);
+      }
+    }
+  }
+
+  private static Bytes doneBy(String server) {
+    return Bytes.utf8(REQUEST.utf8() + "/" + server);
+  }
+
+  private long read(Bytes key) throws StorageException {
+    Optional<Entry> entry = storage.store().read(key, ReadOptions.local()).entry();
+    return entry.map(found -> Long.parseLong(found.value().utf8())).orElse(0L);
+  }
+
+  private void write(Bytes key, long number) throws StorageException {
+    Change put = new Change.Put(key, Bytes.utf8(Long.toString(number)), 0);
+    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+  }
+}

@@ -1,0 +1,74 @@
+package io.binnacle.kernel.maintenance;
+
+import io.binnacle.kernel.encryption.Reencryption;
+import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.registry.StorageErrors;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/// Handles `/binnacle/reencrypt`. A POST writes objects again with the current key for some
+/// seconds, and is repeated until the response has `purge`: the number of the request by which all
+/// servers remove the earlier values from their files. `/binnacle/reencrypt/NUMBER` tells which
+/// have not yet. Thread-safe.
+public final class ReencryptionHandler implements PathHandler {
+  private static final String PATH = "/binnacle/reencrypt";
+
+  private final Reencryption reencryption;
+  private final HistoryPurge purge;
+
+  public ReencryptionHandler(Reencryption reencryption, HistoryPurge purge) {
+    this.reencryption = reencryption;
+    this.purge = purge;
+  }
+
+  @Override
+  public Optional<Response> answer(RawRequest request) {
+    try {
+      if (request.path().equals(PATH)) {
+        requireMethod(request, "POST");
+        return Optional.of(reencrypt());
+      }
+      if (request.path().startsWith(PATH + "/")) {
+        requireMethod(request, "GET");
+        return Optional.of(progress(request.path().substring(PATH.length() + 1)));
+      }
+      return Optional.empty();
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    } catch (SpiException e) {
+      throw ApiErrors.internal(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static void requireMethod(RawRequest request, String method) {
+    if (!request.method().equals(method)) {
+      throw ApiErrors.methodNotAllowed();
+    }
+  }
+
+  private Response reencrypt() throws SpiException {
+    Reencryption.Pass pass = reencryption.run();
+    ObjectValue.Builder response = ObjectValue.builder().put("rewritten", pass.rewritten());
+    if (pass.isComplete()) {
+      response.put("purge", purge.request());
+    }
+    return JsonResponses.of(response.build());
+  }
+
+  private Response progress(String number) throws StorageException {
+    if (!number.matches("\\d{1,18}")) {
+      throw ApiErrors.badRequest("not the number of a purge: " + number);
+    }
+    List<Value> waiting =
+        purge.waitingFor(Long.parseLong(number)).stream().<Value>map(Value::of).toList();
+    return JsonResponses.of(ObjectValue.of("waitingFor", new ListValue(waiting)));
+  }
+}

@@ -1,0 +1,233 @@
+package io.binnacle.kernel.metrics;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/// The metrics of API priority and fairness, with kube-apiserver's names and labels. Thread-safe.
+public final class FlowControlMetrics {
+  private static final String PREFIX = "apiserver_flowcontrol_";
+  private static final String LEVEL = "priority_level";
+  private static final String SCHEMA = "flow_schema";
+  private static final double[] SECONDS = {
+    0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30
+  };
+
+  final Gauge waitingRequests;
+  final Gauge waitingSeats;
+  final Gauge handledRequests;
+  final Gauge seats;
+  final Gauge seatsByOldName;
+  final Counter dispatched;
+  final Counter refused;
+  final Counter notAccommodated;
+  final Histogram waitingTimes;
+  final Histogram handlingTimes;
+  final Histogram queueLengths;
+  final Histogram estimatedSeats;
+  final Histogram watchCounts;
+
+  private final PrometheusRegistry registry;
+  private final Map<FlowLabels, FlowMeter> meters = new ConcurrentHashMap<>();
+
+  private record FlowLabels(String level, String schema) {}
+
+  /// The seats of a priority level, and how many it could have used lately.
+  public record LevelSeats(
+      String name,
+      int nominal,
+      int lower,
+      int upper,
+      int current,
+      double highest,
+      double average,
+      double deviation,
+      double smoothed,
+      double target,
+      double progress) {}
+
+  FlowControlMetrics(PrometheusRegistry registry) {
+    this.registry = registry;
+    waitingRequests =
+        gauge(
+            "current_inqueue_requests",
+            "Number of requests currently pending in queues of the API Priority and Fairness"
+                + " subsystem");
+    waitingSeats =
+        gauge(
+            "current_inqueue_seats",
+            "Number of seats currently pending in queues of the API Priority and Fairness"
+                + " subsystem");
+    handledRequests =
+        gauge(
+            "current_executing_requests",
+            "Number of requests in initial (for a WATCH) or any (for a non-WATCH) execution stage"
+                + " in the API Priority and Fairness subsystem");
+    String seatsHelp =
+        "Concurrency (number of seats) occupied by the currently executing (initial stage for a"
+            + " WATCH, any stage otherwise) requests in the API Priority and Fairness subsystem";
+    seats = gauge("current_executing_seats", seatsHelp);
+    seatsByOldName = gauge("request_concurrency_in_use", seatsHelp);
+    dispatched =
+        counter(
+            "dispatched_requests_total",
+            "Number of requests executed by API Priority and Fairness subsystem");
+    refused =
+        counter(
+            "rejected_requests_total",
+            "Number of requests rejected by API Priority and Fairness subsystem",
+            "reason");
+    notAccommodated =
+        counter(
+            "request_dispatch_no_accommodation_total",
+            "Number of times a dispatch attempt resulted in a non accommodation due to lack of"
+                + " available seats");
+    waitingTimes =
+        histogram(
+            "request_wait_duration_seconds",
+            "Length of time a request spent waiting in its queue",
+            SECONDS,
+            "execute");
+    handlingTimes =
+        histogram(
+            "request_execution_seconds",
+            "Duration of initial stage (for a WATCH) or any (for a non-WATCH) stage of request"
+                + " execution in the API Priority and Fairness subsystem",
+            SECONDS,
+            "type");
+    queueLengths =
+        histogram(
+            "request_queue_length_after_enqueue",
+            "Length of queue in the API Priority and Fairness subsystem, as seen by each request"
+                + " after it is enqueued",
+            new double[] {0, 10, 25, 50, 100, 250, 500, 1000});
+    estimatedSeats =
+        histogram(
+            "work_estimated_seats",
+            "Number of estimated seats (maximum of initial and final seats) associated with"
+                + " requests in API Priority and Fairness",
+            new double[] {1, 2, 4, 8, 16, 32, 64, 100});
+    watchCounts =
+        histogram(
+            "watch_count_samples",
+            "count of watchers for mutating requests in API Priority and Fairness",
+            new double[] {0, 1, 10, 100, 1000, 10000});
+  }
+
+  private static String[] labels(String... more) {
+    String[] labels = new String[2 + more.length];
+    labels[0] = LEVEL;
+    labels[1] = SCHEMA;
+    System.arraycopy(more, 0, labels, 2, more.length);
+    return labels;
+  }
+
+  private Gauge gauge(String name, String help) {
+    return Gauge.builder()
+        .name(PREFIX + name)
+        .help(help)
+        .labelNames(labels())
+        .withoutExemplars()
+        .register(registry);
+  }
+
+  private Counter counter(String name, String help, String... more) {
+    return Counter.builder()
+        .name(PREFIX + name)
+        .help(help)
+        .labelNames(labels(more))
+        .withoutExemplars()
+        .register(registry);
+  }
+
+  private Histogram histogram(String name, String help, double[] buckets, String... more) {
+    return Histogram.builder()
+        .name(PREFIX + name)
+        .help(help)
+        .labelNames(labels(more))
+        .withoutExemplars()
+        .classicOnly()
+        .classicUpperBounds(buckets)
+        .register(registry);
+  }
+
+  /// Returns the meter for the requests that a FlowSchema sends to a priority level.
+  public FlowMeter meter(String level, String schema) {
+    return meters.computeIfAbsent(
+        new FlowLabels(level, schema), _ -> new FlowMeter(this, level, schema));
+  }
+
+  /// Registers the gauges of the priority levels. To be called once.
+  ///
+  /// @param fairFraction the part of its demand that each level got at the latest adjustment
+  public void registerLevels(Supplier<Collection<LevelSeats>> levels, DoubleSupplier fairFraction) {
+    String nominal = "Nominal number of execution seats configured for each priority level";
+    register("nominal_limit_seats", nominal, levels, LevelSeats::nominal);
+    register("request_concurrency_limit", nominal, levels, LevelSeats::nominal);
+    register(
+        "lower_limit_seats",
+        "Configured lower bound on number of execution seats available to each priority level",
+        levels,
+        LevelSeats::lower);
+    register(
+        "upper_limit_seats",
+        "Configured upper bound on number of execution seats available to each priority level",
+        levels,
+        LevelSeats::upper);
+    register(
+        "current_limit_seats",
+        "current derived number of execution seats available to each priority level",
+        levels,
+        LevelSeats::current);
+    register(
+        "demand_seats_high_watermark",
+        "High watermark, over last adjustment period, of demand_seats",
+        levels,
+        LevelSeats::highest);
+    register(
+        "demand_seats_average",
+        "Time-weighted average, over last adjustment period, of demand_seats",
+        levels,
+        LevelSeats::average);
+    register(
+        "demand_seats_stdev",
+        "Time-weighted standard deviation, over last adjustment period, of demand_seats",
+        levels,
+        LevelSeats::deviation);
+    register("demand_seats_smoothed", "Smoothed seat demands", levels, LevelSeats::smoothed);
+    register("target_seats", "Seat allocation targets", levels, LevelSeats::target);
+    register("current_r", "R(time of last change)", levels, LevelSeats::progress);
+    GaugeWithCallback.builder()
+        .name(PREFIX + "seat_fair_frac")
+        .help(
+            "Fair fraction of server's concurrency to allocate to each priority level that can use"
+                + " it")
+        .callback(value -> value.call(fairFraction.getAsDouble()))
+        .register(registry);
+  }
+
+  private void register(
+      String name,
+      String help,
+      Supplier<Collection<LevelSeats>> levels,
+      ToDoubleFunction<LevelSeats> number) {
+    GaugeWithCallback.builder()
+        .name(PREFIX + name)
+        .help(help)
+        .labelNames(LEVEL)
+        .callback(
+            value ->
+                levels
+                    .get()
+                    .forEach(level -> value.call(number.applyAsDouble(level), level.name())))
+        .register(registry);
+  }
+}

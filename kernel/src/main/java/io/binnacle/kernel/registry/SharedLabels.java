@@ -1,0 +1,31 @@
+package io.binnacle.kernel.registry;
+
+import io.binnacle.spi.value.ObjectValue;
+import org.jspecify.annotations.Nullable;
+
+/// Caches labels, so that objects with the same labels share them in memory, such as the pods of a
+/// Deployment.
+///
+/// The hash decides the slot. New labels replace those in their slot. Thread-safe: after a race,
+/// equal labels are only in memory twice.
+final class SharedLabels {
+  private static final int SLOTS = 4096;
+
+  private final @Nullable ObjectValue[] slots = new ObjectValue[SLOTS];
+
+  /// Returns the cached labels that equal these; caches these if there are none.
+  ObjectValue share(ObjectValue labels) {
+    if (labels.isEmpty()) {
+      return ObjectValue.empty();
+    }
+    int hash = labels.hashCode();
+    int slot = (hash ^ (hash >>> 12)) & (SLOTS - 1);
+    ObjectValue cached = slots[slot];
+    // These may have another order, which does not matter to selectors.
+    if (cached != null && cached.equals(labels)) {
+      return cached;
+    }
+    slots[slot] = labels;
+    return labels;
+  }
+}

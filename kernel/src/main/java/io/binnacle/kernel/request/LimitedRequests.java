@@ -1,0 +1,91 @@
+package io.binnacle.kernel.request;
+
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.exchange.WatchBody;
+import io.binnacle.kernel.flowcontrol.RequestLimiter;
+import io.binnacle.kernel.flowcontrol.RequestLimiter.Admitted;
+import io.binnacle.kernel.flowcontrol.RequestLimiter.Arrival;
+import io.binnacle.kernel.flowcontrol.RequestLimiter.Refused;
+import io.binnacle.kernel.flowcontrol.RequestLimiter.Seat;
+import io.binnacle.kernel.metrics.InflightRequests;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.spi.model.Status;
+import java.util.function.Function;
+
+/// Handles requests when the [RequestLimiter] lets them in. A request keeps its seat until its
+/// response is written, since a long list is encoded meanwhile; a watch until its first events are,
+/// or until it is passed on to an aggregated API. Thread-safe.
+record LimitedRequests(RequestLimiter limiter, Metrics metrics) {
+
+  /// @param handler gets an action to call before it passes the request on to an aggregated API
+  Response handle(Arrival arrival, RawRequest request, Function<Runnable, Response> handler) {
+    return switch (limiter.enter(arrival)) {
+      case Refused refused ->
+          ErrorResponses.tooManyRequests(refused.retrySeconds()).withHeaders(refused.headers());
+      case Admitted admitted ->
+          handle(count(arrival, admitted.seat()), request, handler).withHeaders(admitted.headers());
+    };
+  }
+
+  private static Response handle(
+      Seat seat, RawRequest request, Function<Runnable, Response> handler) {
+    Response response;
+    try {
+      response = handler.apply(seat::watchBegun);
+    } catch (RuntimeException | Error failure) {
+      seat.close();
+      throw failure;
+    }
+    request.client().onResponseEnd(seat::close);
+    return response instanceof Response.Watch watch
+        ? new Response.Watch(
+            watch.status(),
+            watch.contentType(),
+            watch.headers(),
+            new BeginningWatch(watch.body(), seat))
+        : response;
+  }
+
+  /// Counts a request that is no watch among those in flight until its seat is closed.
+  private Seat count(Arrival arrival, Seat seat) {
+    String verb = arrival.access().verb();
+    if (verb.equals("watch")) {
+      return seat;
+    }
+    InflightRequests inFlight =
+        arrival.isRead() ? metrics.readOnlyInflight() : metrics.mutatingInflight();
+    inFlight.enter();
+    return () -> {
+      inFlight.leave();
+      seat.close();
+    };
+  }
+
+  /// Gives the seat of a watch back when the watch has sent what there was at its beginning.
+  private record BeginningWatch(WatchBody body, Seat seat) implements WatchBody {
+    @Override
+    public void onMore(Runnable listener) {
+      body.onMore(listener);
+    }
+
+    @Override
+    public Batch take() {
+      Batch batch = body.take();
+      if (batch.next() != Next.MORE) {
+        seat.watchBegun();
+      }
+      return batch;
+    }
+
+    @Override
+    public void close() {
+      body.close();
+    }
+
+    @Override
+    public void fail(Status why) {
+      body.fail(why);
+    }
+  }
+}

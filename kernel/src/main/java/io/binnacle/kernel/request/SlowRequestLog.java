@@ -1,0 +1,54 @@
+package io.binnacle.kernel.request;
+
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.kernel.trace.RequestTrace.Step;
+import java.time.Duration;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Logs requests that took more than half a second, as kube-apiserver does, and how long each step
+/// took. Watches and other long-running requests are left out. Thread-safe.
+final class SlowRequestLog {
+  private static final Logger LOG = LoggerFactory.getLogger(SlowRequestLog.class);
+  private static final Duration THRESHOLD = Duration.ofMillis(500);
+
+  private SlowRequestLog() {}
+
+  static void logIfSlow(RawRequest request, int status, String auditId, RequestTrace trace) {
+    Duration elapsed = trace.elapsed();
+    if (elapsed.compareTo(THRESHOLD) > 0) {
+      LOG.atInfo()
+          .addKeyValue("verb", request.method())
+          .addKeyValue("path", request.path())
+          .addKeyValue("status", status)
+          .addKeyValue("milliseconds", elapsed.toMillis())
+          .addKeyValue("steps", describe(trace, elapsed))
+          .addKeyValue("client", request.remoteAddress().getHostAddress())
+          .addKeyValue("userAgent", request.headers().first("user-agent").orElse(""))
+          .addKeyValue("auditId", auditId)
+          .log("slow request");
+    }
+  }
+
+  /// The steps with their milliseconds, without those that took none.
+  private static String describe(RequestTrace trace, Duration elapsed) {
+    StringJoiner text = new StringJoiner(", ");
+    long before = 0;
+    for (Step step : trace.steps()) {
+      add(text, step.name(), step.end() - before);
+      before = step.end();
+    }
+    add(text, "response", elapsed.toNanos() - before);
+    return text.toString();
+  }
+
+  private static void add(StringJoiner text, String step, long nanos) {
+    long milliseconds = TimeUnit.NANOSECONDS.toMillis(nanos);
+    if (milliseconds > 0) {
+      text.add(step + " " + milliseconds);
+    }
+  }
+}

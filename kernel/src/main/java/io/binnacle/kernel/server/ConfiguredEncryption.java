@@ -1,0 +1,126 @@
+package io.binnacle.kernel.server;
+
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.encryption.Encryption;
+import io.binnacle.kernel.encryption.EncryptionConfiguration;
+import io.binnacle.kernel.encryption.EncryptionFactory;
+import io.binnacle.kernel.encryption.EncryptionProvider;
+import io.binnacle.kernel.encryption.SecretsKeyFile;
+import io.binnacle.kernel.encryption.StorageResources;
+import io.binnacle.kernel.file.FileWatcher;
+import io.binnacle.kernel.metrics.ConfigurationMetrics;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// The encryption of stored objects by an `EncryptionConfiguration` file. Confined to the thread
+/// that loads the file.
+final class ConfiguredEncryption {
+  private final Path file;
+  private final EncryptionFactory factory;
+  private final ConfigurationMetrics metrics;
+  private boolean isLoaded;
+
+  private ConfiguredEncryption(Path file, EncryptionFactory factory, ConfigurationMetrics metrics) {
+    this.file = file;
+    this.factory = factory;
+    this.metrics = metrics;
+  }
+
+  /// Loads the file that the options name, or the one that `--encrypt-secrets` has made here or on
+  /// the node through which this one joined.
+  ///
+  /// @return a supplier of the current encryption, which changes with the file
+  /// @throws SpiException naming the file and what is wrong, in kube-apiserver's words
+  static Supplier<Encryption> open(
+      ServerOptions options,
+      EncryptionFactory factory,
+      FileWatcher files,
+      ConfigurationMetrics metrics)
+      throws SpiException {
+    EncryptionOptions encryption = options.encryption();
+    if (encryption.keyProvider().isPresent()) {
+      EncryptionProvider.KeyService service =
+          new EncryptionProvider.KeyService(
+              encryption.keyProvider().get().name(), "", Duration.ZERO);
+      Encryption secrets = factory.create(EncryptionConfiguration.ofSecrets(service));
+      return () -> secrets;
+    }
+    Path directory = options.dataDirectory().resolve("pki");
+    if (encryption.encryptsSecrets()) {
+      SecretsKeyFile.create(directory);
+    }
+    Path own = directory.resolve(SecretsKeyFile.NAME);
+    if (encryption.configurationFile().isEmpty() && !Files.exists(own)) {
+      Encryption none = Encryption.none(builtInResources());
+      return () -> none;
+    }
+    ConfiguredEncryption configured =
+        new ConfiguredEncryption(encryption.configurationFile().orElse(own), factory, metrics);
+    if (encryption.configurationFile().isEmpty() || encryption.automaticReload()) {
+      return files.watch(List.of(configured.file), configured::load);
+    }
+    Encryption unchanging = configured.load();
+    return () -> unchanging;
+  }
+
+  /// Checks a file without asking the key services that it names.
+  ///
+  /// @throws SpiException naming the file and what is wrong
+  static void check(Path file) throws SpiException {
+    try {
+      var _ = EncryptionConfiguration.of(ObjectFile.read(file));
+    } catch (SpiException e) {
+      throw withName(file, e);
+    }
+  }
+
+  private static SpiException withName(Path file, SpiException e) {
+    return e.getMessage() != null && e.getMessage().startsWith(file.toString())
+        ? e
+        : SpiException.misconfigured(file + ": " + e.getMessage());
+  }
+
+  /// The keys of built-in resources in the store.
+  static StorageResources builtInResources() {
+    Map<String, String> names = new HashMap<>();
+    for (ServedResource served : ResourceCatalog.builtIn().allServed()) {
+      ResourceDefinition resource = served.definition();
+      // Events have two groups; the core one comes first, and its name counts.
+      if (resource.isStored()) {
+        names.putIfAbsent(resource.storagePath(), resource.address().qualifiedResource());
+      }
+    }
+    return new StorageResources(names);
+  }
+
+  private Encryption load() throws SpiException {
+    boolean isReload = isLoaded;
+    try {
+      byte[] content = ObjectFile.readBytes(file);
+      Encryption encryption =
+          factory.create(EncryptionConfiguration.of(ObjectFile.parse(file.toString(), content)));
+      if (isReload && encryption.keyServiceProblem().isPresent()) {
+        throw SpiException.misconfigured(encryption.keyServiceProblem().get());
+      }
+      metrics.setConfiguration(content);
+      isLoaded = true;
+      if (isReload) {
+        metrics.countReload(/* success= */ true);
+      }
+      return encryption;
+    } catch (SpiException e) {
+      if (isReload) {
+        metrics.countReload(/* success= */ false);
+      }
+      throw withName(file, e);
+    }
+  }
+}

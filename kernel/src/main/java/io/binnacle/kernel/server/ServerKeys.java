@@ -1,0 +1,40 @@
+package io.binnacle.kernel.server;
+
+import io.binnacle.kernel.file.FileWatcher;
+import io.binnacle.kernel.tls.FrontProxyTls;
+import io.binnacle.kernel.tls.OutboundTls;
+import io.binnacle.kernel.tls.Pki;
+import io.binnacle.kernel.token.TokenSigner;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Collection;
+
+/// The certificates and keys of a server, except for its connections to other members. A server and
+/// its forks share them. Thread-safe.
+record ServerKeys(
+    Pki pki,
+    ServerCertificates certificates,
+    TokenSigner tokenSigner,
+    OutboundTls outboundTls,
+    FrontProxyTls frontProxy) {
+
+  /// Loads the certificates and keys and creates missing ones.
+  ///
+  /// @param names the names and addresses for the serving certificate, besides the usual ones
+  /// @throws SpiException naming the file that cannot be read or written
+  static ServerKeys open(
+      ServerOptions options, Collection<String> names, Clock clock, FileWatcher watcher)
+      throws SpiException {
+    Path directory = options.dataDirectory().resolve("pki");
+    Pki pki = Pki.open(directory, names, clock);
+    ServerCertificates certificates =
+        ServerCertificates.open(options.certificates(), directory, pki, watcher);
+    return new ServerKeys(
+        pki,
+        certificates,
+        new TokenSigner(certificates.tokenKeys()),
+        OutboundTls.open(options.kubelets().tlsSettings(pki)),
+        FrontProxyTls.open(directory, clock));
+  }
+}

@@ -1,0 +1,440 @@
+package io.binnacle.kernel.time;
+
+import io.binnacle.spi.TimedWork;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A time that passes like the system's, and that a test can advance. It tracks which work the
+/// server is doing. While it is advanced, everything that falls due is done at its own moment, and
+/// in the right order. Thread-safe.
+public final class ControlledTime implements ServerTime {
+  /// How long [#advance] waits for the end of the current work before it continues anyway. Some
+  /// work may never end, such as a request whose webhook does not answer.
+  private static final Duration MAX_WAIT_FOR_WORK = Duration.ofSeconds(10);
+
+  /// A `long` cannot hold many more nanoseconds.
+  private static final Duration MAX_ADVANCE = Duration.ofDays(200 * 365);
+
+  /// How often to check whether work is left. Nothing signals the end of work when a store reports
+  /// a change that nobody watches.
+  private static final long CHECK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
+  private final WorkCount work = new WorkCount();
+  private final List<TimedWork> timed = new CopyOnWriteArrayList<>();
+  private final List<StoreProgress> stores = new CopyOnWriteArrayList<>();
+  private final IdleCondition.Polls polls = new IdleCondition.Polls();
+  private final ReentrantLock pauseLock = new ReentrantLock();
+
+  /// The condition of [#pause], which nothing signals.
+  private final Condition pauseEnd = idleCondition(pauseLock);
+
+  private final Clock clock = new AdvancedClock(Clock.systemUTC(), this::advanced);
+
+  /// Held by the thread that advances the time or waits for the end of all work.
+  private final ReentrantLock control = new ReentrantLock();
+
+  private volatile long advancedNanos;
+
+  /// @param advanced by how much this time is ahead of the system's at the beginning
+  public ControlledTime(Duration advanced) {
+    this.advancedNanos = advanced.toNanos();
+  }
+
+  private static final class AdvancedClock extends Clock {
+    private final Clock base;
+    private final Supplier<Duration> advanced;
+
+    AdvancedClock(Clock base, Supplier<Duration> advanced) {
+      this.base = base;
+      this.advanced = advanced;
+    }
+
+    @Override
+    public ZoneId getZone() {
+      return base.getZone();
+    }
+
+    @Override
+    public Clock withZone(ZoneId zone) {
+      return new AdvancedClock(base.withZone(zone), advanced);
+    }
+
+    @Override
+    public Instant instant() {
+      return base.instant().plus(advanced.get());
+    }
+  }
+
+  /// By how much this time is ahead of the system's.
+  public Duration advanced() {
+    return Duration.ofNanos(advancedNanos);
+  }
+
+  @Override
+  public Clock clock() {
+    return clock;
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime() + advancedNanos;
+  }
+
+  @Override
+  public Runnable register(TimedWork registered) {
+    timed.add(registered);
+    return () -> timed.remove(registered);
+  }
+
+  @Override
+  public Condition idleCondition(ReentrantLock lock) {
+    return new IdleCondition(lock, work, polls);
+  }
+
+  @Override
+  @SuppressWarnings("WaitNotInLoop") // A pause may end early.
+  public void pause(Duration longest) throws InterruptedException {
+    pauseLock.lockInterruptibly();
+    try {
+      var _ = pauseEnd.awaitNanos(longest.toNanos());
+    } finally {
+      pauseLock.unlock();
+    }
+  }
+
+  @Override
+  public void join(Thread thread) throws InterruptedException {
+    Thread self = Thread.currentThread();
+    work.setIdle(self);
+    try {
+      thread.join();
+    } finally {
+      work.setBusy(self);
+    }
+  }
+
+  @Override
+  public Work beginWork() {
+    Thread self = Thread.currentThread();
+    boolean wasBusy = work.isBusy(self);
+    work.begin();
+    return () -> {
+      // A wait within the work has left the thread marked as busy. Unmark it: it may be a thread
+      // that never waits again.
+      if (!wasBusy) {
+        work.setIdle(self);
+      }
+      work.end();
+    };
+  }
+
+  @Override
+  public Runnable asWork(Runnable task) {
+    work.begin();
+    return () -> {
+      work.setBusy(Thread.currentThread());
+      work.end();
+      try {
+        task.run();
+      } finally {
+        work.setIdle(Thread.currentThread());
+      }
+    };
+  }
+
+  /// Creates a work source, which is busy at first.
+  public WorkSource newWorkSource() {
+    return new WorkSource();
+  }
+
+  /// Something that has work at times, on no thread of its own: for example a watch, while it has
+  /// events to send. Thread-safe.
+  public final class WorkSource {
+    private boolean isBusy = true;
+    private boolean hasEnded;
+
+    /// How often [#notifyWork] was called.
+    private long notifications;
+
+    private WorkSource() {
+      work.begin();
+    }
+
+    /// Reports that there may be work.
+    public synchronized void notifyWork() {
+      notifications++;
+      if (!isBusy && !hasEnded) {
+        isBusy = true;
+        work.begin();
+      }
+    }
+
+    /// Returns the number of notifications so far, for [#setIdle]. To be called before checking for
+    /// work.
+    public synchronized long notifications() {
+      return notifications;
+    }
+
+    /// Reports that there is no work.
+    ///
+    /// @param seen what [#notifications] returned before the check for work; if there were more
+    ///   since, the source stays busy
+    public synchronized void setIdle(long seen) {
+      if (isBusy && notifications == seen) {
+        isBusy = false;
+        work.end();
+      }
+    }
+
+    /// Reports that there will never be work again. Later notifications are ignored.
+    public synchronized void end() {
+      hasEnded = true;
+      setIdle(notifications);
+    }
+  }
+
+  /// Waits in the middle of some work until a duration has passed by this time. [#awaitQuiescence]
+  /// waits for the end of this work; [#advance] does not, but ends the wait when it reaches its
+  /// moment.
+  public void sleep(Duration duration) throws InterruptedException {
+    Sleep sleep = new Sleep(nanoTime() + duration.toNanos());
+    Runnable registration = register(sleep);
+    work.setIdle(sleep.thread);
+    work.end();
+    try {
+      sleep.await();
+    } finally {
+      // In this order, so that there is no moment at which [#awaitQuiescence] would miss the work.
+      sleep.endWait();
+      registration.run();
+    }
+  }
+
+  /// Calls an action when a duration has passed by this time. Until then [#awaitQuiescence] waits
+  /// for it, but [#advance] does not.
+  ///
+  /// @param action must be quick and must not block
+  public void callAfter(Duration duration, Runnable action) {
+    Moment moment = new Moment(nanoTime() + duration.toNanos(), new CompletableFuture<>());
+    Runnable registration = register(moment);
+    // The registration ends after the action, so that the action still counts as work.
+    var _ = moment.reached().thenRun(action).whenComplete((_, _) -> registration.run());
+    var _ = moment.reached().completeOnTimeout(null, duration.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private record Moment(long due, CompletableFuture<@Nullable Void> reached) implements TimedWork {
+    @Override
+    public OptionalLong nextDue() {
+      return reached.isDone() ? OptionalLong.empty() : OptionalLong.of(due);
+    }
+
+    @Override
+    public void runDue() {
+      reached.complete(null);
+    }
+
+    @Override
+    public boolean isUnderWay() {
+      return true;
+    }
+  }
+
+  private final class Sleep implements TimedWork {
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition woken = lock.newCondition();
+    private final Thread thread = Thread.currentThread();
+
+    /// Whether the thread counted as busy, besides the work that it is doing.
+    private final boolean wasBusy = work.isBusy(thread);
+
+    private final long due;
+
+    /// Whether the wait is over, so that the work counts again.
+    private boolean isOver;
+
+    Sleep(long due) {
+      this.due = due;
+    }
+
+    void await() throws InterruptedException {
+      lock.lockInterruptibly();
+      try {
+        while (!isOver && due - nanoTime() > 0) {
+          var _ = woken.awaitNanos(due - nanoTime());
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    void endWait() {
+      lock.lock();
+      try {
+        if (!isOver) {
+          isOver = true;
+          work.begin();
+          if (wasBusy) {
+            work.setBusy(thread);
+          }
+        }
+        woken.signal();
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    @Override
+    public OptionalLong nextDue() {
+      lock.lock();
+      try {
+        return isOver ? OptionalLong.empty() : OptionalLong.of(due);
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    @Override
+    public void runDue() {
+      endWait();
+    }
+
+    @Override
+    public boolean isUnderWay() {
+      return true;
+    }
+  }
+
+  @Override
+  public void follow(StoreProgress store) {
+    stores.add(store);
+  }
+
+  /// Advances the time. Stops at each moment at which something falls due, does it, and waits until
+  /// the work of that moment has ended.
+  ///
+  /// @throws IllegalArgumentException if the duration is negative or longer than 200 years
+  public void advance(Duration duration) {
+    if (duration.isNegative() || duration.compareTo(MAX_ADVANCE.minus(advanced())) > 0) {
+      throw new IllegalArgumentException(
+          "cannot advance the time by " + duration + ": must be between 0 and 200 years in total");
+    }
+    control.lock();
+    try {
+      long target = nanoTime() + duration.toNanos();
+      boolean isIdle = awaitIdle(MAX_WAIT_FOR_WORK.toNanos(), /* includesPostponed= */ false) > 0;
+      Optional<Long> next = nextDue();
+      while (next.isPresent() && next.get() - target <= 0) {
+        advanceTo(next.get());
+        runDue();
+        isIdle =
+            awaitIdle(isIdle ? MAX_WAIT_FOR_WORK.toNanos() : 0, /* includesPostponed= */ false) > 0;
+        next = nextDue();
+      }
+      advanceTo(target);
+      polls.expireAll();
+    } finally {
+      control.unlock();
+    }
+  }
+
+  private void advanceTo(long moment) {
+    // Only the thread that holds `control` writes it.
+    long now = advancedNanos;
+    advancedNanos = now + Math.max(0, moment - nanoTime());
+  }
+
+  private Optional<Long> nextDue() {
+    return timed.stream()
+        .map(TimedWork::nextDue)
+        .filter(OptionalLong::isPresent)
+        .map(OptionalLong::getAsLong)
+        .reduce((first, second) -> first - second <= 0 ? first : second);
+  }
+
+  private boolean isDue(TimedWork candidate) {
+    OptionalLong due = candidate.nextDue();
+    return due.isPresent() && due.getAsLong() - nanoTime() <= 0;
+  }
+
+  private void runDue() {
+    timed.stream().filter(this::isDue).forEach(TimedWork::runDue);
+  }
+
+  /// Waits until no work is left, not even work that was only postponed for a moment, such as a
+  /// retry ([TimedWork#isUnderWay]).
+  ///
+  /// No work of the server itself is missed: between two steps, such as a change in the store and
+  /// the reaction of a controller, something always counts as work. Threads that poll for work at
+  /// intervals are woken to poll once more.
+  ///
+  /// @return false if work was left at the timeout
+  public boolean awaitQuiescence(Duration timeout) throws InterruptedException {
+    long remaining = timeout.toNanos();
+    long start = System.nanoTime();
+    if (!control.tryLock(remaining, TimeUnit.NANOSECONDS)) {
+      return false;
+    }
+    try {
+      while (true) {
+        remaining =
+            awaitIdle(
+                timeout.toNanos() - (System.nanoTime() - start), /* includesPostponed= */ true);
+        long revision = revision();
+        if (remaining > 0) {
+          polls.expireAll();
+          remaining = awaitIdle(remaining, /* includesPostponed= */ true);
+        }
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        if (remaining <= 0) {
+          return false;
+        }
+        if (revision() == revision) {
+          return true;
+        }
+      }
+    } finally {
+      control.unlock();
+    }
+  }
+
+  private long revision() {
+    return stores.stream().mapToLong(StoreProgress::revision).sum();
+  }
+
+  /// Waits until no work is left.
+  ///
+  /// @param includesPostponed whether to wait also for work that was postponed for a moment
+  /// @return the remaining time; 0 or less if work was left when the time had passed
+  private long awaitIdle(long nanos, boolean includesPostponed) {
+    long end = System.nanoTime() + nanos;
+    while (!isIdle(includesPostponed)) {
+      if (end - System.nanoTime() <= 0 || Thread.currentThread().isInterrupted()) {
+        return 0;
+      }
+      work.awaitEnd(CHECK_NANOS);
+    }
+    return Math.max(1, end - System.nanoTime());
+  }
+
+  private boolean isIdle(boolean includesPostponed) {
+    runDue();
+    return work.isIdle(
+        () ->
+            stores.stream().allMatch(StoreProgress::isCaughtUp)
+                && (!includesPostponed || timed.stream().noneMatch(TimedWork::isUnderWay)));
+  }
+}

@@ -1,0 +1,159 @@
+package io.binnacle.kernel.time;
+
+import java.util.ArrayDeque;
+import java.util.Date;
+import java.util.Deque;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// A condition whose waiting threads count as idle. A signalled thread counts as busy from the
+/// signal on, even before it runs again: otherwise the work that it is signalled for would not
+/// count for a moment. All state is guarded by the lock.
+final class IdleCondition implements Condition {
+  private final ReentrantLock lock;
+  private final WorkCount work;
+  private final Polls polls;
+  private final Deque<Waiter> waiters = new ArrayDeque<>();
+
+  /// The waits with a short timeout, after which the thread polls for work. Thread-safe.
+  static final class Polls {
+    private static final long MAX_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final Set<Waiter> waiting = ConcurrentHashMap.newKeySet();
+
+    /// Ends these waits as if their timeout had passed.
+    void expireAll() {
+      waiting.forEach(Waiter::expire);
+    }
+  }
+
+  private final class Waiter {
+    final Thread thread = Thread.currentThread();
+    final Condition woken = lock.newCondition();
+    boolean signalled;
+    boolean expired;
+
+    void wake() {
+      work.setBusy(thread);
+      woken.signal();
+    }
+
+    void expire() {
+      lock.lock();
+      try {
+        if (waiters.remove(this)) {
+          expired = true;
+          wake();
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+
+  IdleCondition(ReentrantLock lock, WorkCount work, Polls polls) {
+    this.lock = lock;
+    this.work = work;
+    this.polls = polls;
+  }
+
+  @Override
+  public void await() throws InterruptedException {
+    Waiter self = enter();
+    try {
+      while (!self.signalled) {
+        self.woken.await();
+      }
+    } catch (InterruptedException ended) {
+      passSignalOn(self);
+      throw ended;
+    } finally {
+      leave(self);
+    }
+  }
+
+  @Override
+  public void awaitUninterruptibly() {
+    Waiter self = enter();
+    while (!self.signalled) {
+      self.woken.awaitUninterruptibly();
+    }
+    leave(self);
+  }
+
+  @Override
+  public long awaitNanos(long nanos) throws InterruptedException {
+    Waiter self = enter();
+    if (nanos <= Polls.MAX_TIMEOUT_NANOS) {
+      polls.waiting.add(self);
+    }
+    long remaining = nanos;
+    try {
+      while (!self.signalled && !self.expired && remaining > 0) {
+        remaining = self.woken.awaitNanos(remaining);
+      }
+    } catch (InterruptedException ended) {
+      passSignalOn(self);
+      throw ended;
+    } finally {
+      polls.waiting.remove(self);
+      leave(self);
+    }
+    // A signalled thread must not get a result that means a timeout.
+    return self.signalled ? Math.max(1, remaining) : Math.min(0, remaining);
+  }
+
+  @Override
+  @SuppressWarnings("WaitNotInLoop") // The caller waits in a loop.
+  public boolean await(long time, TimeUnit unit) throws InterruptedException {
+    return awaitNanos(unit.toNanos(time)) > 0;
+  }
+
+  @Override
+  public boolean awaitUntil(Date deadline) {
+    throw new UnsupportedOperationException("wait for a duration");
+  }
+
+  private Waiter enter() {
+    Waiter self = new Waiter();
+    waiters.add(self);
+    work.setIdle(self.thread);
+    return self;
+  }
+
+  /// Signals another thread if the interrupted one was signalled: it may end without doing the work
+  /// that the signal was for.
+  private void passSignalOn(Waiter interrupted) {
+    if (interrupted.signalled) {
+      signal();
+    }
+  }
+
+  private void leave(Waiter self) {
+    if (Thread.currentThread().isInterrupted()) {
+      passSignalOn(self);
+    }
+    if (waiters.remove(self)) {
+      work.setBusy(self.thread);
+    }
+  }
+
+  @Override
+  public void signal() {
+    Waiter first = waiters.poll();
+    if (first != null) {
+      first.signalled = true;
+      first.wake();
+    }
+  }
+
+  @Override
+  public void signalAll() {
+    while (!waiters.isEmpty()) {
+      signal();
+    }
+  }
+}

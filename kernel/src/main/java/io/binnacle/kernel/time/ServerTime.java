@@ -1,0 +1,61 @@
+package io.binnacle.kernel.time;
+
+import io.binnacle.spi.Ticker;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// The time of a server, and the methods by which its threads wait for work. An ordinary server has
+/// the system's time. With a [ControlledTime] a test can advance the time, and wait until the
+/// server has no work left: a thread counts as idle while it waits in one of these methods.
+///
+/// Waits in the middle of some work, and timeouts of requests and connections, use
+/// `System.nanoTime` and ordinary conditions.
+public interface ServerTime extends Ticker {
+
+  Clock clock();
+
+  /// Returns a condition on which threads wait while they have no work. A wait with a timeout may
+  /// end early, so the thread must check by itself whether there is work.
+  Condition idleCondition(ReentrantLock lock);
+
+  /// Pauses a thread that polls for work. May return early.
+  void pause(Duration longest) throws InterruptedException;
+
+  /// Waits for the end of another thread that waits for work by these methods.
+  void join(Thread thread) throws InterruptedException;
+
+  /// Begins some work, such as a request, on a thread that neither waited for it by one of these
+  /// methods nor was started with [#asWork].
+  ///
+  /// @return ends the work when it is closed
+  Work beginWork();
+
+  /// Returns a task for a new thread, which counts as busy from this call on until it waits for
+  /// work for the first time.
+  Runnable asWork(Runnable task);
+
+  /// Adds the store, whose changes count as work until the server's caches contain them.
+  void follow(StoreProgress store);
+
+  /// Work that the server is doing. The thread that began it closes it at its end.
+  interface Work extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /// How far the server's caches are behind its store.
+  interface StoreProgress {
+    /// The newest revision of the store.
+    long revision();
+
+    /// Whether the caches have all changes up to the newest revision and have passed them on.
+    boolean isCaughtUp();
+  }
+
+  /// The time of the system.
+  static ServerTime system() {
+    return SystemTime.INSTANCE;
+  }
+}

@@ -1,0 +1,21 @@
+package io.binnacle.kernel.trace;
+
+import java.util.List;
+import java.util.Map;
+
+/// A request as OpenTelemetry tells of it. Its steps become spans below it.
+///
+/// @param parentId the client's span; empty if there is none
+/// @param start in nanoseconds since 1970
+/// @param duration in nanoseconds
+/// @param hasFailed whether the server failed
+record Span(
+    String traceId,
+    String id,
+    String parentId,
+    String name,
+    long start,
+    long duration,
+    Map<String, String> attributes,
+    boolean hasFailed,
+    List<RequestTrace.Step> steps) {}

@@ -1,0 +1,70 @@
+package io.binnacle.kernel.encryption;
+
+import io.binnacle.kernel.codec.MalformedException;
+import io.binnacle.kernel.codec.YamlReader;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// Encryption by a configuration that a test writes, and values that kube-apiserver wrote.
+final class EncryptionFixture {
+  private static final StorageResources RESOURCES =
+      new StorageResources(
+          Map.of(
+              "secrets", "secrets",
+              "configmaps", "configmaps",
+              "limitranges", "limitranges",
+              "services/specs", "services",
+              "deployments", "deployments.apps"));
+
+  private EncryptionFixture() {}
+
+  static Encryption of(String yaml) throws SpiException {
+    return of(yaml, new InvertingKeyService());
+  }
+
+  static Encryption of(String yaml, KeyService keys) throws SpiException {
+    try {
+      return new EncryptionFactory(
+              RESOURCES, new Metrics().encryption(), new SecureRandom(), _ -> keys)
+          .create(EncryptionConfiguration.of((ObjectValue) YamlReader.parse(yaml).value()));
+    } catch (MalformedException e) {
+      throw SpiException.misconfigured(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Reads a file of keys and values in base64.
+  static List<Entry> recorded(String file) throws IOException {
+    try (BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(
+                Objects.requireNonNull(EncryptionFixture.class.getResourceAsStream(file)),
+                StandardCharsets.UTF_8))) {
+      return lines
+          .lines()
+          .filter(line -> !line.startsWith("#"))
+          .map(line -> line.split(" ", 2))
+          .map(
+              parts ->
+                  new Entry(
+                      Bytes.utf8(parts[0]),
+                      Bytes.wrap(Base64.getDecoder().decode(parts[1])),
+                      1,
+                      1,
+                      1,
+                      0))
+          .toList();
+    }
+  }
+}

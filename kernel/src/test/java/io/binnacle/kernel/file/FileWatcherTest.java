@@ -1,0 +1,135 @@
+package io.binnacle.kernel.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileWatcherTest {
+  @TempDir Path directory;
+
+  private final Metrics metrics = new Metrics();
+  private final FileWatcher watcher = new FileWatcher(metrics.meters("file"));
+
+  @AfterEach
+  void closeMetrics() {
+    metrics.close();
+  }
+
+  /// Watches a file that must hold a number.
+  private Supplier<Integer> number(Path file) throws SpiException {
+    return watcher.watch(
+        List.of(file),
+        () -> {
+          try {
+            return Integer.parseInt(Files.readString(file).strip());
+          } catch (IOException | NumberFormatException e) {
+            throw SpiException.misconfigured(file + ": " + e.getMessage());
+          }
+        });
+  }
+
+  private void checkTwice() {
+    watcher.reloadChanged();
+    watcher.reloadChanged();
+  }
+
+  private String metric(String name) {
+    return new String(metrics.scrape(), StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+        .findFirst()
+        .orElse("none");
+  }
+
+  @Test
+  void aChangedFileIsLoadedAgain() throws Exception {
+    Path file = Files.writeString(directory.resolve("n"), "1");
+    Supplier<Integer> number = number(file);
+    assertThat(number.get()).isEqualTo(1);
+
+    Files.writeString(file, "2");
+    checkTwice();
+    assertThat(number.get()).isEqualTo(2);
+
+    Path replacement = Files.writeString(directory.resolve("n.new"), "3");
+    Files.move(replacement, file, StandardCopyOption.ATOMIC_MOVE);
+    checkTwice();
+    assertThat(number.get()).isEqualTo(3);
+    assertThat(metric("binnacle_file_reloads_total{file=\"" + file + "\",result=\"success\"}"))
+        .isEqualTo("2.0");
+  }
+
+  @Test
+  void aFileThatKubernetesMountsIsFollowedThroughItsLinks() throws Exception {
+    Files.createDirectory(directory.resolve("..1"));
+    Files.createDirectory(directory.resolve("..2"));
+    Files.writeString(directory.resolve("..1/n"), "1");
+    Files.writeString(directory.resolve("..2/n"), "2");
+    Files.createSymbolicLink(directory.resolve("..data"), Path.of("..1"));
+    Path file = Files.createSymbolicLink(directory.resolve("n"), Path.of("..data/n"));
+    Supplier<Integer> number = number(file);
+
+    Path link = Files.createSymbolicLink(directory.resolve("..data_tmp"), Path.of("..2"));
+    Files.move(link, directory.resolve("..data"), StandardCopyOption.ATOMIC_MOVE);
+    checkTwice();
+
+    assertThat(number.get()).isEqualTo(2);
+  }
+
+  @Test
+  void aBrokenFileLeavesTheOldValueInForce() throws Exception {
+    Path file = Files.writeString(directory.resolve("n"), "1");
+    Supplier<Integer> number = number(file);
+
+    Files.writeString(file, "two");
+    checkTwice();
+    assertThat(number.get()).isEqualTo(1);
+    assertThat(metric("binnacle_file_broken")).isEqualTo("1.0");
+
+    Files.delete(file);
+    checkTwice();
+    assertThat(number.get()).isEqualTo(1);
+    checkTwice();
+    assertThat(metric("binnacle_file_reloads_total{file=\"" + file + "\",result=\"failure\"}"))
+        .as("each content is tried once")
+        .isEqualTo("2.0");
+
+    Files.writeString(file, "1");
+    checkTwice();
+    assertThat(metric("binnacle_file_broken")).isEqualTo("0.0");
+  }
+
+  @Test
+  void aFileIsNotLoadedWhileItIsWritten() throws Exception {
+    Path file = Files.writeString(directory.resolve("n"), "1");
+    Supplier<Integer> number = number(file);
+
+    Files.writeString(file, "2");
+    watcher.reloadChanged();
+    Files.writeString(file, "23");
+    watcher.reloadChanged();
+    assertThat(number.get()).isEqualTo(1);
+    watcher.reloadChanged();
+    assertThat(number.get()).isEqualTo(23);
+  }
+
+  @Test
+  void aFileThatCannotBeUsedAtFirstIsAnError() {
+    assertThatThrownBy(() -> number(directory.resolve("missing")))
+        .isInstanceOf(SpiException.class)
+        .hasMessageContaining("missing");
+  }
+}

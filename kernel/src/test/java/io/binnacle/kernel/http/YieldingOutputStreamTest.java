@@ -1,0 +1,47 @@
+package io.binnacle.kernel.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class YieldingOutputStreamTest {
+
+  /// Without a pause in the long responses the short one would never be written.
+  @Test
+  void aShortResponseIsWrittenWhileLongOnesKeepAllProcessorsBusy() throws Exception {
+    AtomicBoolean stop = new AtomicBoolean();
+    CountDownLatch done = new CountDownLatch(1);
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors(); i++) {
+      threads.add(Thread.startVirtualThread(() -> writeUntil(stop)));
+    }
+    threads.add(Thread.startVirtualThread(done::countDown));
+    try {
+      assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      stop.set(true);
+      for (Thread thread : threads) {
+        thread.join();
+      }
+    }
+  }
+
+  private static void writeUntil(AtomicBoolean stop) {
+    byte[] chunk = new byte[64 << 10];
+    try (OutputStream out = new YieldingOutputStream(OutputStream.nullOutputStream())) {
+      while (!stop.get()) {
+        out.write(chunk);
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+}

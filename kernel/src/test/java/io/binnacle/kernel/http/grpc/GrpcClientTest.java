@@ -1,0 +1,184 @@
+package io.binnacle.kernel.http.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Calls of a service that answers each with the frames that a test writes.
+class GrpcClientTest {
+  private static final int DATA = 0;
+  private static final int HEADERS = 1;
+  private static final int PING = 6;
+  private static final int END_STREAM = 1;
+  private static final int END_HEADERS = 4;
+
+  /// `:status: 200` of HPACK's static table.
+  private static final byte STATUS_OK = (byte) 0x88;
+
+  private Path directory = Path.of("unset");
+  private ServerSocketChannel server = unopened();
+
+  private static ServerSocketChannel unopened() {
+    try {
+      return ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Writes the response to a request.
+  private interface Answer {
+    void write(OutputStream out) throws IOException;
+  }
+
+  @BeforeEach
+  void listen() throws IOException {
+    // Not the usual temporary directory of tests: the path of a socket must be short.
+    directory = Files.createTempDirectory("grpc");
+    server.bind(UnixDomainSocketAddress.of(directory.resolve("s")));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    server.close();
+    Files.deleteIfExists(directory.resolve("s"));
+    Files.delete(directory);
+  }
+
+  private GrpcClient client(Duration timeout) {
+    return new GrpcClient(directory.resolve("s"), timeout);
+  }
+
+  private void serve(Answer answer) {
+    Thread.ofVirtual()
+        .start(
+            () -> {
+              try (SocketChannel client = server.accept()) {
+                DataInputStream in = new DataInputStream(Channels.newInputStream(client));
+                in.skipNBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".length());
+                boolean complete = false;
+                while (!complete) {
+                  int length = in.readUnsignedShort() << 8 | in.readUnsignedByte();
+                  int type = in.readUnsignedByte();
+                  int flags = in.readUnsignedByte();
+                  in.skipNBytes(4L + length);
+                  complete = type == DATA && (flags & END_STREAM) != 0;
+                }
+                answer.write(Channels.newOutputStream(client));
+                in.readAllBytes();
+              } catch (IOException closed) {
+                // The client has what it needs.
+              }
+            });
+  }
+
+  private static void frame(OutputStream out, int type, int flags, int stream, byte[] payload)
+      throws IOException {
+    out.write(
+        new byte[] {
+          0,
+          (byte) (payload.length >> 8),
+          (byte) payload.length,
+          (byte) type,
+          (byte) flags,
+          0,
+          0,
+          0,
+          (byte) stream
+        });
+    out.write(payload);
+  }
+
+  private static byte[] trailers(String... fields) {
+    ByteArrayOutputStream block = new ByteArrayOutputStream();
+    for (int i = 0; i < fields.length; i++) {
+      if (i % 2 == 0) {
+        block.write(0);
+      }
+      byte[] text = fields[i].getBytes(StandardCharsets.US_ASCII);
+      block.write(text.length);
+      block.writeBytes(text);
+    }
+    return block.toByteArray();
+  }
+
+  @Test
+  void aResponseComesInSeveralFrames() throws Exception {
+    serve(
+        out -> {
+          frame(out, PING, 0, 0, new byte[8]);
+          frame(out, HEADERS, END_HEADERS, 1, new byte[] {STATUS_OK});
+          frame(out, DATA, 0, 1, new byte[] {0, 0, 0, 0, 2, 'o'});
+          frame(out, DATA, 0, 1, new byte[] {'k'});
+          frame(out, HEADERS, END_HEADERS | END_STREAM, 1, trailers("grpc-status", "0"));
+        });
+    assertThat(client(Duration.ofSeconds(30)).call("/a.B/C", new byte[40_000]))
+        .asString(StandardCharsets.US_ASCII)
+        .isEqualTo("ok");
+  }
+
+  @Test
+  void anErrorHasGosWords() {
+    serve(
+        out ->
+            frame(
+                out,
+                HEADERS,
+                END_HEADERS | END_STREAM,
+                1,
+                trailers("grpc-status", "5", "grpc-message", "no such key")));
+    assertThatThrownBy(() -> client(Duration.ofSeconds(30)).call("/a.B/C", new byte[0]))
+        .isInstanceOf(GrpcException.class)
+        .hasMessage("rpc error: code = NotFound desc = no such key");
+  }
+
+  @Test
+  void aServiceThatDoesNotAnswerIsGivenUp() {
+    serve(_ -> {});
+    assertThatThrownBy(() -> client(Duration.ofMillis(100)).call("/a.B/C", new byte[0]))
+        .isInstanceOf(GrpcException.class)
+        .hasMessageContaining("DeadlineExceeded");
+  }
+
+  @Test
+  @Timeout(30)
+  void aServiceThatAcceptsNoConnectionIsGivenUp() throws Exception {
+    Path socket = directory.resolve("full");
+    try (ServerSocketChannel full = unopened()) {
+      full.bind(UnixDomainSocketAddress.of(socket), 1);
+      GrpcClient client = new GrpcClient(socket, Duration.ofMillis(100));
+      for (int i = 0; i < 4; i++) {
+        assertThatThrownBy(() -> client.call("/a.B/C", new byte[0]))
+            .isInstanceOf(GrpcException.class);
+      }
+    } finally {
+      Files.deleteIfExists(socket);
+    }
+  }
+
+  @Test
+  void aMissingServiceIsUnavailable() {
+    GrpcClient client = new GrpcClient(directory.resolve("none"), Duration.ofSeconds(30));
+    assertThatThrownBy(() -> client.call("/a.B/C", new byte[0]))
+        .isInstanceOf(GrpcException.class)
+        .hasMessageContaining("code = Unavailable desc = cannot call the service at");
+  }
+}

@@ -1,0 +1,104 @@
+package io.binnacle.kernel.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ObjectVersionTest {
+  private static final byte[] NOTHING = {};
+  private static final long LIMIT = 10_000;
+
+  private final WatchTimer timer = new WatchTimer(ServerTime.system());
+  private final RepresentationCache representationCache = new RepresentationCache(timer, LIMIT);
+
+  @AfterEach
+  void stop() {
+    timer.close();
+  }
+
+  private ObjectVersion load(String json, long revision) {
+    return ObjectVersion.load(
+        new ObjectKey("ns", "a"), revision, Bytes.utf8(json), representationCache);
+  }
+
+  private static ObjectValue read(byte[] json) {
+    return JsonReader.readStored(json);
+  }
+
+  /// Objects that another server has stored may begin in another way.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"kind\":\"A\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\"},\"data\":{\"ü\":1}}",
+        "{\"kind\":\"A\",\"apiVersion\":\"v1\",\"metadata\":{},\"data\":{}}",
+        "{\"kind\":\"A\",\"apiVersion\":\"v1\",\"spec\":{},\"metadata\":{\"name\":\"a\"}}",
+        "{\"apiVersion\":\"v1\",\"kind\":\"A\",\"metadata\":{\"name\":\"a\"}}",
+      })
+  void jsonAndListItemsHaveTheRevision(String json) throws Exception {
+    for (long revision : new long[] {7, 10, 12_345_678_901L}) {
+      ObjectVersion object = load(json, revision);
+      ObjectValue expected = object.value();
+      assertThat(expected.text("metadata", "resourceVersion")).hasValue(Long.toString(revision));
+      assertThat(read(object.json(NOTHING, NOTHING))).isEqualTo(expected);
+      assertThat(
+              new String(object.json(new byte[] {'<'}, new byte[] {'>'}), StandardCharsets.UTF_8))
+          .startsWith("<{")
+          .endsWith("}>");
+
+      ByteArrayOutputStream item = new ByteArrayOutputStream();
+      ObjectVersion.writeListItems(List.of(object), item);
+      assertThat(item.size()).isEqualTo((int) object.listItemLength());
+      boolean beginsWithType = json.startsWith("{\"kind\"");
+      assertThat(read(item.toByteArray()))
+          .isEqualTo(beginsWithType ? expected.without("kind").without("apiVersion") : expected);
+    }
+  }
+
+  @Test
+  void fieldsOfSelectorsAreKnownWithoutTheValue() {
+    ObjectVersion pod =
+        load("{\"metadata\":{\"labels\":{\"a\":\"b\"}},\"spec\":{\"nodeName\":\"n\"}}", 1);
+    assertThat(pod.labels().text("a")).hasValue("b");
+    assertThat(pod.selectorField("metadata.namespace")).hasValue("ns");
+    assertThat(pod.selectorField("spec.nodeName")).hasValue("n");
+    assertThat(pod.selectorField("status.phase")).hasValue("");
+    assertThat(pod.selectorField("spec.restartPolicy")).isEmpty();
+    assertThat(load("{\"spec\":{\"nodeName\":5}}", 1).selectorField("spec.nodeName")).isEmpty();
+    assertThat(representationCache.bytes()).isZero();
+  }
+
+  @Test
+  void objectsWithEqualLabelsShareThem() {
+    String json = "{\"metadata\":{\"labels\":{\"app\":\"web\",\"tier\":\"front\"}}}";
+    assertThat(load(json, 1).labels()).isSameAs(load(json, 2).labels());
+    assertThat(load(json.replace("web", "db"), 3).labels().text("app")).hasValue("db");
+  }
+
+  @Test
+  void theMemoryOfValuesAndEncodingsIsLimited() {
+    ObjectVersion hot = load("{\"data\":{\"a\":\"hot\"}}", 1);
+    AtomicInteger encoded = new AtomicInteger();
+    for (int i = 0; i < 1_000; i++) {
+      ObjectVersion other = load("{\"data\":{\"a\":\"" + "x".repeat(100) + "\"}}", i);
+      assertThat(other.value().text("data", "a")).hasValue("x".repeat(100));
+      assertThat(representationCache.bytes()).isLessThanOrEqualTo(LIMIT);
+      assertThat(hot.encoded("bytes", _ -> new byte[] {(byte) encoded.incrementAndGet()}))
+          .containsExactly(1);
+    }
+    representationCache.drop(hot);
+    assertThat(hot.encoded("bytes", _ -> new byte[] {(byte) encoded.incrementAndGet()}))
+        .containsExactly(2);
+  }
+}

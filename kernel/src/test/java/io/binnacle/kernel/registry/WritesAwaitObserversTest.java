@@ -1,0 +1,59 @@
+package io.binnacle.kernel.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+
+/// What the next request depends on, such as permissions, is known before a write returns.
+class WritesAwaitObserversTest {
+  private static final long DELAY_NANOS = 2_000_000;
+
+  /// An observer that takes longer than a response.
+  private static final class SlowObserver implements ObjectReader.Observer {
+    private final Map<ObjectKey, ObjectValue> known = new ConcurrentHashMap<>();
+
+    @Override
+    public void changed(ObjectKey key, ObjectValue object) {
+      LockSupport.parkNanos(DELAY_NANOS);
+      known.put(key, object);
+    }
+
+    @Override
+    public void removed(ObjectKey key) {
+      LockSupport.parkNanos(DELAY_NANOS);
+      known.remove(key);
+    }
+  }
+
+  @Test
+  void aWriteReturnsWhenTheObserverHasIt() throws Exception {
+    SlowObserver observer = new SlowObserver();
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects =
+            new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system());
+        ObjectReader.Following _ =
+            objects.followBeforeResponse(RegistryFixture.CONFIG_MAPS.address(), observer)) {
+      objects.readFrom(registry.store);
+      for (int i = 0; i < 20; i++) {
+        String key = "ns/m" + i;
+        registry.create(key, "new");
+        assertThat(observer.known).containsKey(RegistryFixture.key(key));
+        registry.put(key, true, "changed");
+        assertThat(observer.known)
+            .hasEntrySatisfying(
+                RegistryFixture.key(key),
+                object -> assertThat(object.text("data", "text")).contains("changed"));
+        registry.delete(key);
+        assertThat(observer.known).isEmpty();
+      }
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package io.binnacle.kernel.strategy;
+
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+
+/// Creates contexts for strategies that are called without a request.
+public final class TestWriteContext {
+  private TestWriteContext() {}
+
+  public static WriteContext of(
+      UserInfo user, ObjectKey key, Instant now, boolean dryRun, ClusterLookups lookups) {
+    return new WriteContext(
+        user, "update", key, now, dryRun, _ -> {}, ObjectValue.empty(), lookups);
+  }
+}

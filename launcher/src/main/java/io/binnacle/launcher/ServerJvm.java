@@ -1,0 +1,174 @@
+package io.binnacle.launcher;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Chooses options for the JVM that runs a server, so that it starts quickly. The user's own options
+ * override them.
+ */
+public final class ServerJvm {
+  /**
+   * The system property with the path of the {@link AotCache}, which the server creates when it is
+   * missing. If the property is set, the JVM was started with the options of this class.
+   */
+  public static final String CACHE_PROPERTY = "binnacle.launcher.cache";
+
+  /** The environment variable that turns off this class if it is {@code false}. */
+  public static final String FAST_START_VARIABLE = "BINNACLE_FAST_START";
+
+  /** The environment variables from which a JVM takes options. */
+  private static final List<String> VARIABLES =
+      Arrays.asList("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+  /**
+   * Prefixes of user options with which this class adds none: those for debugging and monitoring
+   * the JVM, for another cache of classes, and for files of options. A management port, for
+   * example, would still be in use when the JVM is restarted.
+   */
+  private static final List<String> DISABLING_OPTIONS =
+      Arrays.asList(
+          "-javaagent",
+          "-agentlib",
+          "-agentpath",
+          "-Xrun",
+          "-Xdebug",
+          "-Dcom.sun.management",
+          "-XX:StartFlightRecording",
+          "-XX:AOT",
+          "-Xshare",
+          "-XX:SharedArchiveFile",
+          "-XX:ArchiveClassesAtExit",
+          "-XX:+AutoCreateSharedArchive",
+          "-XX:Flags",
+          "-XX:VMOptionsFile",
+          "@");
+
+  /**
+   * Prefixes of user options with which no cache is used, since a cache fits only a JVM that has
+   * the same ones.
+   */
+  private static final List<String> UNCACHEABLE_OPTIONS =
+      Arrays.asList(
+          "--", "-XX:-UseCompressed", "-XX:+UseCompactObjectHeaders", "-XX:ObjectAlignmentInBytes");
+
+  /** The garbage collectors with which a cache can be used. */
+  private static final List<String> CACHEABLE_COLLECTORS =
+      Arrays.asList("-XX:+UseG1GC", "-XX:+UseSerialGC", "-XX:+UseParallelGC");
+
+  private final List<String> userOptions;
+  private final Map<String, String> environment;
+
+  /**
+   * @param userOptions the options that the user gave to the JVM
+   */
+  public ServerJvm(List<String> userOptions, Map<String, String> environment) {
+    this.userOptions = new ArrayList<>(userOptions);
+    this.environment = environment;
+    for (String variable : VARIABLES) {
+      String value = environment.get(variable);
+      if (value != null) {
+        Collections.addAll(this.userOptions, value.split("[\\s\"']+"));
+      }
+    }
+  }
+
+  /** Returns whether the arguments of the program start a server. */
+  public static boolean isServer(String... arguments) {
+    List<String> argumentList = Arrays.asList(arguments);
+    for (String other : Arrays.asList("-h", "--help", "-V", "--version")) {
+      if (argumentList.contains(other)) {
+        return false;
+      }
+    }
+    return arguments.length == 0
+        || arguments[0].startsWith("-")
+        || arguments[0].equals("dev")
+        || arguments[0].equals("server");
+  }
+
+  /** Returns whether this class may add options to those of the user. */
+  public boolean mayAddOptions() {
+    if ("false".equalsIgnoreCase(environment.get(FAST_START_VARIABLE))) {
+      return false;
+    }
+    for (String option : userOptions) {
+      for (String prefix : DISABLING_OPTIONS) {
+        if (option.startsWith(prefix)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Returns the file of the cache for a server, which need not exist.
+   *
+   * @param heapBytes the maximum size of the heap
+   * @param arguments the arguments of the program
+   */
+  public Optional<File> cache(File jar, File javaHome, long heapBytes, String... arguments) {
+    for (String option : userOptions) {
+      if ((isCollector(option) && !CACHEABLE_COLLECTORS.contains(option))
+          || UNCACHEABLE_OPTIONS.stream().anyMatch(option::startsWith)) {
+        return Optional.empty();
+      }
+    }
+    return AotCache.of(
+        jar,
+        javaHome,
+        isShortLived(arguments) ? "ephemeral" : "durable",
+        heapBytes,
+        environment,
+        System.getProperty("user.home", ""));
+  }
+
+  /**
+   * Returns the options to add; none if the defaults of the JVM are as good.
+   *
+   * @param arguments the arguments of the program
+   */
+  public List<String> options(Optional<File> cache, String... arguments) {
+    List<String> options = new ArrayList<>();
+    if (isShortLived(arguments)) {
+      if (userOptions.stream().noneMatch(option -> option.contains("Tiered"))) {
+        // The optimizing compiler would cost a short-lived server more time than it saves.
+        options.add("-XX:TieredStopAtLevel=1");
+      }
+      if (userOptions.stream().noneMatch(ServerJvm::isCollector)) {
+        options.add("-XX:+UseSerialGC");
+      }
+    }
+    if (cache.isPresent() && cache.get().isFile()) {
+      options.add("-XX:AOTCache=" + cache.get());
+      // The server also works without the cache, so the JVM need not report that it cannot use it.
+      options.add("-Xlog:aot=off");
+      options.add("-Xlog:cds=off");
+    }
+    return options;
+  }
+
+  /** Returns the option that sets {@link #CACHE_PROPERTY}. */
+  public static String cacheProperty(Optional<File> cache) {
+    return "-D" + CACHE_PROPERTY + "=" + cache.map(File::getPath).orElse("");
+  }
+
+  /** Returns whether the arguments start a server that keeps no data, as tests do. */
+  public boolean isShortLived(String... arguments) {
+    List<String> argumentList = Arrays.asList(arguments);
+    return argumentList.contains("--ephemeral")
+        || argumentList.contains("--ephemeral=true")
+        || ("true".equalsIgnoreCase(environment.get("BINNACLE_EPHEMERAL"))
+            && !argumentList.contains("--ephemeral=false"));
+  }
+
+  private static boolean isCollector(String option) {
+    return option.startsWith("-XX:+Use") && option.endsWith("GC");
+  }
+}

@@ -1,0 +1,120 @@
+package io.binnacle.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServerJvmTest {
+  private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+  private static final String SERIAL = "-XX:+UseSerialGC";
+
+  @TempDir Path folder;
+
+  private static List<String> words(String text) {
+    return text.isEmpty() ? List.of() : Arrays.asList(text.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'',true",
+    "--ephemeral,true",
+    "dev --store h2,true",
+    "server --init,true",
+    "--help,false",
+    "dev --help,false",
+    "-V,false",
+    "version,false",
+    "status --data-dir dev,false",
+    "kubeconfig,false"
+  })
+  void onlyServersGetOptions(String arguments, boolean isServer) {
+    assertThat(ServerJvm.isServer(words(arguments).toArray(String[]::new))).isEqualTo(isServer);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-javaagent:profiler.jar",
+        "-agentlib:jdwp=transport=dt_socket",
+        "-XX:AOTCache=mine.aot",
+        "-Xmx1g -Xshare:off",
+        "-Dcom.sun.management.jmxremote.port=9010",
+        "-XX:VMOptionsFile=options",
+        "@options"
+      })
+  void agentsAndOwnCachesAreLeftAlone(String options) {
+    assertThat(new ServerJvm(words(options), Map.of()).mayAddOptions()).isFalse();
+    assertThat(new ServerJvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", options)).mayAddOptions())
+        .isFalse();
+  }
+
+  @Test
+  void aVariableTurnsItOff() {
+    assertThat(new ServerJvm(List.of("-Xmx1g"), Map.of()).mayAddOptions()).isTrue();
+    assertThat(
+            new ServerJvm(List.of(), Map.of(ServerJvm.FAST_START_VARIABLE, "false"))
+                .mayAddOptions())
+        .isFalse();
+  }
+
+  @Test
+  void shortAndLongLivesGetDifferentOptions() {
+    ServerJvm jvm = new ServerJvm(List.of("-Xmx1g"), Map.of());
+    assertThat(jvm.options(Optional.empty(), "dev", "--ephemeral"))
+        .startsWith(QUICK_COMPILER, SERIAL);
+    assertThat(jvm.options(Optional.empty(), "dev")).isEmpty();
+  }
+
+  @Test
+  void theFlagWinsOverTheVariable() {
+    ServerJvm jvm = new ServerJvm(List.of(), Map.of("BINNACLE_EPHEMERAL", "true"));
+    assertThat(jvm.isShortLived("dev")).isTrue();
+    assertThat(jvm.isShortLived("dev", "--ephemeral=false")).isFalse();
+  }
+
+  @Test
+  void whatTheUserChoseIsNotChosenAgain() {
+    assertThat(
+            new ServerJvm(List.of("-XX:+UseParallelGC"), Map.of())
+                .options(Optional.empty(), "--ephemeral"))
+        .contains(QUICK_COMPILER)
+        .doesNotContain(SERIAL);
+    assertThat(
+            new ServerJvm(List.of(), Map.of("JDK_JAVA_OPTIONS", "-Xss1m -XX:-TieredCompilation"))
+                .options(Optional.empty(), "--ephemeral"))
+        .contains(SERIAL)
+        .doesNotContain(QUICK_COMPILER);
+  }
+
+  @Test
+  void aCacheIsUsedOnceItExists() throws Exception {
+    ServerJvm jvm = new ServerJvm(List.of(), Map.of());
+    File cache = folder.resolve("binnacle.aot").toFile();
+    assertThat(jvm.options(Optional.of(cache), "dev")).isEmpty();
+    Files.writeString(cache.toPath(), "classes");
+    assertThat(jvm.options(Optional.of(cache), "dev")).contains("-XX:AOTCache=" + cache);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:+UseZGC", "--add-opens=java.base/java.lang=ALL-UNNAMED"})
+  void optionsThatNoCacheFitsGetNone(String option) throws Exception {
+    File jar = Files.writeString(folder.resolve("binnacle.jar"), "classes").toFile();
+    Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"25\"\n");
+    Map<String, String> environment = Map.of("XDG_CACHE_HOME", folder.toString());
+    assertThat(new ServerJvm(List.of(option), environment).cache(jar, folder.toFile(), 1))
+        .isEmpty();
+    assertThat(new ServerJvm(List.of(SERIAL), environment).cache(jar, folder.toFile(), 1))
+        .isPresent();
+  }
+}

@@ -1,0 +1,92 @@
+package io.binnacle.mvcc;
+
+import io.binnacle.spi.value.Bytes;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/// Moves large values from the heap to a temporary file, which is not part of the stored data.
+///
+/// If the file cannot be written, for example because the disk is full, values stay in the heap,
+/// and commits still succeed. Thread-safe.
+public final class LargeValues {
+  /// Shorter values stay in the heap: the objects that describe a value in the file need about a
+  /// hundredth of this length.
+  static final int MIN_LENGTH = 32 << 10;
+
+  /// The free space on the disk that is reserved for the log and the snapshots.
+  private static final long RESERVED_DISK_BYTES = 256 << 20;
+
+  /// How far the file may exceed [#MAX_FACTOR] times the live data.
+  private static final long MAX_EXCESS_BYTES = 1 << 30;
+
+  private static final int MAX_FACTOR = 4;
+
+  private record Storage(ValueFile file, FileStore disk) {}
+
+  private final Optional<Storage> storage;
+  private final Consumer<String> whenFull;
+  private final AtomicBoolean full = new AtomicBoolean();
+
+  private LargeValues(Optional<Storage> storage, Consumer<String> whenFull) {
+    this.storage = storage;
+    this.whenFull = whenFull;
+  }
+
+  /// Returns an instance that moves large values to a file in the directory.
+  ///
+  /// @param whenFull called with the reason when the file can no longer be written
+  public static LargeValues in(Path directory, Consumer<String> whenFull) throws IOException {
+    Files.createDirectories(directory);
+    ValueFile file = new ValueFile(directory.resolve("large-values.tmp"));
+    return new LargeValues(Optional.of(new Storage(file, Files.getFileStore(directory))), whenFull);
+  }
+
+  /// Returns an instance that leaves all values in the heap.
+  public static LargeValues inHeap() {
+    return new LargeValues(Optional.empty(), reason -> {});
+  }
+
+  /// Moves a value to the file if it is large. Returns the same value, which is read from the file
+  /// whenever it is needed.
+  public Bytes offload(Bytes value) {
+    if (storage.isEmpty() || value.lengthInMemory() < MIN_LENGTH) {
+      return value;
+    }
+    byte[] array = value.unsafeArray();
+    try {
+      Storage target = storage.get();
+      if (target.disk().getUsableSpace() < RESERVED_DISK_BYTES + array.length) {
+        throw new IOException("less than " + (RESERVED_DISK_BYTES >> 20) + " MiB are free");
+      }
+      Bytes moved = Bytes.reloadable(array, target.file().add(array));
+      full.set(false);
+      return moved;
+    } catch (IOException e) {
+      if (!full.getAndSet(true)) {
+        whenFull.accept(String.valueOf(e.getMessage()));
+      }
+      return value;
+    }
+  }
+
+  /// Like [#offload], but leaves the value in the heap while the file is much larger than the live
+  /// data.
+  ///
+  /// The file can reuse the space of a replaced value only after a garbage collection, and there is
+  /// one only when the heap fills up. So while the file has much garbage, new values stay in the
+  /// heap.
+  ///
+  /// @param liveBytes the size of the live data of the store
+  public Bytes offloadNew(Bytes value, long liveBytes) {
+    boolean muchGarbage =
+        storage.isPresent()
+            && value.lengthInMemory() >= MIN_LENGTH
+            && storage.get().file().bytes() > MAX_FACTOR * liveBytes + MAX_EXCESS_BYTES;
+    return muchGarbage ? value : offload(value);
+  }
+}

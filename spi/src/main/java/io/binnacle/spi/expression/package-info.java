@@ -1,0 +1,5 @@
+/// Expressions of the Common Expression Language (CEL) for plugins.
+@NullMarked
+package io.binnacle.spi.expression;
+
+import org.jspecify.annotations.NullMarked;
