@@ -1,6 +1,9 @@
 package io.binnacle.kernel.http;
 
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
@@ -18,9 +21,47 @@ final class VirtualThreadConnector extends ServerConnector {
   /// The number of threads that accept connections.
   private static final int ACCEPTORS = 1;
 
+  private final AcceptedChannels channels = new AcceptedChannels();
+
+  /// Held by the acceptor while it accepts.
+  private final Semaphore accepting = new Semaphore(1);
+
   /// @param server the server, whose thread pool must create virtual threads
   VirtualThreadConnector(Server server, ConnectionFactory... protocols) {
     super(server, ACCEPTORS, selectors(), protocols);
+    getSelectorManager().addEventListener(channels);
+  }
+
+  @Override
+  public void accept(int acceptor) throws IOException {
+    accepting.acquireUninterruptibly();
+    try {
+      if (!isOpen()) {
+        throw new ClosedChannelException();
+      }
+      super.accept(acceptor);
+    } finally {
+      accepting.release();
+    }
+  }
+
+  /// Stops listening, and waits until the acceptor has noticed it, since Jetty interrupts it next.
+  /// A virtual thread accepts once more when it wakes up, and if it is interrupted by then, the JDK
+  /// drops that socket without closing it.
+  @Override
+  public void close() {
+    super.close();
+    accepting.acquireUninterruptibly();
+    accepting.release();
+  }
+
+  @Override
+  protected void doStop() throws Exception {
+    try {
+      super.doStop();
+    } finally {
+      channels.closeAll();
+    }
   }
 
   /// Returns the number of selectors. They need several threads, since they also decrypt and parse
