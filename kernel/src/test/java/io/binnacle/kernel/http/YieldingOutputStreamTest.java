@@ -20,11 +20,14 @@ class YieldingOutputStreamTest {
     AtomicBoolean stop = new AtomicBoolean();
     CountDownLatch done = new CountDownLatch(1);
     List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors(); i++) {
-      threads.add(Thread.startVirtualThread(() -> writeUntil(stop)));
+    int writers = 2 * Runtime.getRuntime().availableProcessors();
+    CountDownLatch underWay = new CountDownLatch(writers);
+    for (int i = 0; i < writers; i++) {
+      threads.add(Thread.startVirtualThread(() -> writeUntil(stop, underWay)));
     }
-    threads.add(Thread.startVirtualThread(done::countDown));
     try {
+      assertThat(underWay.await(60, TimeUnit.SECONDS)).as("all long ones get their turn").isTrue();
+      threads.add(Thread.startVirtualThread(done::countDown));
       assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
     } finally {
       stop.set(true);
@@ -34,11 +37,14 @@ class YieldingOutputStreamTest {
     }
   }
 
-  private static void writeUntil(AtomicBoolean stop) {
+  private static void writeUntil(AtomicBoolean stop, CountDownLatch underWay) {
     byte[] chunk = new byte[64 << 10];
     try (OutputStream out = new YieldingOutputStream(OutputStream.nullOutputStream())) {
-      while (!stop.get()) {
+      for (long chunks = 0; !stop.get(); chunks++) {
         out.write(chunk);
+        if (chunks == 1000) {
+          underWay.countDown();
+        }
       }
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
