@@ -411,6 +411,19 @@ public final class ControlledTime implements ServerTime {
     }
   }
 
+  /// Waits until the caches and informers have all changes and nothing is being worked on. Unlike
+  /// [#awaitQuiescence], it does not wait for postponed work, and wakes no thread that polls.
+  ///
+  /// @return false if work was left at the timeout
+  public boolean awaitIdle(Duration timeout) {
+    control.lock();
+    try {
+      return awaitIdle(timeout.toNanos(), /* includesPostponed= */ false) > 0;
+    } finally {
+      control.unlock();
+    }
+  }
+
   private long revision() {
     return stores.stream().mapToLong(StoreProgress::revision).sum();
   }

@@ -118,6 +118,16 @@ class ControlledTimeTest {
   }
 
   @Test
+  void postponedWorkDoesNotKeepItFromBeingIdle() throws Exception {
+    try (ServerTime.Work _ = time.beginWork()) {
+      assertThat(time.awaitIdle(Duration.ofMillis(10))).isFalse();
+    }
+    time.callAfter(Duration.ofHours(1), () -> {});
+    assertThat(time.awaitIdle(PATIENCE)).isTrue();
+    assertThat(time.awaitQuiescence(Duration.ofMillis(10))).isFalse();
+  }
+
+  @Test
   void refusesToAdvanceForEver() {
     assertThatThrownBy(() -> time.advance(Duration.ofSeconds(Long.MAX_VALUE)))
         .isInstanceOf(IllegalArgumentException.class);
