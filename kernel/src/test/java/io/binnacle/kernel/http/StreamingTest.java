@@ -164,14 +164,18 @@ class StreamingTest {
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
   void anAnswerThatFailsOnTheWayIsBrokenOff(Version version) throws Exception {
+    CountDownLatch begun = new CountDownLatch(1);
     BodyWriter body =
         out -> {
           out.write(new byte[100_000]);
+          out.flush();
+          await(begun);
           throw new IOException("no more");
         };
     try (ServedFixture served = serve(request -> written(body))) {
       HttpResponse<InputStream> response =
           served.client(version).send(served.request("/").build(), BodyHandlers.ofInputStream());
+      begun.countDown();
       assertThatThrownBy(() -> response.body().readAllBytes()).isInstanceOf(IOException.class);
     }
   }

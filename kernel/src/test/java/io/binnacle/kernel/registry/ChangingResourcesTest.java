@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,10 +164,10 @@ class ChangingResourcesTest {
     put(fixture, GADGETS, "ns/one", "x");
     fixture.store.serve(List.of(stored(GADGETS)));
     CompletableFuture<Boolean> done = new CompletableFuture<>();
+    AtomicInteger lists = new AtomicInteger();
     CompletableFuture<Integer> reader =
         started(
             () -> {
-              int lists = 0;
               while (!done.isDone()) {
                 for (ListVersion version :
                     List.of(new ListVersion.Any(), new ListVersion.Latest())) {
@@ -174,11 +175,12 @@ class ChangingResourcesTest {
                           RegistryFixture.texts(
                               fixture.store.snapshot(GADGETS, version, soon()).in("")))
                       .containsExactly("ns/one=x");
-                  lists++;
+                  lists.incrementAndGet();
                 }
               }
-              return lists;
+              return lists.get();
             });
+    eventually(() -> lists.get() > 0 || reader.isDone());
     for (int i = 0; i < 500; i++) {
       fixture.store.serve(
           List.of(stored(GADGETS, i % 2 == 0 ? new TestConversion() : StorageConversion.none())));

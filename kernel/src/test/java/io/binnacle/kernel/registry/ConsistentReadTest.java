@@ -58,6 +58,8 @@ class ConsistentReadTest {
     int asked = fixture.backend.revisionsAsked.get();
 
     CompletableFuture<Optional<ObjectVersion>> one = later(() -> get("a/x", ""));
+    // Reads that begin together could share one question.
+    eventually(() -> fixture.backend.revisionsAsked.get() >= asked + 1);
     CompletableFuture<List<String>> all = later(() -> fixture.list(LATEST, ""));
     eventually(() -> fixture.backend.revisionsAsked.get() >= asked + 2);
 
@@ -89,6 +91,7 @@ class ConsistentReadTest {
   @Test
   void aVersionThatIsYetToComeIsTooLarge() {
     long newest = fixture.create("a/x", "x").revision();
+    assertThat(get("a/x", "")).as("the cache has it").isPresent();
     long ahead = newest + 100;
     for (Status status :
         List.of(

@@ -241,7 +241,7 @@ class ObjectStoreUpdateTest {
   @Test
   void whoIsAlwaysBeatenGivesUpWhenHisTimeIsOver() {
     create("0");
-    Deadline deadline = Deadline.after(Duration.ofMillis(100));
+    Deadline deadline = Deadline.after(Duration.ofSeconds(1));
     AtomicInteger writes = new AtomicInteger();
     ThreadLocal<Boolean> inside = ThreadLocal.withInitial(() -> false);
     fixture.backend.beforeCommit =

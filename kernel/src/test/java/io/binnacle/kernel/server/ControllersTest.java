@@ -88,8 +88,15 @@ class ControllersTest {
                 .filter(event -> event.text("reason").equals(Optional.of("Counted")))
                 .anyMatch(event -> event.integer("count").equals(Optional.of(3L))));
     assertThat(nodes.getFirst().get("/metrics").text())
-        .contains("leader_election_master_status{name=\"test-controllers\"} 1.0")
-        .contains("workqueue_depth{name=\"marking\"} 0.0");
+        .contains("leader_election_master_status{name=\"test-controllers\"} 1.0");
+    eventually(
+        "the queue is empty",
+        () ->
+            nodes
+                .getFirst()
+                .get("/metrics")
+                .text()
+                .contains("workqueue_depth{name=\"marking\"} 0.0"));
 
     store.leader = Optional.of("b");
     eventually("b has taken over", () -> holder().startsWith("binnacle_b_"));

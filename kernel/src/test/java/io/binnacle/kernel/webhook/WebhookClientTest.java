@@ -50,7 +50,8 @@ class WebhookClientTest {
   }
 
   private static Deadline soon() {
-    return Deadline.after(Duration.ofSeconds(20));
+    // More than a call may take, so that its `timeout` does not depend on how soon it begins.
+    return Deadline.after(Duration.ofSeconds(50));
   }
 
   @Test
@@ -64,7 +65,7 @@ class WebhookClientTest {
           .isEqualTo(
               String.join(
                   "\r\n",
-                  "POST /convert?timeout=20s HTTP/1.1",
+                  "POST /convert?timeout=30s HTTP/1.1",
                   "Host: " + webhook.address(),
                   "User-Agent: kube-apiserver-admission",
                   "Accept: application/json, */*",
@@ -125,13 +126,19 @@ class WebhookClientTest {
             + "Please retry. Original error:"
       })
   void aWebhookThatHangsIsLeftAtTheDeadline(String beginning, String error) throws Exception {
+    AtomicInteger requests = new AtomicInteger();
     Handler hanging =
-        (_, socket) -> {
+        (request, socket) -> {
+          if (requests.incrementAndGet() == 1) {
+            return ECHO.answer(request, socket);
+          }
           String text = beginning.replace(";", "\r\n");
           socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
           return socket.getInputStream().read() >= 0;
         };
     try (TestWebhook webhook = TestWebhook.start(hanging)) {
+      // The next call needs no handshake, which may take longer than it has.
+      assertThat(call(webhook.clientConfig())).isEqualTo(REVIEW);
       assertThatThrownBy(
               () ->
                   client.call(
@@ -146,7 +153,8 @@ class WebhookClientTest {
     try (ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       ObjectValue config =
           ObjectValue.of("url", Value.of("https://127.0.0.1:" + server.getLocalPort()));
-      assertThatThrownBy(() -> client.call(config, large, Deadline.after(Duration.ofMillis(500))))
+      WebhookClient.Endpoint endpoint = client.endpoint(config);
+      assertThatThrownBy(() -> client.call(endpoint, large, Deadline.after(Duration.ofMillis(500))))
           .hasMessageEndingWith("/?timeout=1s\": context deadline exceeded");
     }
     try (SSLServerSocket server =
@@ -216,10 +224,10 @@ class WebhookClientTest {
               .with("service", service.with("path", Value.of("/a/b/")));
       assertThat(withServices.call(config, REVIEW, soon())).isEqualTo(REVIEW);
       assertThat(webhook.received.element().head())
-          .startsWith("POST /a/b?timeout=20s HTTP/1.1\r\nHost: hooks.team.svc:443\r\n");
+          .startsWith("POST /a/b?timeout=30s HTTP/1.1\r\nHost: hooks.team.svc:443\r\n");
       assertThatThrownBy(() -> call(config))
           .hasMessage(
-              "Post \"https://hooks.team.svc:443/a/b?timeout=20s\": service \"hooks\" not found");
+              "Post \"https://hooks.team.svc:443/a/b?timeout=30s\": service \"hooks\" not found");
       ObjectValue other = config.withAt(Value.of("other"), "service", "name");
       assertThatThrownBy(
               () ->
@@ -228,7 +236,7 @@ class WebhookClientTest {
                               InetSocketAddress.createUnresolved("127.0.0.1", webhook.port()))
                       .call(other, REVIEW, soon()))
           .hasMessage(
-              "Post \"https://other.team.svc:443/a/b?timeout=20s\": tls: failed to verify"
+              "Post \"https://other.team.svc:443/a/b?timeout=30s\": tls: failed to verify"
                   + " certificate: x509: certificate is valid for hooks.team.svc, not"
                   + " other.team.svc");
     }
@@ -258,7 +266,7 @@ class WebhookClientTest {
           .hasMessage(
               "Post \"https://"
                   + address
-                  + "/a%20b/c?timeout=20s\": dial tcp "
+                  + "/a%20b/c?timeout=30s\": dial tcp "
                   + address
                   + ": connect: connection refused");
     }
