@@ -162,6 +162,10 @@ final class OwnerGraph {
     return List.copyOf(dependents.getOrDefault(uid, Set.of()));
   }
 
+  synchronized boolean hasObjects(String kind) {
+    return !byKind.getOrDefault(kind, Map.of()).isEmpty();
+  }
+
   synchronized boolean hasDependents(String uid) {
     return dependents.containsKey(uid);
   }

@@ -58,6 +58,7 @@ final class ResourceObserver implements ObjectReader.Observer {
         .filter(node -> graph.hasDependents(node.uid()))
         .ifPresent(node -> absent.add(kind.name(), key, node.uid(), /* isElsewhere= */ false));
     graph.remove(kind.name(), key);
+    notifyAll();
   }
 
   @Override
@@ -72,6 +73,7 @@ final class ResourceObserver implements ObjectReader.Observer {
     if (existing != null && !ended) {
       graph.retain(kind.name(), existing);
     }
+    notifyAll();
     firstSync.countDown();
   }
 
@@ -89,6 +91,20 @@ final class ResourceObserver implements ObjectReader.Observer {
           .addKeyValue("kind", kind.name())
           .log("cannot read the objects of a kind; collecting the garbage of other kinds");
       firstSync.countDown();
+    }
+  }
+
+  /// Waits until the last reports of a resource that is no longer served have arrived, at most for
+  /// the timeout. Only they tell that its objects were deleted, so that their dependents are
+  /// garbage: the API server cannot be asked any more.
+  synchronized void awaitRemovals(Duration timeout) {
+    long end = System.nanoTime() + timeout.toNanos();
+    try {
+      while (graph.hasObjects(kind.name()) && end - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -20,6 +20,7 @@ final class ServedKinds implements AutoCloseable {
   private static final Set<String> IGNORED = Set.of("events", "events.events.k8s.io");
 
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final PluginContext context;
   private final OwnerGraph graph;
@@ -55,6 +56,9 @@ final class ServedKinds implements AutoCloseable {
     kinds = served;
     for (ObservedKind former : List.copyOf(observedKinds.values())) {
       if (!former.kind().equals(collectable.get(former.kind().name()))) {
+        if (!served.containsKey(former.kind().name()) && !isServed(former.kind())) {
+          former.observer().awaitRemovals(REMOVAL_TIMEOUT);
+        }
         stopFollowing(former);
         if (collectable.containsKey(former.kind().name())) {
           former.observer().end();

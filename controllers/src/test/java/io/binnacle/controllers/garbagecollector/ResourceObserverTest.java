@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ResourceObserverTest {
   private static final Kind PODS =
@@ -60,6 +61,35 @@ class ResourceObserverTest {
   void checksAnObjectThatIsReportedBeforeItsOwner() {
     observer.changed(CHILD, pod("2", "{apiVersion: v1, kind: Pod, name: owner, uid: \"1\"}"));
     assertThat(queue).containsExactly(CHILD);
+  }
+
+  /// The deletion of a definition may be reported before that of its objects.
+  @Test
+  @Timeout(60)
+  void learnsOfTheLastDeletionsOfAKindThatIsNoLongerServed() throws Exception {
+    observer.changed(OWNER, pod("1", ""));
+    observer.synced();
+    Kind other =
+        new Kind(
+            "Secret",
+            new GroupVersionKind("", "v1", "Secret"),
+            GroupVersionResource.core("secrets"),
+            true);
+    graph.put(
+        GraphNode.of(other, CHILD, pod("2", "{apiVersion: v1, kind: Pod, name: owner, uid: '1'}")));
+    Thread ending =
+        Thread.ofPlatform()
+            .daemon()
+            .start(
+                () -> {
+                  observer.awaitRemovals(Duration.ofDays(1));
+                  observer.endAndRemoveObjects();
+                });
+    TestCluster.eventually("it waits", () -> ending.getState() == Thread.State.TIMED_WAITING);
+
+    observer.removed(OWNER);
+    ending.join();
+    assertThat(absent.find("Pod", OWNER, "1")).contains(false);
   }
 
   @Test
