@@ -1,7 +1,6 @@
 package io.binnacle.controllers.autoscaler;
 
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
-import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
@@ -10,6 +9,7 @@ import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +32,8 @@ class AutoscalerControllerTest {
   private static final GroupVersionResource QUEUES =
       new GroupVersionResource("external.metrics.k8s.io", "v1beta1", "queues");
 
+  private static final Duration SYNC_PERIOD = Duration.ofSeconds(10);
+
   @TempDir static Path directory;
   private static TestCluster cluster;
 
@@ -44,8 +46,8 @@ class AutoscalerControllerTest {
                 "horizontal-pod-autoscaler-controller",
                 TestCluster.parse(
                     """
-                    horizontal-pod-autoscaler-sync-period: 50ms
-                    horizontal-pod-autoscaler-downscale-stabilization: 100ms
+                    horizontal-pod-autoscaler-sync-period: 10s
+                    horizontal-pod-autoscaler-downscale-stabilization: 20s
                     """)));
     serve(POD_METRICS, "PodMetrics");
     serve(QUEUES, "ExternalMetricValue");
@@ -123,6 +125,16 @@ class AutoscalerControllerTest {
         .equals(Optional.of(reason));
   }
 
+  /// Lets the controller make its rounds until something is so.
+  private static void afterRounds(String what, TestCluster.Call<Boolean> condition) {
+    eventually(
+        what,
+        () -> {
+          cluster.advance(SYNC_PERIOD);
+          return condition.run();
+        });
+  }
+
   @Test
   void followsTheUsageOfPods() {
     createDeployment("web", 1);
@@ -155,8 +167,8 @@ class AutoscalerControllerTest {
             window: 15s
             containers: [{name: main, usage: {cpu: 150m, memory: 1Mi}}]
             """);
-    eventually("there are three replicas", () -> replicas("web").equals(Optional.of(3L)));
-    eventually("the status knows them", () -> hasReason("web", "AbleToScale", "ReadyForNewScale"));
+    afterRounds("there are three replicas", () -> replicas("web").equals(Optional.of(3L)));
+    afterRounds("the status knows them", () -> hasReason("web", "AbleToScale", "ReadyForNewScale"));
     ObjectValue autoscaler = cluster.get(AUTOSCALERS, "web");
     assertThat(autoscaler.items("status", "currentMetrics"))
         .containsExactly(
@@ -167,11 +179,12 @@ class AutoscalerControllerTest {
                 """));
     assertThat(autoscaler.integer("status", "desiredReplicas")).contains(3L);
     assertThat(autoscaler.text("status", "lastScaleTime")).isPresent();
-    remains("the status is quiet", () -> autoscaler.equals(cluster.get(AUTOSCALERS, "web")));
+    cluster.advance(SYNC_PERIOD.multipliedBy(6));
+    assertThat(cluster.get(AUTOSCALERS, "web")).as("the status is quiet").isEqualTo(autoscaler);
 
     var _ =
         cluster.patch(POD_METRICS, "web-1", "", "containers: [{name: main, usage: {cpu: 10m}}]");
-    eventually("there is one replica", () -> replicas("web").equals(Optional.of(1L)));
+    afterRounds("there is one replica", () -> replicas("web").equals(Optional.of(1L)));
   }
 
   @Test
@@ -190,7 +203,7 @@ class AutoscalerControllerTest {
             metadata: {name: a}
             value: "35"
             """);
-    eventually("there are four replicas", () -> replicas("worker").equals(Optional.of(4L)));
+    afterRounds("there are four replicas", () -> replicas("worker").equals(Optional.of(4L)));
   }
 
   @Test

@@ -87,9 +87,12 @@ class RandomWorkloadsTest {
     }
     controllers.put("hollow-nodes", TestCluster.parse("count: " + NODES));
     try (TestCluster cluster = TestCluster.start(directory, controllers)) {
-      for (int i = 0; i < OPERATIONS; i++) {
-        operate(cluster);
-      }
+      cluster.withoutWaiting(
+          () -> {
+            for (int i = 0; i < OPERATIONS; i++) {
+              operate(cluster);
+            }
+          });
       for (Workload workload : workloads.values()) {
         eventually(workload + " has its pods; seed " + seed, () -> isComplete(cluster, workload));
       }

@@ -8,13 +8,16 @@ import io.binnacle.kernel.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.server.BinnacleServer;
 import io.binnacle.kernel.server.CertificateOptions;
 import io.binnacle.kernel.server.ControllerOptions;
 import io.binnacle.kernel.server.EncryptionOptions;
 import io.binnacle.kernel.server.FlowControlOptions;
 import io.binnacle.kernel.server.KubeletOptions;
+import io.binnacle.kernel.server.ServerEnvironment;
 import io.binnacle.kernel.server.ServerOptions;
+import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.kernel.token.TokenSettings;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
@@ -31,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -38,10 +42,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// A server with its store in memory and certain controllers, which act with the rights that RBAC
 /// gives them. Tests are clients with the rights of an administrator.
+///
+/// Each request of a test waits until the controllers are idle. So the informers have everything
+/// that the test wrote before, and the test sees no half of a reconciliation, nor does one outlast
+/// its clean-up. What a controller has postponed is not awaited: see [#advance] and [#eventually].
 public final class TestCluster implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final List<String> ADMISSION =
@@ -50,6 +59,8 @@ public final class TestCluster implements AutoCloseable {
   private final PluginRegistry plugins;
   private final BinnacleServer server;
   private final LoopbackClient client = new LoopbackClient(new NoCache());
+  private final ControlledTime time = new ControlledTime(Duration.ZERO);
+  private volatile boolean waitsForControllers = true;
 
   private TestCluster(Path directory, List<ExtensionChoice> controllers) throws Exception {
     plugins = PluginRegistry.load(new TestPlugins(directory), Optional.empty());
@@ -76,8 +87,15 @@ public final class TestCluster implements AutoCloseable {
                 FlowControlOptions.defaults(),
                 MaintenanceOptions.none(),
                 EncryptionOptions.NONE),
-            plugins);
-    client.setPipeline(server::handle);
+            plugins,
+            new ServerEnvironment(
+                time,
+                RequestInterceptor.NONE,
+                UnaryOperator.identity(),
+                UnaryOperator.identity(),
+                /* listensAtStart= */ true,
+                /* runsNamespaceController= */ true));
+    client.setPipeline(this::handle);
   }
 
   private static ExtensionChoice choice(ExtensionPoint<?> point, String name) {
@@ -112,7 +130,39 @@ public final class TestCluster implements AutoCloseable {
 
   /// Handles a request of an administrator.
   public Response handle(RawRequest request) {
+    if (waitsForControllers) {
+      awaitIdle();
+    }
     return server.handle(request);
+  }
+
+  private void awaitIdle() {
+    if (!time.awaitIdle(TIMEOUT)) {
+      throw new AssertionError("the controllers did not become idle in time");
+    }
+  }
+
+  /// Runs steps whose requests do not wait for the controllers, for tests of what happens at the
+  /// same time. The controllers are idle when the steps begin.
+  public void withoutWaiting(Runnable steps) {
+    awaitIdle();
+    waitsForControllers = false;
+    try {
+      steps.run();
+    } finally {
+      waitsForControllers = true;
+    }
+  }
+
+  /// Returns the time of the server, which is ahead of the system's after [#advance].
+  public Instant now() {
+    return time.clock().instant();
+  }
+
+  /// Lets time pass at once. The controllers do all that falls due meanwhile.
+  public void advance(Duration duration) {
+    awaitIdle();
+    time.advance(duration);
   }
 
   /// Creates the object that a YAML text describes, in the namespace `default` unless it names
@@ -264,12 +314,12 @@ public final class TestCluster implements AutoCloseable {
   /// Checks that something is so, and stays so while the controllers come to rest.
   public static void remains(String what, Call<Boolean> condition) {
     long end = System.nanoTime() + Duration.ofMillis(300).toNanos();
-    while (System.nanoTime() - end < 0) {
+    do {
       if (!call(condition)) {
         throw new AssertionError("it did not remain so: " + what);
       }
       LockSupport.parkNanos(5_000_000);
-    }
+    } while (System.nanoTime() - end < 0);
   }
 
   @Override

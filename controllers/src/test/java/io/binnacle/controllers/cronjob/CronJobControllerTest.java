@@ -27,6 +27,12 @@ class CronJobControllerTest {
   private static final GroupVersionResource JOBS = CronJobController.JOBS;
   private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
 
+  /// The day of most schedules, which is months away from today in both directions.
+  @SuppressWarnings("TimeInStaticInitializer") // It must stay the same while the tests run.
+  private static final LocalDate DAY = LocalDate.now(TOKYO).minusMonths(6).withDayOfMonth(1);
+
+  private static final Instant MIDNIGHT = DAY.atStartOfDay(TOKYO).toInstant();
+
   @TempDir static Path directory;
   private static TestCluster cluster;
 
@@ -52,9 +58,9 @@ class CronJobControllerTest {
     }
   }
 
-  /// Returns midnight of 1 January in Tokyo: the schedule of most tests.
-  private static Instant newYear() {
-    return LocalDate.now(TOKYO).withDayOfYear(1).atStartOfDay(TOKYO).toInstant();
+  /// Returns a schedule for a time on [#DAY] of each year.
+  private static String yearly(int hour, int minute) {
+    return "%d %d 1 %d *".formatted(minute, hour, DAY.getMonthValue());
   }
 
   private static void create(String schedule, String spec) {
@@ -74,14 +80,14 @@ class CronJobControllerTest {
                 + spec.indent(2));
   }
 
-  /// Makes the controller believe that it has missed the start at New Year.
-  private static void missNewYear() {
+  /// Makes the controller believe that it has missed the start at [#MIDNIGHT].
+  private static void missMidnight() {
     var _ =
         cluster.patch(
             CRON_JOBS,
             "report",
             "status",
-            "status: {lastScheduleTime: \"%s\"}".formatted(newYear().minusSeconds(60)));
+            "status: {lastScheduleTime: \"%s\"}".formatted(MIDNIGHT.minusSeconds(60)));
   }
 
   private static ObjectValue cronJob() {
@@ -137,17 +143,17 @@ class CronJobControllerTest {
 
   @Test
   void makesUpForTheLastMissedStart() {
-    create("0 0 1 1 *", "timeZone: Asia/Tokyo\nstartingDeadlineSeconds: " + Long.MAX_VALUE);
+    create(yearly(0, 0), "timeZone: Asia/Tokyo\nstartingDeadlineSeconds: " + Long.MAX_VALUE);
     remains("nothing is due", () -> jobs().isEmpty());
-    missNewYear();
-    String name = "report-" + newYear().getEpochSecond() / 60;
+    missMidnight();
+    String name = "report-" + MIDNIGHT.getEpochSecond() / 60;
     eventually("the Job exists", () -> jobs().equals(List.of(name)));
     assertThat(
             ObjectMeta.annotation(
                 cluster.get(JOBS, name), "batch.kubernetes.io/cronjob-scheduled-timestamp"))
-        .contains(LocalDate.now(TOKYO).withDayOfYear(1) + "T00:00:00+09:00");
+        .contains(DAY + "T00:00:00+09:00");
     eventually("the status has it", () -> active() == 1);
-    assertThat(cronJob().text("status", "lastScheduleTime")).contains(newYear().toString());
+    assertThat(cronJob().text("status", "lastScheduleTime")).contains(MIDNIGHT.toString());
 
     complete(name);
     eventually("it is no longer active", () -> active() == 0);
@@ -158,8 +164,8 @@ class CronJobControllerTest {
 
   @Test
   void startsNothingAfterTheDeadlineOrWhileSuspended() {
-    create("0 0 1 1 *", "timeZone: Asia/Tokyo\nstartingDeadlineSeconds: 1");
-    missNewYear();
+    create(yearly(0, 0), "timeZone: Asia/Tokyo\nstartingDeadlineSeconds: 1");
+    missMidnight();
     remains("it is too late", () -> jobs().isEmpty());
     var _ =
         cluster.patch(
@@ -171,20 +177,26 @@ class CronJobControllerTest {
 
   @Test
   void newSchedulesAreNotValidForThePast() {
-    create("0 0 1 1 *", "timeZone: Asia/Tokyo\nsuspend: true");
-    missNewYear();
+    create(yearly(0, 0), "timeZone: Asia/Tokyo\nsuspend: true");
+    missMidnight();
     remains("it is suspended", () -> jobs().isEmpty());
-    var _ = cluster.patch(CRON_JOBS, "report", "", "spec: {schedule: '0 1 1 1 *', suspend: false}");
+    var _ =
+        cluster.patch(
+            CRON_JOBS,
+            "report",
+            "",
+            "spec: {schedule: '%s', suspend: false}".formatted(yearly(1, 0)));
     remains("nothing is due", () -> jobs().isEmpty());
   }
 
   @Test
   void forbidsOrReplacesConcurrentJobs() {
-    create("0 0 1 1 *", "timeZone: Asia/Tokyo\nconcurrencyPolicy: Forbid");
-    missNewYear();
+    create(yearly(0, 0), "timeZone: Asia/Tokyo\nconcurrencyPolicy: Forbid");
+    missMidnight();
     eventually("a Job is active", () -> active() == 1);
     String first = jobs().getFirst();
-    var _ = cluster.patch(CRON_JOBS, "report", "", "spec: {schedule: '30 0 1 1 *'}");
+    var _ =
+        cluster.patch(CRON_JOBS, "report", "", "spec: {schedule: '%s'}".formatted(yearly(0, 30)));
     var _ = cluster.patch(CRON_JOBS, "report", "", "metadata: {labels: {a: b}}");
     eventually("an event tells why no Job starts", () -> hasEvent("JobAlreadyActive"));
     assertThat(jobs()).containsExactly(first);
@@ -195,7 +207,7 @@ class CronJobControllerTest {
 
   @Test
   void keepsTheLastJobs() {
-    create("0 0 1 1 *", "successfulJobsHistoryLimit: 1");
+    create(yearly(0, 0), "successfulJobsHistoryLimit: 1");
     ObjectValue owner = cronJob();
     for (String name : List.of("a", "b", "c")) {
       var _ =
@@ -218,8 +230,8 @@ class CronJobControllerTest {
 
   @Test
   void forgetsJobsThatDisappear() {
-    create("0 0 1 1 *", "timeZone: Asia/Tokyo");
-    missNewYear();
+    create(yearly(0, 0), "timeZone: Asia/Tokyo");
+    missMidnight();
     eventually("a Job is active", () -> active() == 1);
     cluster.delete(JOBS, jobs().getFirst(), "propagationPolicy: Background");
     eventually("it is no longer active", () -> active() == 0);

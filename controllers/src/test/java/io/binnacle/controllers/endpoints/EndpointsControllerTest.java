@@ -109,10 +109,13 @@ class EndpointsControllerTest {
   @Test
   void leavesTheEndpointsOfUsersAlone() {
     createOwn();
-    for (int i = 0; i < 10; i++) {
-      cluster.delete(ENDPOINTS, "own", "");
-      createOwn();
-    }
+    cluster.withoutWaiting(
+        () -> {
+          for (int i = 0; i < 10; i++) {
+            cluster.delete(ENDPOINTS, "own", "");
+            createOwn();
+          }
+        });
     remains("they exist", () -> cluster.find(ENDPOINTS, "own").isPresent());
     var _ =
         cluster.create(

@@ -323,16 +323,19 @@ class GarbageCollectorTest {
     for (int i = 0; i < 300; i++) {
       var _ = create("many-" + i, ownedBy(owner));
     }
-    cluster.delete(CONFIG_MAPS, "many-owner", "propagationPolicy: Foreground");
-    eventually("the owner is gone", () -> !exists("many-owner"));
-    assertThat(
-            call(
-                () ->
-                    cluster.client().fetchAll(CONFIG_MAPS, "default", "").stream()
-                        .map(ObjectMeta::name)
-                        .filter(name -> name.startsWith("many-"))
-                        .toList()))
-        .isEmpty();
+    cluster.withoutWaiting(
+        () -> {
+          cluster.delete(CONFIG_MAPS, "many-owner", "propagationPolicy: Foreground");
+          eventually("the owner is gone", () -> !exists("many-owner"));
+          assertThat(
+                  call(
+                      () ->
+                          cluster.client().fetchAll(CONFIG_MAPS, "default", "").stream()
+                              .map(ObjectMeta::name)
+                              .filter(name -> name.startsWith("many-"))
+                              .toList()))
+              .isEmpty();
+        });
   }
 
   @Test

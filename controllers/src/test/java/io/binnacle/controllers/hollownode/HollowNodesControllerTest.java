@@ -106,7 +106,7 @@ class HollowNodesControllerTest {
   @Test
   void podsHaveDifferentAddresses() {
     List<String> names = List.of("a1", "a2", "a3", "a4", "a5");
-    names.forEach(name -> createPod(name, "", ""));
+    cluster.withoutWaiting(() -> names.forEach(name -> createPod(name, "", "")));
     eventually("they run", () -> names.stream().allMatch(name -> phase(name).equals("Running")));
     assertThat(names)
         .extracting(name -> cluster.get(Pods.RESOURCE, name).text("status", "podIP"))

@@ -440,7 +440,7 @@ class JobControllerTest {
   void countsManyPodsOnce() {
     var _ = create("parallelism: 40\ncompletions: 40");
     eventually("they run", () -> status("active") == 40);
-    activePods().forEach(name -> end(name, 0));
+    cluster.withoutWaiting(() -> activePods().forEach(name -> end(name, 0)));
     eventually("the Job is complete", () -> is("Complete"));
     assertThat(status("succeeded")).isEqualTo(40);
     assertThat(pods()).hasSize(40);

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.nodelifecycle;
 
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
-import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
@@ -17,9 +16,8 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -31,23 +29,15 @@ class NodeLifecycleControllerTest {
   private static final GroupVersionResource LEASES =
       new GroupVersionResource("coordination.k8s.io", "v1", "leases");
 
+  /// Longer than the grace periods of new nodes and of others.
+  private static final Duration SILENCE = Duration.ofSeconds(80);
+
   @TempDir static Path directory;
   private static TestCluster cluster;
 
   @BeforeAll
   static void start() throws Exception {
-    cluster =
-        TestCluster.start(
-            directory,
-            Map.of(
-                "node-lifecycle-controller",
-                TestCluster.parse(
-                    """
-                    node-monitor-period: 50ms
-                    node-monitor-grace-period: 1s
-                    node-startup-grace-period: 1s
-                    node-eviction-rate: 100
-                    """)));
+    cluster = TestCluster.start(directory, "node-lifecycle-controller");
   }
 
   @AfterAll
@@ -91,7 +81,7 @@ class NodeLifecycleControllerTest {
               - {type: Ready, status: "%s", reason: KubeletReady, lastHeartbeatTime: "%s"}
               - {type: DiskPressure, status: "False", reason: KubeletHasNoDiskPressure}
             """
-                .formatted(ready, Timestamps.seconds(Instant.now())));
+                .formatted(ready, Timestamps.seconds(cluster.now())));
   }
 
   /// Renews the Lease of a node, as a kubelet does every ten seconds.
@@ -99,7 +89,7 @@ class NodeLifecycleControllerTest {
     ObjectKey key = new ObjectKey("kube-node-lease", name);
     ObjectValue spec =
         TestCluster.parse(
-            "{spec: {renewTime: \"%s\"}}".formatted(Timestamps.micros(Instant.now())));
+            "{spec: {renewTime: \"%s\"}}".formatted(Timestamps.micros(cluster.now())));
     TestCluster.call(
         () ->
             cluster.client().fetch(LEASES, key, "").isPresent()
@@ -110,6 +100,14 @@ class NodeLifecycleControllerTest {
                         LEASES,
                         key.namespace(),
                         spec.with("metadata", ObjectValue.of("name", Value.of(name)))));
+  }
+
+  /// Lets time pass, during which the kubelets of some nodes renew their Leases.
+  private static void pass(Duration duration, String... liveNodes) {
+    for (int second = 0; second < duration.toSeconds(); second += 10) {
+      List.of(liveNodes).forEach(NodeLifecycleControllerTest::renew);
+      cluster.advance(Duration.ofSeconds(10));
+    }
   }
 
   private static List<String> taints(String node) {
@@ -145,12 +143,8 @@ class NodeLifecycleControllerTest {
             """);
     cluster.runPod("web");
     renew("dead");
-    eventually(
-        "the silent node is tainted",
-        () -> {
-          renew("live");
-          return taints("dead").equals(List.of("unreachable:NoExecute", "unreachable:NoSchedule"));
-        });
+    pass(SILENCE, "live");
+    assertThat(taints("dead")).containsExactly("unreachable:NoExecute", "unreachable:NoSchedule");
     assertThat(condition("dead", "Ready", "status")).isEqualTo("Unknown");
     assertThat(condition("dead", "Ready", "reason")).isEqualTo("NodeStatusUnknown");
     assertThat(condition("dead", "Ready", "message"))
@@ -166,29 +160,24 @@ class NodeLifecycleControllerTest {
                 && events("web").contains("Node is not ready"));
 
     post("dead", "True");
-    eventually(
-        "the taints are removed when it answers again",
-        () -> {
-          renew("live");
-          renew("dead");
-          return taints("dead").isEmpty();
-        });
+    pass(Duration.ofSeconds(10), "live", "dead");
+    assertThat(taints("dead")).as("when it answers again").isEmpty();
   }
 
   @Test
   void noPodIsEvictedWhenAllNodesAreSilent() {
     register("only");
-    eventually(
-        "the node is unreachable", () -> taints("only").equals(List.of("unreachable:NoSchedule")));
-    remains("without eviction", () -> taints("only").equals(List.of("unreachable:NoSchedule")));
+    pass(SILENCE);
+    assertThat(taints("only")).containsExactly("unreachable:NoSchedule");
+    pass(SILENCE);
+    assertThat(taints("only")).as("without eviction").containsExactly("unreachable:NoSchedule");
   }
 
   @Test
   void aNodeWithoutStatusIsGivenUp() {
     var _ = cluster.create(Nodes.RESOURCE, "{metadata: {name: never}}");
-    eventually(
-        "its conditions are unknown",
-        () -> condition("never", "Ready", "reason").equals("NodeStatusNeverUpdated"));
+    pass(SILENCE);
+    assertThat(condition("never", "Ready", "reason")).isEqualTo("NodeStatusNeverUpdated");
     assertThat(condition("never", "MemoryPressure", "message"))
         .isEqualTo("Kubelet never posted node status.");
   }
@@ -201,10 +190,16 @@ class NodeLifecycleControllerTest {
         status: {conditions: [{type: Ready, status: "True"}]}
         """;
     var _ = cluster.create(Nodes.RESOURCE, node);
-    eventually("it is silent", () -> condition("again", "Ready", "status").equals("Unknown"));
-    cluster.delete(Nodes.RESOURCE, "again", "");
-    var _ = cluster.create(Nodes.RESOURCE, node);
-    remains("it is ready", () -> condition("again", "Ready", "status").equals("True"));
+    pass(SILENCE);
+    assertThat(condition("again", "Ready", "status")).isEqualTo("Unknown");
+
+    cluster.withoutWaiting(
+        () -> {
+          cluster.delete(Nodes.RESOURCE, "again", "");
+          var _ = cluster.create(Nodes.RESOURCE, node);
+        });
+    pass(Duration.ofSeconds(10));
+    assertThat(condition("again", "Ready", "status")).isEqualTo("True");
   }
 
   @Test
@@ -222,17 +217,9 @@ class NodeLifecycleControllerTest {
     var _ = cluster.patch(Nodes.RESOURCE, "node", "", "spec: {unschedulable: true}");
     eventually(
         "a cordoned node is tainted",
-        () -> {
-          renew("node");
-          return taints("node").equals(List.of("unschedulable:NoSchedule"));
-        });
+        () -> taints("node").equals(List.of("unschedulable:NoSchedule")));
     var _ = cluster.patch(Nodes.RESOURCE, "node", "", "spec: {unschedulable: null}");
-    eventually(
-        "until it is uncordoned",
-        () -> {
-          renew("node");
-          return taints("node").isEmpty();
-        });
+    eventually("until it is uncordoned", () -> taints("node").isEmpty());
     cluster.delete(Nodes.RESOURCE, "node", "");
     eventually(
         "its end is recorded",

@@ -31,7 +31,7 @@ class PodGarbageCollectorTest {
             directory,
             Map.of(
                 "pod-garbage-collector-controller",
-                TestCluster.parse("{terminated-pod-gc-threshold: 2, orphan-quarantine: 500ms}")));
+                TestCluster.parse("{terminated-pod-gc-threshold: 2, orphan-quarantine: 10m}")));
   }
 
   @AfterAll
@@ -66,11 +66,10 @@ class PodGarbageCollectorTest {
     cluster.runPod("orphan");
     remains("the node exists", () -> !ObjectMeta.isBeingDeleted(pod("orphan")));
     cluster.delete(Nodes.RESOURCE, "lost", "");
-    long start = System.nanoTime();
+    cluster.advance(Duration.ofMinutes(8));
+    assertThat(ObjectMeta.isBeingDeleted(pod("orphan"))).as("after some time only").isFalse();
+    cluster.advance(Duration.ofMinutes(2));
     eventually("it is deleted", () -> ObjectMeta.isBeingDeleted(pod("orphan")));
-    assertThat(Duration.ofNanos(System.nanoTime() - start))
-        .as("after some time only")
-        .isGreaterThan(Duration.ofMillis(400));
     assertThat(Pods.phase(pod("orphan"))).isEqualTo("Failed");
     assertThat(Conditions.find(pod("orphan"), "DisruptionTarget").orElseThrow().text("message"))
         .contains("PodGC: node no longer exists");

@@ -105,9 +105,12 @@ class ReplicaSetControllerTest {
 
   @Test
   void createsNoPodTwice() {
-    var _ = create("many", 60);
-    eventually("sixty pods exist", () -> pods().size() >= 60);
-    remains("sixty pods", () -> pods().size() == 60);
+    cluster.withoutWaiting(
+        () -> {
+          var _ = create("many", 60);
+          eventually("sixty pods exist", () -> pods().size() >= 60);
+          remains("sixty pods", () -> pods().size() == 60);
+        });
     eventually("the status counts them", () -> status("many", "replicas").equals(Optional.of(60L)));
   }
 

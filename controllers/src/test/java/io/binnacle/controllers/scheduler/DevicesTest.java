@@ -57,9 +57,12 @@ class DevicesTest {
         TestCluster.start(directory, "scheduler", "resourceclaim-controller")) {
       SchedulingCluster scheduling = withDevices(cluster);
       createClaim(cluster, "shared", "device.attributes['gpu.example.com'].memory == 80");
-      for (int i = 0; i < 6; i++) {
-        scheduling.createPod("user-" + i, "100m", claim("shared"));
-      }
+      cluster.withoutWaiting(
+          () -> {
+            for (int i = 0; i < 6; i++) {
+              scheduling.createPod("user-" + i, "100m", claim("shared"));
+            }
+          });
       for (int i = 0; i < 6; i++) {
         scheduling.awaitNode("user-" + i, "b");
       }

@@ -89,8 +89,11 @@ class PlacementTest {
               - topologyKey: kubernetes.io/hostname
                 labelSelector: {matchLabels: {app: db}}
         """;
-    scheduling.createPod("db-1", "100m", apart);
-    scheduling.createPod("db-2", "100m", apart);
+    cluster.withoutWaiting(
+        () -> {
+          scheduling.createPod("db-1", "100m", apart);
+          scheduling.createPod("db-2", "100m", apart);
+        });
     assertThat(nodesOf("db-1", "db-2")).containsExactlyInAnyOrder("a", "b");
     scheduling.createPod("db-3", "100m", apart);
     scheduling.awaitMessage(

@@ -128,9 +128,12 @@ class SchedulerControllerTest {
   void neverPromisesMoreThanNodesHave() {
     scheduling.createNode("a", "", "");
     scheduling.createNode("b", "", "");
-    for (int i = 0; i < 6; i++) {
-      scheduling.createPod("pod-" + i, "900m", "");
-    }
+    cluster.withoutWaiting(
+        () -> {
+          for (int i = 0; i < 6; i++) {
+            scheduling.createPod("pod-" + i, "900m", "");
+          }
+        });
     eventually("two pods fit on each node", () -> assigned() >= 4);
     remains("four pods have nodes", () -> assigned() == 4);
   }

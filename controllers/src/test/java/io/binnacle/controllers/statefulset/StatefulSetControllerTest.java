@@ -12,7 +12,7 @@ import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -250,7 +250,7 @@ class StatefulSetControllerTest {
 
   @Test
   void waitsUntilPodsAreAvailable() {
-    var _ = create("v1", 2, "minReadySeconds: 2");
+    var _ = create("v1", 2, "minReadySeconds: 600");
     awaitPods("db-0 v1");
     var _ =
         cluster.patch(
@@ -262,10 +262,11 @@ class StatefulSetControllerTest {
               phase: Running
               conditions: [{type: Ready, status: "True", lastTransitionTime: "%s"}]
             """
-                .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
+                .formatted(cluster.now().truncatedTo(ChronoUnit.SECONDS)));
     eventually(
         "it is ready", () -> db().integer("status", "readyReplicas").equals(Optional.of(1L)));
     assertThat(db().integer("status", "availableReplicas")).contains(0L);
+    cluster.advance(Duration.ofMinutes(10));
     awaitPods("db-0 v1", "db-1 v1");
     assertThat(db().integer("status", "availableReplicas")).contains(1L);
   }

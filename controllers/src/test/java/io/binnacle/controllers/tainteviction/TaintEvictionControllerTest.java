@@ -159,7 +159,7 @@ class TaintEvictionControllerTest {
     createPod("plain", "");
     createPod("patient", "{key: maintenance, operator: Exists}");
     createPod(
-        "hasty", "{key: maintenance, operator: Exists, effect: NoExecute, tolerationSeconds: 1}");
+        "hasty", "{key: maintenance, operator: Exists, effect: NoExecute, tolerationSeconds: 600}");
     taint("{key: maintenance, effect: NoSchedule}");
     remains("no pod is deleted", () -> !isDeleted("plain"));
     taint("{key: maintenance, effect: NoExecute}");
@@ -169,8 +169,11 @@ class TaintEvictionControllerTest {
     assertThat(condition.text("reason")).contains("DeletionByTaintManager");
     assertThat(condition.text("message"))
         .contains("Taint manager: deleting due to NoExecute taint");
+    cluster.advance(Duration.ofMinutes(8));
+    assertThat(isDeleted("hasty")).isFalse();
+    cluster.advance(Duration.ofMinutes(2));
     eventually("the next one", () -> isDeleted("hasty"));
-    assertThat(disruption("hasty")).as("a second later").isAfter(disruption("plain"));
+    assertThat(disruption("hasty")).as("later").isAfter(disruption("plain"));
     assertThat(isDeleted("patient")).isFalse();
     eventually(
         "an Event says so", () -> hasEvent("plain", "Marking for deletion Pod default/plain"));

@@ -83,10 +83,15 @@ class VolumeBinderTest {
   @Test
   void bindsManyClaimsToDifferentVolumes() {
     int count = 30;
-    for (int i = 0; i < count; i++) {
-      storage.createVolume("pv-" + i, "1Gi", "");
-      var _ = storage.createClaim("claim-" + i, "1Gi", "storageClassName: ''");
-    }
+    storage
+        .cluster()
+        .withoutWaiting(
+            () -> {
+              for (int i = 0; i < count; i++) {
+                storage.createVolume("pv-" + i, "1Gi", "");
+                var _ = storage.createClaim("claim-" + i, "1Gi", "storageClassName: ''");
+              }
+            });
     Set<String> used = new HashSet<>();
     for (int i = 0; i < count; i++) {
       storage.awaitPhase(CLAIMS, "claim-" + i, "Bound");

@@ -81,8 +81,11 @@ class VolumeProtectionTest {
   @Test
   void keepsClaimsWhilePodsUseThem() {
     createClaim("used", "");
-    createPod("running", "used", "nodeName: one");
-    cluster.delete(CLAIMS, "used", "");
+    cluster.withoutWaiting(
+        () -> {
+          createPod("running", "used", "nodeName: one");
+          cluster.delete(CLAIMS, "used", "");
+        });
     remains("the claim is kept", () -> exists(CLAIMS, "used"));
     var _ = cluster.patch(Pods.RESOURCE, "running", "status", "status: {phase: Succeeded}");
     remains("the pod still has the claim", () -> exists(CLAIMS, "used"));
@@ -103,9 +106,12 @@ class VolumeProtectionTest {
     for (int i = 0; i < 20; i++) {
       createClaim("many-" + i, "");
     }
-    for (int i = 0; i < 20; i++) {
-      cluster.delete(CLAIMS, "many-" + i, "");
-    }
+    cluster.withoutWaiting(
+        () -> {
+          for (int i = 0; i < 20; i++) {
+            cluster.delete(CLAIMS, "many-" + i, "");
+          }
+        });
     eventually(
         "all are deleted",
         () -> cluster.list(CLAIMS).stream().noneMatch(claim -> claim.toString().contains("many-")));
