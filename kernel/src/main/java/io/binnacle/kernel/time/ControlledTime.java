@@ -332,8 +332,9 @@ public final class ControlledTime implements ServerTime {
     }
     control.lock();
     try {
-      long target = nanoTime() + duration.toNanos();
       boolean isIdle = awaitIdle(MAX_WAIT_FOR_WORK.toNanos(), /* includesPostponed= */ false) > 0;
+      // Only now, so that what the work under way postpones by this duration falls due too.
+      long target = nanoTime() + duration.toNanos();
       Optional<Long> next = nextDue();
       while (next.isPresent() && next.get() - target <= 0) {
         advanceTo(next.get());

@@ -109,6 +109,33 @@ class ControlledTimeTest {
   }
 
   @Test
+  void whatWorkUnderWayPostponesByTheSameDurationIsNotMissed() {
+    Duration hour = Duration.ofHours(1);
+    AtomicInteger calls = new AtomicInteger();
+    ControlledTime.WorkSource source = time.newWorkSource();
+    // Runs while `advance` waits for the end of the source's work.
+    var _ =
+        time.register(
+            new TimedWork() {
+              private OptionalLong due = OptionalLong.of(time.nanoTime());
+
+              @Override
+              public OptionalLong nextDue() {
+                return due;
+              }
+
+              @Override
+              public void runDue() {
+                due = OptionalLong.empty();
+                time.callAfter(hour, calls::incrementAndGet);
+                source.end();
+              }
+            });
+    time.advance(hour);
+    assertThat(calls).hasValue(1);
+  }
+
+  @Test
   void aWorkSourceThatHasEndedNeverCounts() throws Exception {
     ControlledTime.WorkSource source = time.newWorkSource();
     assertThat(time.awaitQuiescence(Duration.ofMillis(10))).isFalse();
