@@ -16,16 +16,21 @@ final class SeparateThread {
   /// @throws ControlPlaneException when the call fails by an [SpiException] or is interrupted
   static <T> T call(Callable<T> task) {
     FutureTask<T> result = new FutureTask<>(task);
+    boolean interruptedBefore = Thread.interrupted();
     Thread thread =
         Thread.ofVirtual()
             .name("control-plane")
             .start(
                 () -> {
+                  // If the caller passed it on, the call might have ended by then.
+                  if (interruptedBefore) {
+                    Thread.currentThread().interrupt();
+                  }
                   try (ContextClassLoader _ = ContextClassLoader.enter()) {
                     result.run();
                   }
                 });
-    boolean interrupted = false;
+    boolean interrupted = interruptedBefore;
     try {
       while (true) {
         try {

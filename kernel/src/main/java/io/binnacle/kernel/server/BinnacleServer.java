@@ -220,6 +220,10 @@ public final class BinnacleServer implements AutoCloseable {
   private static BinnacleServer awaitStart(BinnacleServer server)
       throws StartException, InterruptedException {
     try {
+      // A server that is ready already would not make the wait notice the interrupt.
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
       if (server.awaitReady()) {
         return server;
       }
