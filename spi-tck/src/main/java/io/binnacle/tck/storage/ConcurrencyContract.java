@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests calls by many threads at the same time.
 abstract class ConcurrencyContract extends ContractGroup {
-  private static final int THREADS = 8;
+  static final int THREADS = 8;
 
   @Test
   void historiesAreLinearizable() throws InterruptedException {

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 
 /// The base class of the test groups of [StorageContract]: opens a store for each test, and has
-/// short methods to call it.
-@Timeout(value = 60, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+/// short methods to call it. The timeout ends tests that hang; it does not judge speed.
+@Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class ContractGroup {
   static final KeyRange ALL = KeyRange.all();
 

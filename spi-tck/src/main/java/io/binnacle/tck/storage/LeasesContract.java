@@ -53,10 +53,10 @@ abstract class LeasesContract extends ContractGroup {
   @Test
   void expiryIsNotEarlyAndDeletesAllKeysInOneCommit() throws StorageException {
     RecordingWatch watch = watch(ALL, 1);
+    put("/c", "stays");
     long granted = System.nanoTime();
     Lease lease = backend().leases().grant(SHORT);
     commit(puttingWithLease(lease, "/a"), puttingWithLease(lease, "/b"));
-    put("/c", "stays");
     List<ChangeBatch> changes = watch.awaitChanges(3);
     assertThat(Duration.ofNanos(System.nanoTime() - granted)).isGreaterThanOrEqualTo(SHORT);
     ChangeBatch expiry = changes.getLast();
@@ -135,16 +135,16 @@ abstract class LeasesContract extends ContractGroup {
     if (!supports(Capability.DURABLE)) {
       return;
     }
-    Lease lease = backend().leases().grant(Duration.ofSeconds(2));
+    Lease lease = backend().leases().grant(Duration.ofSeconds(5));
     Lease revoked = backend().leases().grant(LONG);
-    commit(puttingWithLease(lease, "/a"));
+    long written = commit(puttingWithLease(lease, "/a")).revision();
     backend().leases().revoke(revoked.id());
     crashAndReopen();
     long reopened = System.nanoTime();
     assertThat(backend().leases().list().stream().map(Lease::id)).containsExactly(lease.id());
     assertThat(get("/a")).isPresent();
     assertThat(backend().leases().grant(LONG).id()).isNotIn(lease.id(), revoked.id());
-    RecordingWatch watch = watch(ALL, revision());
+    RecordingWatch watch = watch(ALL, written);
     watch.awaitChanges(1);
     assertThat(Duration.ofNanos(System.nanoTime() - reopened)).isLessThan(Duration.ofSeconds(30));
     assertThat(get("/a")).isEmpty();

@@ -59,10 +59,14 @@ abstract class WatchStartsContract extends ContractGroup {
   }
 
   @Test
-  void aLongHistoryIsDeliveredCompletely() throws StorageException {
-    for (int i = 0; i < 3000; i++) {
-      put("/k" + i % 10, "v" + i);
-    }
+  void aLongHistoryIsDeliveredCompletely() throws StorageException, InterruptedException {
+    // Stores force concurrent commits to the disk together.
+    ConcurrencyContract.inParallel(
+        thread -> {
+          for (int i = thread; i < 3000; i += ConcurrencyContract.THREADS) {
+            put("/k" + i % 10, "v" + i);
+          }
+        });
     RecordingWatch watch = watch(ALL, 1);
     assertThat(watch.awaitRevision(revision())).hasSize(3000);
   }
