@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,8 +137,10 @@ final class Cluster implements AutoCloseable {
 
   /// The name of the member that leads, as soon as one does.
   String leader() throws InterruptedException {
-    await(() -> leading().isPresent());
-    return leading().orElseThrow();
+    // It may have lost its lead at a second look.
+    List<String> seen = new ArrayList<>();
+    await(() -> leading().map(seen::add).isPresent());
+    return seen.getFirst();
   }
 
   private Optional<String> leading() {

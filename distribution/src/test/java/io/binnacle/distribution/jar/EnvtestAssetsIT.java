@@ -2,11 +2,10 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.kernel.discovery.ServerVersion;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,11 +69,11 @@ class EnvtestAssetsIT {
 
   @Test
   void objectsLiveAsLongAsEtcd() throws Exception {
-    int etcdPort = freePort();
+    int etcdPort = ReservedPorts.next();
     Process etcd = start(etcd(etcdPort));
     eventually(() -> status("http://127.0.0.1:" + etcdPort + "/health") == 200);
 
-    int port = freePort();
+    int port = ReservedPorts.next();
     URI server = URI.create("https://127.0.0.1:" + port);
     Process first = start(apiServer(etcdPort, port, "--v=0"));
     eventually(() -> status(server + "/healthz") == 200);
@@ -99,7 +98,7 @@ class EnvtestAssetsIT {
 
   @Test
   void endsWithTheTestThatStartedIt() throws Exception {
-    int port = freePort();
+    int port = ReservedPorts.next();
     List<String> command = new ArrayList<>(List.of("timeout", "600"));
     command.addAll(etcd(port));
     Process test = start(command);
@@ -111,7 +110,7 @@ class EnvtestAssetsIT {
 
   @Test
   void runsOnWhenTheShellThatStartedItEnds() throws Exception {
-    int port = freePort();
+    int port = ReservedPorts.next();
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "\"$@\" > /dev/null 2>&1 & echo $!", "sh"));
     command.addAll(etcd(port));
@@ -167,12 +166,6 @@ class EnvtestAssetsIT {
     while (!condition.holds()) {
       assertThat(System.nanoTime() - end).as("nanoseconds since the deadline").isNegative();
       LockSupport.parkNanos(100_000_000);
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

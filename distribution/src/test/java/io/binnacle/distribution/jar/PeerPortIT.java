@@ -2,10 +2,10 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.distribution.tls.Signer;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -38,9 +38,7 @@ class PeerPortIT {
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    port = ReservedPorts.next();
     JarProcess server =
         JarProcess.start(
             JarProcess.java(),

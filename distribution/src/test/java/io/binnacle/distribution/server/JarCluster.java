@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement.Door;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,9 +89,7 @@ final class JarCluster implements Served {
   private String peerPort(int number) throws IOException {
     Path file = home(number).resolve("peer-port");
     if (!Files.exists(file)) {
-      try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        Files.writeString(file, Integer.toString(free.getLocalPort()));
-      }
+      Files.writeString(file, Integer.toString(ReservedPorts.next()));
     }
     return Files.readString(file);
   }

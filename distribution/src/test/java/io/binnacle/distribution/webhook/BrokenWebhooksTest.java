@@ -3,6 +3,7 @@ package io.binnacle.distribution.webhook;
 import static io.binnacle.distribution.webhook.WebhookedServer.CONFIGMAPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.distribution.webhook.WebhookedServer.Answer;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
@@ -121,7 +122,8 @@ class BrokenWebhooksTest {
       Thread.ofVirtual().start(() -> hangUp(closing));
       String url = "{\"url\": \"https://127.0.0.1:%d/\", \"caBundle\": \"%s\"}";
       String certificate = "tls: failed to verify certificate: x509: certificate ";
-      expectFailure(url.formatted(freePort(), webhooks.caBundle()), "connect: connection refused");
+      expectFailure(
+          url.formatted(ReservedPorts.next(), webhooks.caBundle()), "connect: connection refused");
       expectFailure(url.formatted(closing.getLocalPort(), webhooks.caBundle()), ": EOF");
       expectFailure(
           url.formatted(expired.port(), expired.caBundle()),
@@ -134,12 +136,6 @@ class BrokenWebhooksTest {
           "Post \"https://none.default.svc:443/?timeout=10s\": service \"none\" not found");
     } finally {
       expired.close();
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket closed = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      return closed.getLocalPort();
     }
   }
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -16,6 +16,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -26,6 +28,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.condition.OS;
 
 /// A network on this machine, whose members all have the same certificate.
 ///
@@ -35,15 +38,27 @@ public record TestNetwork(String name, int port, int reachedAt, Entrance entranc
   private static final char[] PASSWORD = new char[0];
   private static final Duration LIFE = Duration.ofDays(1);
 
+  /// Bound until the JVM ends, without listening.
+  private static final Queue<Socket> PORT_HOLDERS = new ConcurrentLinkedQueue<>();
+
   public TestNetwork(String name, int port, Entrance entrance, SSLContext tls) {
     this(name, port, port, entrance, tls);
   }
 
-  /// A port that nobody listens on.
+  /// A port that nobody listens on. Linux gives it to no other socket, neither before a member
+  /// listens there nor while it is stopped. Other systems do not let a member share a port with its
+  /// holder, so there it is merely free.
   public static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+    Socket holder = new Socket();
+    holder.setReuseAddress(true);
+    holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    int port = holder.getLocalPort();
+    if (OS.LINUX.isCurrentOs()) {
+      PORT_HOLDERS.add(holder);
+    } else {
+      holder.close();
     }
+    return port;
   }
 
   /// A certificate that trusts itself.
