@@ -2,8 +2,7 @@ package io.binnacle.distribution.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.embedded.ControlPlaneProvider;
-import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.distribution.embedded.TimelessServer;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.kernel.codec.JsonReader;
@@ -23,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +43,7 @@ class AdmissionAnswersTest {
             "requests", YamlReader.parse(Files.readAllBytes(file("requests.yaml"))).value());
     SoftAssertions answers = new SoftAssertions();
     try (FakeImagePolicy webhook = new FakeImagePolicy();
-        EmbeddedControlPlane server = start(webhook)) {
+        TimelessServer server = start(webhook)) {
       for (Value item : table.items("requests")) {
         ObjectValue request = (ObjectValue) item;
         answers
@@ -58,20 +56,17 @@ class AdmissionAnswersTest {
     assertThat(table.items("requests")).isNotEmpty();
   }
 
-  private EmbeddedControlPlane start(FakeImagePolicy webhook) throws Exception {
+  private TimelessServer start(FakeImagePolicy webhook) throws Exception {
     Path kubeconfig = webhook.writeKubeconfig(folder);
     Files.copy(file("admission.yaml"), folder.resolve("admission.yaml"));
     Files.writeString(
         folder.resolve("image-policy.yaml"),
         "{imagePolicy: {kubeConfigFile: '" + kubeconfig + "', denyTTL: -1}}");
-    return ServiceLoader.load(ControlPlaneProvider.class)
-        .findFirst()
-        .orElseThrow()
-        .start(
-            List.of(
-                "--authorization-mode=RBAC",
-                "--enable-admission-plugins=" + PLUGINS,
-                "--admission-control-config-file=" + folder.resolve("admission.yaml")));
+    return new TimelessServer(
+        List.of(
+            "--authorization-mode=RBAC",
+            "--enable-admission-plugins=" + PLUGINS,
+            "--admission-control-config-file=" + folder.resolve("admission.yaml")));
   }
 
   private static Path file(String name) throws URISyntaxException {
@@ -79,8 +74,7 @@ class AdmissionAnswersTest {
         Objects.requireNonNull(AdmissionAnswersTest.class.getResource(name), name).toURI());
   }
 
-  private static ObjectValue send(EmbeddedControlPlane server, ObjectValue request)
-      throws Exception {
+  private static ObjectValue send(TimelessServer server, ObjectValue request) throws Exception {
     String[] line = request.text("send").orElseThrow().split(" ", 2);
     Map<String, List<String>> headers = new HashMap<>();
     headers.put("Content-Type", List.of("application/json"));

@@ -2,8 +2,7 @@ package io.binnacle.distribution.podadmission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.embedded.ControlPlaneProvider;
-import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.distribution.embedded.TimelessServer;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.kernel.codec.JsonReader;
@@ -24,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
@@ -47,11 +45,9 @@ class PodAdmissionTest {
         ObjectValue.of(
             "requests",
             YamlReader.parse(Files.readAllBytes(file(folder + "/requests.yaml"))).value());
-    ControlPlaneProvider provider =
-        ServiceLoader.load(ControlPlaneProvider.class).findFirst().orElseThrow();
     SoftAssertions answers = new SoftAssertions();
-    try (EmbeddedControlPlane server =
-        provider.start(
+    try (TimelessServer server =
+        new TimelessServer(
             List.of(
                 "--admission-control-config-file=" + file(folder + "/admission.yaml"),
                 "--enable-admission-plugins=" + (enabled == null ? "" : enabled),
@@ -72,8 +68,7 @@ class PodAdmissionTest {
     return Path.of(Objects.requireNonNull(PodAdmissionTest.class.getResource(name), name).toURI());
   }
 
-  private static ObjectValue send(EmbeddedControlPlane server, ObjectValue request)
-      throws Exception {
+  private static ObjectValue send(TimelessServer server, ObjectValue request) throws Exception {
     String[] line = request.text("send").orElseThrow().split(" ", 2);
     Map<String, List<String>> headers = new HashMap<>();
     headers.put("Content-Type", List.of("application/json"));
