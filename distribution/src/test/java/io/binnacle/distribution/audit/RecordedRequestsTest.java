@@ -133,16 +133,33 @@ class RecordedRequestsTest {
 
   private static Map<Integer, List<Value>> events(Path log) throws IOException {
     Map<Integer, List<Value>> events = new HashMap<>();
-    for (String line : Files.readAllLines(log)) {
+    // The last line may be half written.
+    String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
       ObjectValue event = JsonReader.readStored(line.getBytes(StandardCharsets.UTF_8));
       String id = event.text("auditID").orElseThrow();
       if (id.startsWith(ID)) {
         events
             .computeIfAbsent(Integer.parseInt(id.substring(ID.length())), _ -> new ArrayList<>())
-            .add(normal("", event));
+            .add(normal("", withoutLatencies(event)));
       }
     }
     return events;
+  }
+
+  /// Slow requests have annotations with their time, which may be their only ones.
+  private static ObjectValue withoutLatencies(ObjectValue event) {
+    ObjectValue all = event.object("annotations").orElse(ObjectValue.empty());
+    ObjectValue others = all;
+    for (String name : all.names()) {
+      if (name.startsWith("apiserver.latency.k8s.io/")) {
+        others = others.without(name);
+      }
+    }
+    if (others.size() == all.size()) {
+      return event;
+    }
+    return others.isEmpty() ? event.without("annotations") : event.with("annotations", others);
   }
 
   /// Replaces what differs from server to server.
@@ -154,10 +171,7 @@ class RecordedRequestsTest {
       case ObjectValue object -> {
         ObjectValue.Builder members = ObjectValue.builder();
         for (int i = 0; i < object.size(); i++) {
-          // Slow requests have annotations with their time.
-          if (!object.nameAt(i).startsWith("apiserver.latency.k8s.io/")) {
-            members.put(object.nameAt(i), normal(object.nameAt(i), object.valueAt(i)));
-          }
+          members.put(object.nameAt(i), normal(object.nameAt(i), object.valueAt(i)));
         }
         yield members.build();
       }

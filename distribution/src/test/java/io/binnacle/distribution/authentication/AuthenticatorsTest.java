@@ -212,6 +212,8 @@ class AuthenticatorsTest {
 
   @Test
   void theWebhookIsAskedOncePerToken() {
+    // Other tests show other tokens.
+    REVIEWS.clear();
     for (int i = 0; i < 2; i++) {
       assertThat(whoami(Map.of("authorization", "Bearer known"), List.of())).isEqualTo("webber 2");
       assertThat(whoami(Map.of("authorization", "Bearer unknown"), List.of())).isEqualTo("401");

@@ -18,6 +18,7 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -130,14 +131,20 @@ class NothingLeftTest {
     long sockets = 0;
     try (Stream<Path> open = Files.list(OPEN_FILES)) {
       for (Path file : open.toList()) {
-        // The listing itself had a file that is closed now.
-        if (Files.isSymbolicLink(file)
-            && Files.readSymbolicLink(file).toString().startsWith("socket:")) {
+        if (isSocket(file)) {
           sockets++;
         }
       }
     }
     return sockets;
+  }
+
+  private static boolean isSocket(Path file) throws IOException {
+    try {
+      return Files.readSymbolicLink(file).toString().startsWith("socket:");
+    } catch (NoSuchFileException closedSinceTheListing) {
+      return false;
+    }
   }
 
   @FunctionalInterface

@@ -217,6 +217,10 @@ final class Examination {
     if (path.isEmpty() || told.text("kind").filter(WRITTEN_BY_SERVER::contains).isPresent()) {
       return Optional.empty();
     }
+    // The server writes its status at once too. It must not stay, since it would classify requests.
+    if (told.text("kind").equals(Optional.of("FlowSchema"))) {
+      return forget(request, path.get());
+    }
     Answer read = send(own("GET", path.get(), new byte[0]));
     if (read.status() != 200) {
       return read.status() == 404 && told.at("metadata", "deletionTimestamp").isPresent()

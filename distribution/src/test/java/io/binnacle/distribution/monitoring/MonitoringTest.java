@@ -80,15 +80,21 @@ class MonitoringTest {
         .forEach(MonitoringTest::add);
   }
 
-  /// Controllers begin to work a while after the server is ready.
+  /// Waits for the metrics that come late. The scrape that first has them may have passed others of
+  /// the same controller before these appeared, so another one is returned.
   private static String scrapeWithControllers() throws Exception {
     long end = System.nanoTime() + PATIENCE.toNanos();
-    String text = get("/metrics");
-    while (!text.contains("workqueue_queue_duration_seconds_bucket") && System.nanoTime() < end) {
+    while (!hasLateMetrics(get("/metrics")) && System.nanoTime() < end) {
       Thread.sleep(PAUSE);
-      text = get("/metrics");
     }
-    return text;
+    return get("/metrics");
+  }
+
+  /// Controllers begin to work a while after the server is ready, also the one that creates the
+  /// APIServices. Of the metrics of a queue, the depth is the last to appear.
+  private static boolean hasLateMetrics(String text) {
+    return text.contains("\nworkqueue_depth{")
+        && text.contains("\naggregator_unavailable_apiservice{");
   }
 
   /// Tries again while a busy machine does not even accept connections.
