@@ -39,11 +39,10 @@ final class ReencryptCommand {
   private static void awaitPurge(ApiClient client, long purge) throws SpiException {
     long end = System.nanoTime() + PURGE_TIMEOUT.toNanos();
     while (true) {
-      List<String> waitingFor =
-          client.get(PATH + "/" + purge).object().items("waitingFor").stream()
-              .map(name -> name instanceof TextValue(String text) ? text : "")
-              .toList();
+      ObjectValue progress = client.get(PATH + "/" + purge).object();
+      List<String> waitingFor = servers(progress, "waitingFor");
       if (waitingFor.isEmpty()) {
+        requireCertainty(servers(progress, "uncertain"));
         return;
       }
       if (System.nanoTime() - end >= 0) {
@@ -60,5 +59,22 @@ final class ReencryptCommand {
         throw new StartException(ErrorKind.UNAVAILABLE, "interrupted");
       }
     }
+  }
+
+  private static void requireCertainty(List<String> uncertain) throws SpiException {
+    if (!uncertain.isEmpty()) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "the files of these servers may still have the earlier values: "
+              + String.join(", ", uncertain)
+              + "; their store was compacted and defragmented, but does not implement"
+              + " purgeHistory");
+    }
+  }
+
+  private static List<String> servers(ObjectValue progress, String field) {
+    return progress.items(field).stream()
+        .map(name -> name instanceof TextValue(String text) ? text : "")
+        .toList();
   }
 }

@@ -46,8 +46,14 @@ public final class HistoryPurge {
     return revision;
   }
 
-  /// Returns the servers that have not done it yet.
-  List<String> waitingFor(long request) throws StorageException {
+  /// How far the servers are with a request.
+  ///
+  /// @param waitingFor the servers that have not done it yet
+  /// @param uncertain those that have done what they can, but whose store does not promise that the
+  ///   history is gone
+  record Progress(List<String> waitingFor, List<String> uncertain) {}
+
+  Progress progress(long request) throws StorageException {
     List<String> servers = new ArrayList<>();
     if (storage.membership().isPresent()) {
       storage.membership().get().members().stream().map(Member::id).forEach(servers::add);
@@ -55,24 +61,20 @@ public final class HistoryPurge {
       servers.add(node);
     }
     List<String> waiting = new ArrayList<>();
+    List<String> uncertain = new ArrayList<>();
     for (String server : servers) {
       if (read(doneBy(server)) < request) {
-        waiting.add(server);
+        (read(triedBy(server)) < request ? waiting : uncertain).add(server);
       }
     }
-    return waiting;
+    return new Progress(waiting, uncertain);
   }
 
   /// Does what is requested, until interrupted.
   public void run() throws InterruptedException {
     while (true) {
       try {
-        long request = read(REQUEST);
-        if (request > read(doneBy(node))) {
-          storage.maintenance().purgeHistory();
-          write(doneBy(node), request);
-          LOG.atInfo().log("removed the history from the files of the store");
-        }
+        purgeIfRequested();
         Thread.sleep(POLL_INTERVAL);
       } catch (StorageException | RuntimeException e) {
         LOG.atWarn()
@@ -81,6 +83,30 @@ public final class HistoryPurge {
         Thread.sleep(RETRY_DELAY);
       }
     }
+  }
+
+  void purgeIfRequested() throws StorageException {
+    long request = read(REQUEST);
+    if (request <= read(doneBy(node)) || request <= read(triedBy(node))) {
+      return;
+    }
+    try {
+      storage.maintenance().purgeHistory();
+    } catch (StorageException e) {
+      if (e.reason() != StorageException.Code.UNSUPPORTED) {
+        throw e;
+      }
+      storage.maintenance().defragment();
+      write(triedBy(node), request);
+      LOG.atWarn().log("defragmented the store, but its files may still have the history");
+      return;
+    }
+    write(doneBy(node), request);
+    LOG.atInfo().log("removed the history from the files of the store");
+  }
+
+  private static Bytes triedBy(String server) {
+    return Bytes.utf8(REQUEST.utf8() + "-tried/" + server);
   }
 
   private static Bytes doneBy(String server) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// Handles `/binnacle/reencrypt`. A POST writes objects again with the current key for some
 /// seconds, and is repeated until the response has `purge`: the number of the request by which all
 /// servers remove the earlier values from their files. `/binnacle/reencrypt/NUMBER` tells which
-/// have not yet. Thread-safe.
+/// have not yet, and which cannot be certain of it. Thread-safe.
 public final class ReencryptionHandler implements PathHandler {
   private static final String PATH = "/binnacle/reencrypt";
 
@@ -67,8 +67,15 @@ public final class ReencryptionHandler implements PathHandler {
     if (!number.matches("\\d{1,18}")) {
       throw ApiErrors.badRequest("not the number of a purge: " + number);
     }
-    List<Value> waiting =
-        purge.waitingFor(Long.parseLong(number)).stream().<Value>map(Value::of).toList();
-    return JsonResponses.of(ObjectValue.of("waitingFor", new ListValue(waiting)));
+    HistoryPurge.Progress progress = purge.progress(Long.parseLong(number));
+    return JsonResponses.of(
+        ObjectValue.builder()
+            .put("waitingFor", texts(progress.waitingFor()))
+            .put("uncertain", texts(progress.uncertain()))
+            .build());
+  }
+
+  private static ListValue texts(List<String> texts) {
+    return new ListValue(texts.stream().<Value>map(Value::of).toList());
   }
 }

@@ -103,6 +103,12 @@ final class ReferenceMaintenance implements Maintenance {
     store.checkServing();
   }
 
+  /// There are no files.
+  @Override
+  public void purgeHistory() throws StorageException {
+    store.checkServing();
+  }
+
   @Override
   public StoreHash hash(long revision) throws StorageException {
     ReferenceRevision source = store.revisionAt(OptionalLong.of(revision));

@@ -64,14 +64,15 @@ public interface Maintenance {
   /// Removes from the files of this member every value that was replaced or deleted before the
   /// compacted revision, also from logs and snapshots. Returns when no file has it any more, while
   /// the store serves. Takes more time and space than [#defragment]; it is for secrets that were
-  /// stored in plain text. By default the same as [#defragment]; a store whose files keep old
-  /// values after that must implement it.
+  /// stored in plain text. A store whose files keep no old values after [#defragment] can call
+  /// that.
   ///
   /// @throws StorageException `TIMEOUT` when files are still needed, by a member that is behind for
-  ///   instance
+  ///   instance; `UNSUPPORTED`, by default, when the store cannot promise it
   /// @since 1.2
   default void purgeHistory() throws StorageException {
-    defragment();
+    throw new StorageException(
+        StorageException.Code.UNSUPPORTED, "this store cannot remove old values from its files");
   }
 
   /// Returns a hash over all live entries (key, value, create and mod revision, version) at a
