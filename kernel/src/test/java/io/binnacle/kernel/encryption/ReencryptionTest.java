@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.tck.storage.ReferenceStore;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,6 +69,42 @@ class ReencryptionTest {
     assertThat(stored("/registry/secrets/a/plain")).startsWith("k8s:enc:aesgcm:v1:one:");
     assertThat(stored("/registry/configmaps/a/plain")).isEqualTo("{}");
     assertThat(reencryption.run()).isEqualTo(new Reencryption.Pass(0, true));
+  }
+
+  /// A client changes each object just when it is about to be written again.
+  @Test
+  void aRotationLosesNoWriteThatHappensMeanwhile() throws Exception {
+    String two = "{name: two, secret: ZmVkY2JhOTg3NjU0MzIxMGZlZGNiYTk4NzY1NDMyMTA=}";
+    Encryption first = EncryptionFixture.of(CONFIGURATION);
+    Encryption both =
+        EncryptionFixture.of(CONFIGURATION.replace("keys: [", "keys: [" + two + ", "));
+    Encryption second = EncryptionFixture.of(CONFIGURATION.replaceAll("\\{name: one.*=}", two));
+    Bytes key = Bytes.utf8("/registry/secrets/a/busy");
+    // The client's server still encrypts with the first key.
+    Store client = new EncryptedStore(backend.store(), () -> first);
+    var _ = client.commit(Commit.create(key, PLAIN));
+    AtomicInteger writes = new AtomicInteger();
+    Supplier<Encryption> racing =
+        () -> {
+          try {
+            long revision =
+                client.read(key, ReadOptions.latest()).entry().orElseThrow().modRevision();
+            var _ =
+                client.commit(
+                    Commit.replace(key, revision, Bytes.utf8("write " + writes.incrementAndGet())));
+            return both;
+          } catch (StorageException e) {
+            throw new AssertionError(e);
+          }
+        };
+
+    assertThat(new Reencryption(backend.store(), racing).run())
+        .isEqualTo(new Reencryption.Pass(0, false));
+    assertThat(new Reencryption(backend.store(), () -> both).run())
+        .isEqualTo(new Reencryption.Pass(1, true));
+    Store afterwards = new EncryptedStore(backend.store(), () -> second);
+    assertThat(afterwards.read(key, ReadOptions.latest()).entry().orElseThrow().value().utf8())
+        .isEqualTo("write " + writes.get());
   }
 
   @Test
