@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
 /// their pods.
@@ -65,7 +66,9 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
 
   @Override
   public List<ObjectValue> bootstrapObjects() {
-    return HollowNodesRole.objects();
+    return Stream.concat(
+            HollowNodesRole.objects().stream(), Stream.of(HollowNodesFlowSchema.object()))
+        .toList();
   }
 
   @Override

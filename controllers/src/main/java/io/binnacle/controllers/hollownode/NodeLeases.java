@@ -26,10 +26,11 @@ import java.util.function.Function;
 /// alive. Renews them in groups, which spreads the work over time, while the store can commit the
 /// Leases of a group together. Thread-safe.
 final class NodeLeases {
+  static final String NAMESPACE = "kube-node-lease";
+
   private static final GroupVersionResource LEASES =
       new GroupVersionResource("coordination.k8s.io", "v1", "leases");
   private static final GroupVersionKind NODE = new GroupVersionKind("", "v1", "Node");
-  private static final String NAMESPACE = "kube-node-lease";
   private static final int DURATION_SECONDS = 40;
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 

@@ -9,9 +9,14 @@ import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +88,22 @@ class HollowNodesControllerTest {
                 .flatMap(lease -> lease.text("spec", "holderIdentity"))
                 .equals(Optional.of("hollow-1")));
     remains("nobody writes the node", () -> cluster.get(HollowNode.NODES, "hollow-1").equals(node));
+  }
+
+  @Test
+  void leasesTakeNoSeatsOfLeaderElection() {
+    eventually(
+        "a Lease is written at the level of those of kubelets",
+        () ->
+            metrics()
+                .contains("{flow_schema=\"binnacle-hollow-nodes\",priority_level=\"node-high\"}"));
+  }
+
+  private static String metrics() {
+    Response response =
+        cluster.handle(
+            RawRequest.loopback("GET", "/metrics", Query.none(), "", RequestBody.none()));
+    return new String(((Response.Content) response).body().toArray(), StandardCharsets.UTF_8);
   }
 
   @Test
