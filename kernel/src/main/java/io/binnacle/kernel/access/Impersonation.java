@@ -6,6 +6,8 @@ import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.metrics.AccessMetrics;
+import io.binnacle.kernel.trace.Latency;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.model.UserInfo;
 import java.net.URLDecoder;
@@ -81,6 +83,7 @@ public final class Impersonation {
                   request,
                   target);
           metrics.recordImpersonation(mode.label(), /* isAllowed= */ true, since(started));
+          RequestTrace.spent(Latency.IMPERSONATION, started);
           lastModes.put(request.user().name(), mode);
           audit.impersonated(user, mode.constraint());
           return user;
@@ -90,6 +93,7 @@ public final class Impersonation {
       }
     }
     metrics.recordImpersonation("", /* isAllowed= */ false, since(started));
+    RequestTrace.spent(Latency.IMPERSONATION, started);
     throw refusal.orElseThrow();
   }
 

@@ -4,6 +4,7 @@ import io.binnacle.kernel.audit.AuditPolicy.Decision;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.schema.GoDuration;
+import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -137,7 +138,8 @@ final class RequestAuditTrail implements AuditTrail {
         return response;
       }
     }
-    return ResponseEnd.observe(response, client, this::complete);
+    long ready = System.nanoTime();
+    return ResponseEnd.observe(response, client, () -> complete(ready));
   }
 
   private static ObjectValue statusOf(int code) {
@@ -147,12 +149,14 @@ final class RequestAuditTrail implements AuditTrail {
         .build();
   }
 
-  private synchronized void complete() {
+  /// @param responseReady when the writing of the response began
+  private synchronized void complete(long responseReady) {
     Duration total = trace.elapsed();
     if (!request.isLongRunning() && total.compareTo(SLOW) > 0) {
-      annotateLatency("apf-queue-wait", trace.queued());
-      annotateLatency("mutating-webhook", trace.mutatingWebhooks());
-      annotateLatency("validating-webhook", trace.validatingWebhooks());
+      trace.addLatency(Latency.WRITING, System.nanoTime() - responseReady);
+      for (Latency part : Latency.values()) {
+        annotateLatency(part.word(), trace.latency(part));
+      }
       annotateLatency("total", total);
     }
     process(panicked ? AuditStage.PANIC : AuditStage.RESPONSE_COMPLETE);

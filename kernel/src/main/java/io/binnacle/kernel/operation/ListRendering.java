@@ -10,6 +10,8 @@ import io.binnacle.kernel.operation.ListOperation.Page;
 import io.binnacle.kernel.operation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.OutputFormat.Shape;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.trace.Latency;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -36,6 +38,10 @@ final class ListRendering {
   }
 
   Response list(RequestTarget target, OutputFormat format, Page page) {
+    return RequestTrace.measure(Latency.ENCODING, () -> encode(target, format, page));
+  }
+
+  private Response encode(RequestTarget target, OutputFormat format, Page page) {
     if (format.shape().isTable()) {
       return rendering.value(
           format, 200, tables.ofList(target, format, metadata(page), page.objects()));

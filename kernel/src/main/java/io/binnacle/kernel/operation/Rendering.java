@@ -10,6 +10,8 @@ import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OutputFormat.Encoding;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.trace.Latency;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -46,6 +48,12 @@ final class Rendering {
   /// Returns the response for a stored object.
   Response storedObject(
       RequestTarget target, ObjectView view, OutputFormat format, int code, ObjectVersion version) {
+    return RequestTrace.measure(
+        Latency.ENCODING, () -> encodeStored(target, view, format, code, version));
+  }
+
+  private Response encodeStored(
+      RequestTarget target, ObjectView view, OutputFormat format, int code, ObjectVersion version) {
     if (format.isPlainJson() && view.isWholeObject()) {
       return json(code, List.of(version.json(NOTHING, NEWLINE)));
     }
@@ -56,11 +64,16 @@ final class Rendering {
           .object(code, view.kind(), protobufs.message(target, version))
           .withAuditObject(jsonForAudit(() -> version.json(NOTHING, NOTHING)));
     }
-    return object(target, view, format, code, version.value());
+    return encode(target, view, format, code, version.value());
   }
 
   /// Returns the response for an object that is not stored, or that differs from the stored one.
   Response object(
+      RequestTarget target, ObjectView view, OutputFormat format, int code, ObjectValue object) {
+    return RequestTrace.measure(Latency.ENCODING, () -> encode(target, view, format, code, object));
+  }
+
+  private Response encode(
       RequestTarget target, ObjectView view, OutputFormat format, int code, ObjectValue object) {
     ObjectValue shown = view.show(object);
     boolean protobuf = format.encoding() == Encoding.PROTOBUF;

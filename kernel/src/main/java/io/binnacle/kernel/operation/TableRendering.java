@@ -6,6 +6,8 @@ import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.table.IncludeObject;
 import io.binnacle.kernel.table.TablePrinter;
+import io.binnacle.kernel.trace.Latency;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
@@ -24,13 +26,8 @@ final class TableRendering {
 
   /// The table of one object.
   ObjectValue ofObject(RequestTarget target, OutputFormat format, ObjectValue object) {
-    return table(
-        target,
-        format,
-        versionOf(object),
-        /* columns= */ true,
-        List.of(object),
-        includeObject(target));
+    return RequestTrace.measure(
+        Latency.TABLE, () -> event(target, format, object, /* columns= */ true));
   }
 
   /// The table of a list.
@@ -41,13 +38,16 @@ final class TableRendering {
       OutputFormat format,
       ObjectValue metadata,
       List<ObjectVersion> objects) {
-    return table(
-        target,
-        format,
-        metadata,
-        /* columns= */ true,
-        ObjectHandle.valuesOf(objects),
-        includeObject(target));
+    return RequestTrace.measure(
+        Latency.TABLE,
+        () ->
+            table(
+                target,
+                format,
+                metadata,
+                /* columns= */ true,
+                ObjectHandle.valuesOf(objects),
+                includeObject(target)));
   }
 
   /// Checks the parameter `includeObject` of a watch that returns Tables.

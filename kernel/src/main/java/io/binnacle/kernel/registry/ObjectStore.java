@@ -8,6 +8,7 @@ import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -258,6 +259,7 @@ public final class ObjectStore implements AutoCloseable {
           long began = System.nanoTime();
           objects.await(cache.catchUp(deadline), StoreTimeouts.forRead(deadline));
           metrics.of(resource.address()).recordConsistentRead(System.nanoTime() - began);
+          RequestTrace.spent(Latency.STORE, began);
         }
         case ListVersion.Any _ -> objects.awaitLoaded(StoreTimeouts.forRead(deadline));
         case ListVersion.NotOlderThan(long revision) -> awaitRevision(objects, revision, deadline);
@@ -446,7 +448,10 @@ public final class ObjectStore implements AutoCloseable {
   }
 
   private ObjectVersion decode(ResourceDefinition resource, ObjectKey key, Entry entry) {
-    return ObjectVersion.decode(key, entry.modRevision(), entry.value(), representationCache)
+    return RequestTrace.measure(
+            Latency.DECODING,
+            () ->
+                ObjectVersion.decode(key, entry.modRevision(), entry.value(), representationCache))
         .toServed(conversion(resource));
   }
 
@@ -460,6 +465,7 @@ public final class ObjectStore implements AutoCloseable {
               new ReadOptions(
                   Consistency.LINEARIZABLE, OptionalLong.empty(), StoreTimeouts.forRead(deadline)));
       metrics.of(resource.address()).recordRequest("get", System.nanoTime() - began);
+      RequestTrace.spent(Latency.STORE, began);
       RequestTrace.completed("read from the store");
       return result.entry().map(entry -> decode(resource, key, entry));
     } catch (StorageException e) {
@@ -538,6 +544,7 @@ public final class ObjectStore implements AutoCloseable {
       throw e;
     } finally {
       meter.recordRequest(operation, System.nanoTime() - began);
+      RequestTrace.spent(Latency.STORE, began);
       RequestTrace.completed("commit to the store");
     }
   }

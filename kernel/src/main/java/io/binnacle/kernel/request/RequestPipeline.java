@@ -28,6 +28,7 @@ import io.binnacle.kernel.request.RequestStage.ResolvedRequest;
 import io.binnacle.kernel.schema.GoDuration;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ServerTime.Work;
+import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.spi.authorization.AccessRequest;
@@ -161,6 +162,8 @@ public final class RequestPipeline {
           !raw.clientCertificates().isEmpty() || raw.headers().first("authorization").isPresent();
       metrics.access().recordNotAuthenticated(hasCredentials, since(started));
       throw refusal;
+    } finally {
+      RequestTrace.spent(Latency.AUTHENTICATION, started);
     }
   }
 
@@ -366,6 +369,7 @@ public final class RequestPipeline {
       throw failed;
     } finally {
       metrics.access().recordAuthorization(result, since(started));
+      RequestTrace.spent(Latency.AUTHORIZATION, started);
       RequestTrace.completed("authorization");
     }
     return new AuthorizedRequest(request.resolved(), request.user());

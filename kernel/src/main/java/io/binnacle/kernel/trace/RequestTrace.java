@@ -13,11 +13,15 @@ public final class RequestTrace {
   /// A request that updates very many objects does not keep a step for each.
   private static final int MAX_STEPS = 100;
 
+  private static final int PARTS = Latency.values().length;
+
   private final long started = System.nanoTime();
   private final List<Step> steps = new ArrayList<>();
-  private long mutatingWebhooks;
-  private long validatingWebhooks;
-  private long queued;
+  private final long[] latencies = new long[PARTS];
+
+  /// The sum of all that [#measure] has added.
+  private long measured;
+
   private volatile boolean trusted;
 
   /// A step, which began when the one before it ended.
@@ -50,19 +54,66 @@ public final class RequestTrace {
     }
   }
 
+  /// Reports that the request which this thread handles, if it handles one, has spent the time
+  /// until now on a part.
+  ///
+  /// @param began on the clock of `System.nanoTime`
+  public static void spent(Latency part, long began) {
+    if (CURRENT.isBound()) {
+      CURRENT.get().addLatency(part, System.nanoTime() - began);
+    }
+  }
+
+  /// Does some work, and counts it as a part of the request that this thread handles, if it handles
+  /// one. What is measured within the work counts for its own part alone.
+  public static <T> T measure(Latency part, Supplier<T> work) {
+    if (!CURRENT.isBound()) {
+      return work.get();
+    }
+    RequestTrace trace = CURRENT.get();
+    long began = trace.unmeasuredTime();
+    try {
+      return work.get();
+    } finally {
+      trace.addMeasured(part, began);
+    }
+  }
+
+  /// A clock that skips what was measured.
+  private synchronized long unmeasuredTime() {
+    return System.nanoTime() - measured;
+  }
+
+  private synchronized void addMeasured(Latency part, long began) {
+    long nanos = unmeasuredTime() - began;
+    measured += nanos;
+    addLatency(part, nanos);
+  }
+
+  /// Adds time to a part.
+  public synchronized void addLatency(Latency part, long nanos) {
+    latencies[slot(part)] += nanos;
+  }
+
+  @SuppressWarnings("EnumOrdinal") // As an EnumMap does, which would box the numbers.
+  private static int slot(Latency part) {
+    return part.ordinal();
+  }
+
   /// Reports the call of a mutating webhook. They are called one after the other.
-  public synchronized void addMutatingWebhook(Duration duration) {
-    mutatingWebhooks += duration.toNanos();
+  public void addMutatingWebhook(Duration duration) {
+    addLatency(Latency.MUTATING_WEBHOOKS, duration.toNanos());
   }
 
   /// Reports the call of a validating webhook. They are called at the same time.
   public synchronized void addValidatingWebhook(Duration duration) {
-    validatingWebhooks = Math.max(validatingWebhooks, duration.toNanos());
+    Duration longer = duration.minus(latency(Latency.VALIDATING_WEBHOOKS));
+    addLatency(Latency.VALIDATING_WEBHOOKS, Math.max(0, longer.toNanos()));
   }
 
   /// Reports how long the request has waited for its turn.
-  public synchronized void addQueued(Duration duration) {
-    queued += duration.toNanos();
+  public void addQueued(Duration duration) {
+    addLatency(Latency.QUEUE, duration.toNanos());
   }
 
   /// Says that the client may have its own trace continued.
@@ -76,22 +127,14 @@ public final class RequestTrace {
 
   /// Returns for how long the request waited for webhooks and for its turn.
   public synchronized Duration outside() {
-    return Duration.ofNanos(mutatingWebhooks + validatingWebhooks + queued);
+    return latency(Latency.MUTATING_WEBHOOKS)
+        .plus(latency(Latency.VALIDATING_WEBHOOKS))
+        .plus(latency(Latency.QUEUE));
   }
 
-  /// Returns for how long the request waited for mutating webhooks.
-  public synchronized Duration mutatingWebhooks() {
-    return Duration.ofNanos(mutatingWebhooks);
-  }
-
-  /// Returns for how long the request waited for validating webhooks.
-  public synchronized Duration validatingWebhooks() {
-    return Duration.ofNanos(validatingWebhooks);
-  }
-
-  /// Returns for how long the request waited for its turn.
-  public synchronized Duration queued() {
-    return Duration.ofNanos(queued);
+  /// Returns how long a part has taken so far.
+  public synchronized Duration latency(Latency part) {
+    return Duration.ofNanos(latencies[slot(part)]);
   }
 
   /// When the request began, on the clock of `System.nanoTime`.

@@ -16,6 +16,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -286,6 +287,7 @@ class AuditLogTest {
     try (AuditLog log = open(options, Map.of("ledger", received::addAll))) {
       RequestTrace trace = new RequestTrace();
       trace.addMutatingWebhook(Duration.ofMillis(300));
+      trace.addLatency(Latency.STORE, Duration.ofMillis(150).toNanos());
       await(() -> trace.elapsed().toMillis() > 500);
       request(log, trace);
       await(() -> received.size() == 2);
@@ -293,7 +295,11 @@ class AuditLogTest {
     ObjectValue annotations = List.copyOf(received).getLast().object("annotations").orElseThrow();
     assertThat(annotations.names())
         .containsExactly(
-            "apiserver.latency.k8s.io/mutating-webhook", "apiserver.latency.k8s.io/total");
+            "apiserver.latency.k8s.io/etcd",
+            "apiserver.latency.k8s.io/mutating-webhook",
+            "apiserver.latency.k8s.io/response-write",
+            "apiserver.latency.k8s.io/total");
+    assertThat(annotations.text("apiserver.latency.k8s.io/etcd")).contains("150ms");
     assertThat(annotations.text("apiserver.latency.k8s.io/mutating-webhook")).contains("300ms");
   }
 
