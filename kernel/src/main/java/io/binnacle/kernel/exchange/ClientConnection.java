@@ -18,6 +18,13 @@ public interface ClientConnection {
   /// clients that stay connected but stop reading.
   void onDisconnect(Runnable action);
 
+  /// Whether the client has cancelled the request or closed the connection, as far as that can be
+  /// told without reading the request's body. Does not block. For the thread of the request, before
+  /// it calls [#onDisconnect].
+  default boolean hasLeft() {
+    return false;
+  }
+
   /// Runs an action when the response is written or has failed; at once if there is nothing to
   /// write it to. To be called before the response is returned. The actions run in their order on
   /// the request's thread, so one that takes long delays the next request of the connection.

@@ -62,6 +62,11 @@ final class FairQueue {
     return nextTurn;
   }
 
+  /// As [#nextTurn], without what the queue was charged for the requests being handled.
+  double discountedNextTurn() {
+    return nextTurn - handledWork;
+  }
+
   /// The progress of all queues at which the work of the oldest request would be done. What the
   /// queue's other requests have taken beyond their estimates counts already: otherwise a flow of
   /// long requests would get one turn after the other until the first of them ends.

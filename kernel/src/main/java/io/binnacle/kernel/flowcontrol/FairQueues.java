@@ -1,9 +1,13 @@
 package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.flowcontrol.PriorityLevelSpec.Queuing;
+import io.binnacle.kernel.metrics.FlowControlMetrics.Bounds;
+import io.binnacle.kernel.metrics.FlowControlMetrics.Turns;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
 /// The queues of a priority level, which share its seats as in fair queuing of packets.
 ///
@@ -23,6 +27,11 @@ final class FairQueues {
 
   /// The work to which each busy queue has been entitled since the beginning, in seat-seconds.
   private double progress;
+
+  /// The progress when a request last started, and at which it was its turn.
+  private double latestProgress;
+
+  private double latestTurn;
 
   private int busy;
   private int lastServed;
@@ -64,6 +73,24 @@ final class FairQueues {
 
   double progress() {
     return progress;
+  }
+
+  Turns turns() {
+    List<FairQueue> waiting = queues.stream().filter(queue -> !queue.waiting().isEmpty()).toList();
+    return new Turns(
+        progress,
+        latestProgress,
+        latestTurn,
+        bounds(waiting, FairQueue::nextTurn),
+        bounds(waiting, FairQueue::discountedNextTurn));
+  }
+
+  private Bounds bounds(List<FairQueue> waiting, ToDoubleFunction<FairQueue> turn) {
+    if (waiting.isEmpty()) {
+      return new Bounds(latestTurn, latestTurn);
+    }
+    DoubleSummaryStatistics turns = waiting.stream().mapToDouble(turn).summaryStatistics();
+    return new Bounds(turns.getMin(), turns.getMax());
   }
 
   /// Lets the busy queues progress.
@@ -108,6 +135,8 @@ final class FairQueues {
 
   /// Moves a request from those that wait to those that are handled.
   void start(SeatRequest request, FairQueue queue, long now) {
+    latestProgress = progress;
+    latestTurn = queue.nextTurn();
     queue.remove(request);
     queue.start(request, now);
     lastServed = queue.index;

@@ -3,6 +3,7 @@ package io.binnacle.kernel.flowcontrol;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.metrics.FlowControlMetrics;
 import io.binnacle.kernel.metrics.FlowMeter;
+import io.binnacle.kernel.metrics.InflightRequests;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
@@ -38,7 +39,7 @@ public final class FlowControl implements RequestLimiter {
       DelayedExecutor delayedExecutor,
       FlowControlMetrics metrics) {
     this.nanoTime = nanoTime;
-    this.levels = new PriorityLevels(seats, nanoTime, delayedExecutor);
+    this.levels = new PriorityLevels(seats, nanoTime, delayedExecutor, metrics);
     this.estimator = new WorkEstimator(sizes, watches);
     this.metrics = metrics;
     this.classifier = new FlowClassifier(List.of(), FlowSchema.DEFAULT_CATCH_ALL);
@@ -128,15 +129,28 @@ public final class FlowControl implements RequestLimiter {
     return new Flow(schema, name, FlowHash.of(schema.name(), name), meter);
   }
 
-  private static boolean waitForSeats(SeatRequest request, PriorityLevel level, Arrival arrival) {
-    long longest = arrival.fromServer() ? Long.MAX_VALUE : arrival.longestWait().toNanos();
-    boolean hasSeats = request.await(longest) || !level.seats().giveUp(request);
+  private boolean waitForSeats(SeatRequest request, PriorityLevel level, Arrival arrival) {
+    boolean hasSeats =
+        request.state() == SeatRequest.State.HANDLED
+            || waitInQueue(request, arrival)
+            || !level.seats().giveUp(request);
     if (!level.spec().exempt()) {
       long waited = request.waitEnd - request.arrival;
       request.flow.meter().waited(waited, hasSeats);
       RequestTrace.current().addQueued(Duration.ofNanos(waited));
     }
     return hasSeats;
+  }
+
+  private boolean waitInQueue(SeatRequest request, Arrival arrival) {
+    long longest = arrival.fromServer() ? Long.MAX_VALUE : arrival.longestWait().toNanos();
+    InflightRequests waiting = metrics.waiting(arrival.isRead() || request.isWatch());
+    waiting.enter();
+    try {
+      return request.await(longest, arrival.isAbandoned());
+    } finally {
+      waiting.leave();
+    }
   }
 
   /// The seats of a request that is being handled.

@@ -2,6 +2,7 @@ package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.flowcontrol.SeatRequest.State;
 import io.binnacle.kernel.metrics.FlowMeter.Refusal;
+import io.binnacle.kernel.metrics.LevelMeter;
 import io.binnacle.spi.authorization.AccessRequest;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ final class LevelSeats {
   private final ReentrantLock lock = new ReentrantLock();
   private final LongSupplier nanoTime;
   private final DelayedExecutor delayedExecutor;
+  private final LevelMeter meter;
   private final SeatDemand demand;
   private final FairQueues queues = new FairQueues();
 
@@ -53,7 +55,12 @@ final class LevelSeats {
   private record Lingering(long end, SeatRequest request) {}
 
   /// Creates a level that has no seats yet.
-  LevelSeats(PriorityLevelSpec spec, LongSupplier nanoTime, DelayedExecutor delayedExecutor) {
+  LevelSeats(
+      PriorityLevelSpec spec,
+      LongSupplier nanoTime,
+      DelayedExecutor delayedExecutor,
+      LevelMeter meter) {
+    this.meter = meter;
     this.spec = spec;
     this.nanoTime = nanoTime;
     this.delayedExecutor = delayedExecutor;
@@ -252,6 +259,13 @@ final class LevelSeats {
   }
 
   private void advanceTo(long time) {
+    double seats = Math.max(1, limit);
+    meter.record(
+        time - now,
+        (double) waiting / Math.max(1, spec.waitingLimit()),
+        handled / seats,
+        seatsInUse / seats,
+        (seatsInUse + waitingSeats) / seats);
     queues.advance(time - now, Math.min(seatsInUse + waitingSeats, limit));
     now = time;
   }

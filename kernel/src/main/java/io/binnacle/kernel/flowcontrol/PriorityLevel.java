@@ -2,6 +2,7 @@ package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.flowcontrol.SeatAllocation.Claimant;
 import io.binnacle.kernel.metrics.FlowControlMetrics;
+import io.binnacle.kernel.metrics.LevelMeter;
 import java.util.function.LongSupplier;
 
 /// A priority level in force. Any thread may read it; one at a time changes it.
@@ -26,7 +27,7 @@ final class PriorityLevel {
   record Limits(int nominal, int lower, int upper) {
     /// @param total the seats of the server
     /// @param shares the shares of all levels
-    static Limits of(PriorityLevelSpec spec, int total, int shares) {
+    static Limits of(PriorityLevelSpec spec, int total, long shares) {
       int nominal = (int) Math.ceil((double) total * spec.shares() / Math.max(1, shares));
       int borrowed =
           spec.borrowingLimitPercent().map(percent -> percentOf(nominal, percent)).orElse(total);
@@ -35,7 +36,8 @@ final class PriorityLevel {
     }
 
     private static int percentOf(int seats, int percent) {
-      return Math.toIntExact(Math.round(seats * (percent / 100.0)));
+      // The limit of borrowing may be any percentage; its sum with the seats must not overflow.
+      return Math.clamp(Math.round(seats * (percent / 100.0)), 0, Integer.MAX_VALUE / 2);
     }
   }
 
@@ -56,10 +58,14 @@ final class PriorityLevel {
     }
   }
 
-  PriorityLevel(PriorityLevelSpec spec, LongSupplier nanoTime, DelayedExecutor delayedExecutor) {
+  PriorityLevel(
+      PriorityLevelSpec spec,
+      LongSupplier nanoTime,
+      DelayedExecutor delayedExecutor,
+      LevelMeter meter) {
     this.spec = spec;
     this.limits = new Limits(0, 0, 0);
-    this.seats = new LevelSeats(spec, nanoTime, delayedExecutor);
+    this.seats = new LevelSeats(spec, nanoTime, delayedExecutor, meter);
   }
 
   PriorityLevelSpec spec() {
@@ -150,6 +156,6 @@ final class PriorityLevel {
         demand.deviation(),
         demand.smoothed(),
         Math.max(required(), demand.smoothed()),
-        seats.view(view -> view.queues().progress()));
+        seats.view(view -> view.queues().turns()));
   }
 }

@@ -34,10 +34,19 @@ record PriorityLevelSpec(
 
   private static final long DEFAULT_SHARES = 30;
 
+  /// An object may ask for ten million queues, which would fill the heap. Already with so many,
+  /// flows hardly ever share all of theirs.
+  private static final int MAX_QUEUES = 4096;
+
   /// @param queues the number of queues
   /// @param length how many requests may wait in one queue
   /// @param handSize among how many queues the requests of one flow are distributed
   record Queuing(int queues, int length, int handSize) {}
+
+  /// How many requests may wait in all queues.
+  long waitingLimit() {
+    return queuing.isPresent() ? (long) queuing.get().queues() * queuing.get().length() : 0;
+  }
 
   /// Returns the specification of an object; empty if it contradicts itself.
   static Optional<PriorityLevelSpec> of(ObjectValue object) {
@@ -71,7 +80,7 @@ record PriorityLevelSpec(
 
   private static Queuing queuing(ObjectValue spec) {
     return new Queuing(
-        number(spec, "queues", 64),
+        Math.min(number(spec, "queues", 64), MAX_QUEUES),
         number(spec, "queueLengthLimit", 50),
         number(spec, "handSize", 8));
   }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.flowcontrol.PriorityLevel.Limits;
 import io.binnacle.kernel.flowcontrol.SeatAllocation.Claimant;
+import io.binnacle.kernel.metrics.FlowControlMetrics;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,17 @@ final class PriorityLevels {
   private final int total;
   private final LongSupplier nanoTime;
   private final DelayedExecutor delayedExecutor;
+  private final FlowControlMetrics metrics;
   private final Map<String, PriorityLevel> levels = new ConcurrentSkipListMap<>();
   private volatile double fairFraction;
 
   /// @param total the seats of the server
-  PriorityLevels(int total, LongSupplier nanoTime, DelayedExecutor delayedExecutor) {
+  PriorityLevels(
+      int total,
+      LongSupplier nanoTime,
+      DelayedExecutor delayedExecutor,
+      FlowControlMetrics metrics) {
+    this.metrics = metrics;
     this.total = total;
     this.nanoTime = nanoTime;
     this.delayedExecutor = delayedExecutor;
@@ -44,16 +51,19 @@ final class PriorityLevels {
     levels.values().forEach(PriorityLevel::retire);
     for (PriorityLevelSpec spec : specs) {
       levels
-          .computeIfAbsent(spec.name(), _ -> new PriorityLevel(spec, nanoTime, delayedExecutor))
+          .computeIfAbsent(
+              spec.name(),
+              name -> new PriorityLevel(spec, nanoTime, delayedExecutor, metrics.levelMeter(name)))
           .configure(spec);
     }
+    metrics.setWaitingLimit(specs.stream().mapToLong(PriorityLevelSpec::waitingLimit).sum());
     adjust();
   }
 
   /// Lends seats that levels do not use to those that need more.
   void adjust() {
     levels.values().removeIf(level -> level.isRetiring() && level.seats().isIdle());
-    int shares = levels.values().stream().mapToInt(level -> level.spec().shares()).sum();
+    long shares = levels.values().stream().mapToLong(level -> level.spec().shares()).sum();
     for (PriorityLevel level : levels.values()) {
       level.setLimits(Limits.of(level.spec(), total, shares));
       level.updateDemand();

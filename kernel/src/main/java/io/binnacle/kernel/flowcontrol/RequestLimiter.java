@@ -6,6 +6,7 @@ import io.binnacle.spi.authorization.AccessRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// Decides when a request is handled, and whether it is. Thread-safe.
 public interface RequestLimiter {
@@ -19,7 +20,13 @@ public interface RequestLimiter {
   /// @param longestWait how long the request may wait for its turn
   /// @param fromServer whether a controller of this server makes the request. It waits as long as
   ///   necessary: a refusal would only make the controller repeat it
-  record Arrival(AccessRequest access, Query query, Duration longestWait, boolean fromServer) {
+  /// @param isAbandoned whether the client has left, so that nobody would get the response
+  record Arrival(
+      AccessRequest access,
+      Query query,
+      Duration longestWait,
+      boolean fromServer,
+      BooleanSupplier isAbandoned) {
     private static final Set<String> READS = Set.of("get", "list", "head");
 
     /// Whether limits and metrics count it among the requests that read. A watch is not.

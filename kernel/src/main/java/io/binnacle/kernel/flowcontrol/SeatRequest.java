@@ -2,12 +2,17 @@ package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A request that waits for seats or has them. The lock of its priority level guards its fields,
 /// except those of the thread that waits.
 final class SeatRequest {
+  /// How often a request that waits looks whether its client has left.
+  private static final long CLIENT_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   final Flow flow;
   final AccessRequest access;
 
@@ -75,16 +80,18 @@ final class SeatRequest {
   /// Waits until the request has seats.
   ///
   /// @param nanos the longest time to wait
-  /// @return false when the time is over, or the thread was interrupted, before that
-  boolean await(long nanos) {
+  /// @param isAbandoned whether the client has left
+  /// @return false when the time is over, the client has left or the thread was interrupted before
+  ///   that
+  boolean await(long nanos, BooleanSupplier isAbandoned) {
     long begin = System.nanoTime();
     waiter = Thread.currentThread();
     while (state == State.WAITING) {
       long remaining = nanos - (System.nanoTime() - begin);
-      if (remaining <= 0 || Thread.currentThread().isInterrupted()) {
+      if (remaining <= 0 || Thread.currentThread().isInterrupted() || isAbandoned.getAsBoolean()) {
         return false;
       }
-      LockSupport.parkNanos(this, remaining);
+      LockSupport.parkNanos(this, Math.min(remaining, CLIENT_CHECK_NANOS));
     }
     return state == State.HANDLED;
   }

@@ -12,6 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.http2.api.Stream;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Invocable;
@@ -78,6 +81,41 @@ final class DisconnectDetector implements ClientConnection {
   }
 
   @Override
+  public boolean hasLeft() {
+    Connection connection =
+        getServletContextRequest(request).getConnectionMetaData().getConnection();
+    if (connection instanceof HTTP2Connection http2) {
+      Stream stream =
+          http2.getSession().getStream(Integer.parseInt(request.getProtocolRequestId()));
+      return stream == null || stream.isReset();
+    }
+    return isInputUnused() && hasInputEnded(connection.getEndPoint());
+  }
+
+  /// Whether nothing that an HTTP/1.1 client sends from now on belongs to this request.
+  private boolean isInputUnused() {
+    return RequestReader.hasNoBody(request) && request.getHeader("Upgrade") == null;
+  }
+
+  private boolean hasInputEnded(EndPoint endPoint) {
+    try {
+      int read = endPoint.fill(emptyBuffer());
+      if (read > 0) {
+        // The beginning of a further request is lost.
+        response.setHeader("Connection", "close");
+      }
+      return read < 0;
+    } catch (IOException broken) {
+      return true;
+    }
+  }
+
+  /// For Jetty a buffer is empty when its limit is zero.
+  private static ByteBuffer emptyBuffer() {
+    return ByteBuffer.allocate(4 << 10).limit(0);
+  }
+
+  @Override
   public void onResponseEnd(Runnable action) {
     endActions.add(action);
   }
@@ -106,9 +144,7 @@ final class DisconnectDetector implements ClientConnection {
   private void detect() {
     ServletContextRequest jettyRequest = getServletContextRequest(request);
     jettyRequest.addFailureListener(_ -> reportDisconnect());
-    if (!RequestReader.isMultiplexed(request)
-        && RequestReader.hasNoBody(request)
-        && request.getHeader("Upgrade") == null) {
+    if (!RequestReader.isMultiplexed(request) && isInputUnused()) {
       response.setHeader("Connection", "close");
       awaitInput(jettyRequest.getConnectionMetaData().getConnection().getEndPoint());
     }
@@ -149,9 +185,7 @@ final class DisconnectDetector implements ClientConnection {
       return;
     }
     try {
-      // For Jetty a buffer is empty when its limit is zero.
-      ByteBuffer discarded = ByteBuffer.allocate(4 << 10).limit(0);
-      if (endPoint.fill(discarded) >= 0) {
+      if (endPoint.fill(emptyBuffer()) >= 0) {
         awaitInput(endPoint);
       } else {
         reportDisconnect();

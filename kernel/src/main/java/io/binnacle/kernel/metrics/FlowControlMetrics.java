@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -36,6 +37,7 @@ public final class FlowControlMetrics {
   final Histogram watchCounts;
 
   private final PrometheusRegistry registry;
+  private final UtilizationMetrics utilization;
   private final Map<FlowLabels, FlowMeter> meters = new ConcurrentHashMap<>();
 
   private record FlowLabels(String level, String schema) {}
@@ -52,9 +54,27 @@ public final class FlowControlMetrics {
       double deviation,
       double smoothed,
       double target,
-      double progress) {}
+      Turns turns) {}
 
-  FlowControlMetrics(PrometheusRegistry registry) {
+  /// Where the queues of a priority level stand, in seat-seconds to which each is entitled.
+  ///
+  /// @param progress the entitlement now
+  /// @param latestProgress the entitlement when a request last left a queue for its seats
+  /// @param latestTurn the entitlement at which it was that request's turn
+  /// @param next the turns of the queues in which requests wait
+  /// @param nextDiscounted the same without what is expected of the requests being handled
+  public record Turns(
+      double progress,
+      double latestProgress,
+      double latestTurn,
+      Bounds next,
+      Bounds nextDiscounted) {}
+
+  /// The least and the greatest of some numbers.
+  public record Bounds(double min, double max) {}
+
+  FlowControlMetrics(PrometheusRegistry registry, UtilizationMetrics utilization) {
+    this.utilization = utilization;
     this.registry = registry;
     waitingRequests =
         gauge(
@@ -165,6 +185,30 @@ public final class FlowControlMetrics {
         new FlowLabels(level, schema), _ -> new FlowMeter(this, level, schema));
   }
 
+  /// Returns the meter of a priority level.
+  public LevelMeter levelMeter(String level) {
+    return new LevelMeter(utilization, level);
+  }
+
+  /// Returns the counter of the requests that wait for seats.
+  ///
+  /// @param reading whether of those that read, or of those that write
+  public InflightRequests waiting(boolean reading) {
+    return reading ? utilization.waitingReads : utilization.waitingWrites;
+  }
+
+  /// Sets how many requests that read, and that write, may be handled at a time; 0 for no limit.
+  public void setHandlingLimits(int reading, int writing) {
+    utilization.handledReads.setLimit(reading);
+    utilization.handledWrites.setLimit(writing);
+  }
+
+  /// Sets how many requests may wait in the queues of all levels.
+  public void setWaitingLimit(long requests) {
+    utilization.waitingReads.setLimit(requests);
+    utilization.waitingWrites.setLimit(requests);
+  }
+
   /// Registers the gauges of the priority levels. To be called once.
   ///
   /// @param fairFraction the part of its demand that each level got at the latest adjustment
@@ -204,7 +248,24 @@ public final class FlowControlMetrics {
         LevelSeats::deviation);
     register("demand_seats_smoothed", "Smoothed seat demands", levels, LevelSeats::smoothed);
     register("target_seats", "Seat allocation targets", levels, LevelSeats::target);
-    register("current_r", "R(time of last change)", levels, LevelSeats::progress);
+    register("current_r", "R(time of last change)", levels, level -> level.turns().progress());
+    register(
+        "dispatch_r",
+        "The progress of the queues when a request last got seats.",
+        levels,
+        level -> level.turns().latestProgress());
+    register(
+        "latest_s",
+        "The turn of the request that got seats last.",
+        levels,
+        level -> level.turns().latestTurn());
+    registerBounds(
+        "next_s_bounds", "The turns of the queues in which requests wait.", levels, Turns::next);
+    registerBounds(
+        "next_discounted_s_bounds",
+        "The turns of the queues in which requests wait, without the work under way.",
+        levels,
+        Turns::nextDiscounted);
     GaugeWithCallback.builder()
         .name(PREFIX + "seat_fair_frac")
         .help(
@@ -228,6 +289,26 @@ public final class FlowControlMetrics {
                 levels
                     .get()
                     .forEach(level -> value.call(number.applyAsDouble(level), level.name())))
+        .register(registry);
+  }
+
+  private void registerBounds(
+      String name,
+      String help,
+      Supplier<Collection<LevelSeats>> levels,
+      Function<Turns, Bounds> part) {
+    GaugeWithCallback.builder()
+        .name(PREFIX + name)
+        .help(help)
+        .labelNames(LEVEL, "bound")
+        .callback(
+            value -> {
+              for (LevelSeats level : levels.get()) {
+                Bounds bounds = part.apply(level.turns());
+                value.call(bounds.min(), level.name(), "min");
+                value.call(bounds.max(), level.name(), "max");
+              }
+            })
         .register(registry);
   }
 }

@@ -42,12 +42,17 @@ final class HistogramFamily extends MetricFamily<HistogramFamily.Series> {
     }
 
     void observe(double value) {
+      observe(value, 1);
+    }
+
+    /// Observes a value so many times.
+    void observe(double value, long times) {
       int bucket = 0;
       while (bucket < bounds.length && value > bounds[bucket]) {
         bucket++;
       }
-      counts.getAndIncrement(bucket);
-      sum.add(value);
+      counts.getAndAdd(bucket, times);
+      sum.add(value * times);
     }
 
     double sum() {

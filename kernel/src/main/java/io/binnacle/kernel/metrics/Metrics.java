@@ -56,8 +56,7 @@ public final class Metrics implements AutoCloseable {
   /// Keeps the suppliers of counters, to which Micrometer has only weak references.
   private final Collection<DoubleSupplier> totals = new ConcurrentLinkedQueue<>();
 
-  private final InflightRequests readOnlyInflight = new InflightRequests(System::nanoTime);
-  private final InflightRequests mutatingInflight = new InflightRequests(System::nanoTime);
+  private final UtilizationMetrics utilization = new UtilizationMetrics();
   private final Histogram certificateLifetimes;
   private final AdmissionMetrics admission;
   private final AggregationMetrics aggregation;
@@ -73,18 +72,6 @@ public final class Metrics implements AutoCloseable {
     garbageCollections.bindTo(registry);
     PrometheusRegistry prometheus = registry.getPrometheusRegistry();
     ProcessMetrics.register(prometheus);
-    GaugeWithCallback.builder()
-        .name("apiserver_current_inflight_requests")
-        .help(
-            "Maximal number of currently used inflight request limit of this apiserver per request"
-                + " kind in last second.")
-        .labelNames("request_kind")
-        .callback(
-            value -> {
-              value.call(mutatingInflight.highestInLastSecond(), "mutating");
-              value.call(readOnlyInflight.highestInLastSecond(), "readOnly");
-            })
-        .register(prometheus);
     certificateLifetimes =
         Histogram.builder()
             .name("apiserver_client_certificate_expiration_seconds")
@@ -100,7 +87,7 @@ public final class Metrics implements AutoCloseable {
     workQueues = new WorkQueueMetrics(prometheus);
     access = new AccessMetrics(prometheus);
     encryption = new EncryptionMetrics(prometheus);
-    flowControl = new FlowControlMetrics(prometheus);
+    flowControl = new FlowControlMetrics(prometheus, utilization);
     audit = new AuditMetrics(prometheus);
   }
 
@@ -152,12 +139,12 @@ public final class Metrics implements AutoCloseable {
   /// Returns the counter of read-only requests in flight, without watches and other long-running
   /// ones.
   public InflightRequests readOnlyInflight() {
-    return readOnlyInflight;
+    return utilization.handledReads;
   }
 
   /// Returns the counter of mutating requests in flight.
   public InflightRequests mutatingInflight() {
-    return mutatingInflight;
+    return utilization.handledWrites;
   }
 
   /// Records a request with a valid client certificate.
@@ -203,6 +190,7 @@ public final class Metrics implements AutoCloseable {
     ScrapeOutput out = new ScrapeOutput(lastLength + (lastLength >> 3));
     out.add(registry.scrape()).add(aggregation.scrapeCounters()).add(access.scrapeCounters());
     buildInfo.ifPresent(info -> info.write(out));
+    utilization.write(out);
     requests.write(out);
     storage.write(out);
     workQueues.write(out);

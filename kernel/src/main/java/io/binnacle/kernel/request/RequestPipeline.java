@@ -295,7 +295,8 @@ public final class RequestPipeline {
         accessOf(request.user(), request.info()),
         request.raw().query(),
         allowed.dividedBy(4),
-        handlers.forServer());
+        handlers.forServer(),
+        request.raw().client()::hasLeft);
   }
 
   /// Authorizes a request and passes it to its handler.

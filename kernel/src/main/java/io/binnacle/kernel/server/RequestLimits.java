@@ -26,6 +26,9 @@ final class RequestLimits {
   private final RequestLimiter limiter;
 
   RequestLimits(FlowControlOptions options, CollectionSizes sizes, FlowControlMetrics metrics) {
+    metrics.setHandlingLimits(
+        options.isFair() ? options.seats() : options.reading(),
+        options.isFair() ? options.seats() : options.writing());
     this.flowControl =
         options.isFair()
             ? Optional.of(

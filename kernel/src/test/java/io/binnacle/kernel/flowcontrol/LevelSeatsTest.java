@@ -7,6 +7,7 @@ import io.binnacle.kernel.flowcontrol.SeatRequest.State;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.model.UserInfo;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -14,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Requests of a priority level in simulated time.
 final class LevelSeatsTest {
@@ -39,7 +42,8 @@ final class LevelSeatsTest {
 
   private LevelSeats level(int seats, Optional<Queuing> queuing) {
     PriorityLevelSpec spec = new PriorityLevelSpec("l", "", false, 1, 0, Optional.empty(), queuing);
-    LevelSeats level = new LevelSeats(spec, time::nanoTime, time);
+    LevelSeats level =
+        new LevelSeats(spec, time::nanoTime, time, metrics.flowControl().levelMeter("l"));
     level.configure(spec, seats);
     return level;
   }
@@ -209,6 +213,33 @@ final class LevelSeatsTest {
         .containsExactly(State.REFUSED, State.HANDLED);
     level.end(third);
     assertThat(level.isIdle()).isTrue();
+  }
+
+  @Test
+  void metricsTellForHowLongTheLevelWasHowFull() {
+    LevelSeats level = level(2, Optional.of(new Queuing(1, 4, 1)));
+    SeatRequest first = begin(level, "a", 1);
+    time.advanceMillis(1);
+    var _ = begin(level, "a", 2);
+    time.advanceMillis(2);
+    level.end(first);
+    assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8))
+        .contains(
+            "_seat_utilization_sum{phase=\"executing\",priority_level=\"l\"} 1500000.0",
+            "_request_utilization_sum{phase=\"waiting\",priority_level=\"l\"} 500000.0",
+            "_demand_seats_bucket{priority_level=\"l\",le=\"1.4\"} 1000000\n",
+            "_demand_seats_bucket{priority_level=\"l\",le=\"1.7\"} 3000000\n");
+  }
+
+  @Test
+  @Timeout(60)
+  void aRequestStopsWaitingWhenItsClientHasLeft() {
+    LevelSeats level = level(1, Optional.of(QUEUING));
+    var _ = begin(level, "a", 1);
+    AtomicInteger checks = new AtomicInteger();
+    assertThat(begin(level, "a", 1).await(Long.MAX_VALUE, () -> checks.incrementAndGet() == 2))
+        .isFalse();
+    assertThat(checks).hasValue(2);
   }
 
   @Test

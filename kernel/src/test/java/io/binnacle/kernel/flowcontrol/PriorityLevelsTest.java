@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.binnacle.kernel.bootstrap.FlowControlObjects;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.flowcontrol.PriorityLevelSpec.Queuing;
 import io.binnacle.kernel.flowcontrol.SeatAllocation.Claimant;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.model.UserInfo;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,8 @@ import org.junit.jupiter.api.Test;
 final class PriorityLevelsTest {
   private final SimulatedTime time = new SimulatedTime();
   private final Metrics metrics = new Metrics();
-  private final PriorityLevels levels = new PriorityLevels(600, time::nanoTime, time);
+  private final PriorityLevels levels =
+      new PriorityLevels(600, time::nanoTime, time, metrics.flowControl());
 
   PriorityLevelsTest() {
     levels.configure(
@@ -134,6 +137,25 @@ final class PriorityLevelsTest {
     levels.configure(
         List.of(PriorityLevelSpec.DEFAULT_EXEMPT, PriorityLevelSpec.DEFAULT_CATCH_ALL));
     assertThat(request.state()).isEqualTo(SeatRequest.State.HANDLED);
+  }
+
+  @Test
+  void theLargestValidNumbersNeitherFillTheHeapNorOverflow() {
+    String object =
+        """
+        {"metadata":{"name":"vast"},"spec":{"limited":{
+        "nominalConcurrencyShares":2147483647,"borrowingLimitPercent":2147483647,
+        "limitResponse":{"queuing":{"queues":10000000,"handSize":2}}}}}\
+        """;
+    PriorityLevelSpec vast =
+        PriorityLevelSpec.of(JsonReader.readStored(object.getBytes(StandardCharsets.UTF_8)))
+            .orElseThrow();
+    levels.configure(
+        List.of(PriorityLevelSpec.DEFAULT_EXEMPT, PriorityLevelSpec.DEFAULT_CATCH_ALL, vast));
+    assertThat(seats()).containsEntry("vast", 600);
+    LevelSeats level = levels.find("vast").orElseThrow().seats();
+    assertThat(level.<Integer>view(view -> view.queues().all().size())).isEqualTo(4096);
+    assertThat(begin("vast", 1).getFirst().state()).isEqualTo(SeatRequest.State.HANDLED);
   }
 
   @Test

@@ -2,13 +2,16 @@ package io.binnacle.kernel.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class InflightRequestsTest {
   private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
-  private final InflightRequests peak = new InflightRequests(now::get);
+  private final HistogramFamily utilization =
+      new HistogramFamily("u", "", new double[] {0, 0.5}, "l");
+  private final InflightRequests peak = new InflightRequests(now::get, utilization.series("k"));
 
   private void pass(long millis) {
     now.addAndGet(Duration.ofMillis(millis).toNanos());
@@ -39,5 +42,27 @@ class InflightRequestsTest {
     peak.leave();
     pass(5000);
     assertThat(peak.highestInLastSecond()).isZero();
+  }
+
+  @Test
+  void timeIsCountedByThePartOfTheLimitThatIsInUse() {
+    peak.setLimit(2);
+    pass(1);
+    peak.enter();
+    pass(2);
+    peak.enter();
+    pass(4);
+    peak.leave();
+    ScrapeOutput out = new ScrapeOutput(1);
+    utilization.write(out);
+    assertThat(new String(out.toArray(), StandardCharsets.UTF_8))
+        .endsWith(
+            """
+            u_bucket{l="k",le="0.0"} 1000000
+            u_bucket{l="k",le="0.5"} 3000000
+            u_bucket{l="k",le="+Inf"} 7000000
+            u_count{l="k"} 7000000
+            u_sum{l="k"} 5000000.0
+            """);
   }
 }
