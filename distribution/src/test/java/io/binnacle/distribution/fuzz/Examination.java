@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Sends requests and says what is wrong with an answer. Confined to one thread.
@@ -53,6 +54,9 @@ final class Examination {
           "@",
           "Value[",
           "Optional[");
+
+  /// How far around such a word the pattern is tried: it takes seconds for answers of megabytes.
+  private static final int AROUND_WORD = 200;
 
   private static final Pattern OF_KUBERNETES =
       Pattern.compile(
@@ -194,14 +198,16 @@ final class Examination {
 
   private static Optional<String> leaked(RawRequest request, Answer answer) {
     String text = answer.text();
-    if (WORDS_OF_JAVA.stream().noneMatch(text::contains)) {
-      return Optional.empty();
-    }
-    var found = OF_JAVA.matcher(text);
-    while (found.find()) {
-      // What the client said itself may come back.
-      if (!Requests.said(request).contains(found.group())) {
-        return Optional.of("it speaks of Java: " + found.group());
+    Matcher found = OF_JAVA.matcher(text).useTransparentBounds(true);
+    for (String word : WORDS_OF_JAVA) {
+      for (int at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
+        found.region(Math.max(0, at - AROUND_WORD), Math.min(text.length(), at + AROUND_WORD));
+        while (found.find()) {
+          // What the client said itself may come back.
+          if (!Requests.said(request).contains(found.group())) {
+            return Optional.of("it speaks of Java: " + found.group());
+          }
+        }
       }
     }
     return Optional.empty();
