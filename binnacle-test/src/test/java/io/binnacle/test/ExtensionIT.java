@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.embedded.HttpCall;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.Socket;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -95,20 +95,17 @@ class ExtensionIT {
     assertThat(threads())
         .as("%s", Thread.getAllStackTraces().keySet())
         .isLessThanOrEqualTo(threads);
-    for (int port : PORTS) {
-      assertThat(isOpen(port)).as("port %s", port).isFalse();
-    }
+    assertThat(ListeningPorts.among(PORTS)).as("open ports").isEmpty();
     String own = "binnacle-test-" + ProcessHandle.current().pid() + "-";
     try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
       assertThat(files.filter(file -> file.getFileName().toString().startsWith(own))).isEmpty();
     }
   }
 
-  private static boolean isOpen(int port) {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      return socket.isConnected();
-    } catch (IOException e) {
-      return false;
+  @Test
+  void aPortThatIsLeftOpenWouldBeFound() throws Exception {
+    try (ServerSocket open = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(ListeningPorts.among(Set.of(open.getLocalPort()))).hasSize(1);
     }
   }
 
