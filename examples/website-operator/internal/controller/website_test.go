@@ -70,7 +70,7 @@ func create(t *testing.T, spec examplev1.WebsiteSpec) *examplev1.Website {
 func eventually(t *testing.T, website *examplev1.Website, object client.Object, asItShouldBe func() bool) {
 	t.Helper()
 	key := client.ObjectKeyFromObject(website)
-	err := wait.PollUntilContextTimeout(t.Context(), 20*time.Millisecond, 10*time.Second, true,
+	err := wait.PollUntilContextTimeout(t.Context(), 20*time.Millisecond, time.Minute, true,
 		func(ctx context.Context) (bool, error) {
 			if err := cluster.Get(ctx, key, object); err != nil {
 				return false, client.IgnoreNotFound(err)

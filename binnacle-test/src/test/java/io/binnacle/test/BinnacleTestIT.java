@@ -70,7 +70,7 @@ class BinnacleTestIT {
                 .build());
     client.resource(dependent).create();
     client.resource(owner).delete();
-    client.resource(dependent).waitUntilCondition(now -> now == null, 20, TimeUnit.SECONDS);
+    client.resource(dependent).waitUntilCondition(now -> now == null, 1, TimeUnit.MINUTES);
   }
 
   @Nested

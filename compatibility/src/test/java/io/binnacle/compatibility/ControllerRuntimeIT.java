@@ -36,6 +36,9 @@ class ControllerRuntimeIT {
   /// Needs a server without aggregated discovery.
   private static final String SKIPPED_WITHOUT_GINKGO = "/aggregatedDiscovery=false";
 
+  /// Without it the suites give an informer a single second to synchronise.
+  private static final String HOLDS_WITHIN = "1m";
+
   @TempDir Path folder;
 
   @ParameterizedTest
@@ -63,7 +66,12 @@ class ControllerRuntimeIT {
                     "-ginkgo.skip=" + SKIPPED),
                 program.sourceFolder(),
                 Map.of(
-                    "KUBECONFIG", server.kubeconfig().toString(), "USE_EXISTING_CLUSTER", "true"),
+                    "KUBECONFIG",
+                    server.kubeconfig().toString(),
+                    "USE_EXISTING_CLUSTER",
+                    "true",
+                    "GOMEGA_DEFAULT_EVENTUALLY_TIMEOUT",
+                    HOLDS_WITHIN),
                 "",
                 ENDS_WITHIN);
         assertThat(ended.out()).as(suite).contains("Passed | 0 Failed").contains("\nPASS");

@@ -82,7 +82,7 @@ class EnvtestComparisonIT {
     static Outcome of(GoProgram suite, EnvtestAssets assets) throws Exception {
       Path program = suite.path();
       long begin = System.nanoTime();
-      Ended ended = assets.run(suite);
+      Ended ended = assets.run(suite, Map.of());
       Duration took = Duration.ofNanos(System.nanoTime() - begin);
       Path log = program.resolveSibling(program.getFileName() + "." + assets.name() + ".txt");
       Files.writeString(log, ended.out() + ended.err());

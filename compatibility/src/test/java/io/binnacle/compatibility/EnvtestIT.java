@@ -14,8 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests for envtest pass on the folder that `envtest-assets` writes.
 class EnvtestIT {
-  /// Libraries come from the cache that the other programs in Go are built from.
-  private static final Map<String, String> CACHED = Map.of("GOFLAGS", "-trimpath -vet=off");
+  /// Libraries come from the cache that the other programs in Go are built from. The server makes
+  /// no AOT cache: the process for that would outlive the test, and write to the user's cache
+  /// folder.
+  private static final Map<String, String> VARIABLES =
+      Map.of("GOFLAGS", "-trimpath -vet=off", "BINNACLE_FAST_START", "false");
 
   @TempDir static Path folder;
   private static EnvtestAssets assets;
@@ -27,7 +30,7 @@ class EnvtestIT {
 
   @Test
   void theSuiteOfControllerRuntimesClientPasses() throws Exception {
-    Ended ended = assets.run(GoProgram.controllerRuntimeSuite("client"));
+    Ended ended = assets.run(GoProgram.controllerRuntimeSuite("client"), VARIABLES);
     assertThat(ended.out()).contains("Passed | 0 Failed").contains("\nPASS");
     assertThat(ended.status()).as(ended.out()).isZero();
   }
@@ -38,7 +41,7 @@ class EnvtestIT {
     Path example = BuildFolder.toldBy("binnacle.clients.sources").resolveSibling("examples");
     Path project = folder.resolve("website-operator");
     copy(example.resolve("website-operator"), project);
-    Ended ended = assets.run(project, List.of("go", "test", "./..."), CACHED);
+    Ended ended = assets.run(project, List.of("go", "test", "./..."), VARIABLES);
     assertThat(ended.out()).contains("ok  \texample.com/website-operator/internal/controller");
     assertThat(ended.status()).as("%s%s", ended.out(), ended.err()).isZero();
   }

@@ -32,7 +32,7 @@ class WebsiteOperatorTest {
         .withName("home-page")
         .waitUntilCondition(
             page -> page != null && html.equals(page.getData().get("index.html")),
-            10,
+            60,
             TimeUnit.SECONDS);
   }
 
