@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -181,6 +182,23 @@ func (s *session) sendOnce(request request, names placeholders, during []request
 			return response{}, err
 		}
 	}
-	body, err := io.ReadAll(received.Body)
+	body, err := read(received.Body, request.Events)
 	return response{strings.Contains(path, "watch="), received.StatusCode, received.Header, body}, err
+}
+
+// read returns the first events of a watch, fewer if it ends before. For 0 events it returns the whole body.
+func read(body io.Reader, events int) ([]byte, error) {
+	if events == 0 {
+		return io.ReadAll(body)
+	}
+	var all []byte
+	decoder := json.NewDecoder(body)
+	for ; events > 0 && decoder.More(); events-- {
+		var event json.RawMessage
+		if err := decoder.Decode(&event); err != nil {
+			return nil, err
+		}
+		all = append(all, event...)
+	}
+	return all, nil
 }

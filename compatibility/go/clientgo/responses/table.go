@@ -36,6 +36,7 @@ type request struct {
 	Body   any
 	Change map[string]any
 	Until  map[string]any
+	Events int
 }
 
 func readTable(text string) (*table, error) {

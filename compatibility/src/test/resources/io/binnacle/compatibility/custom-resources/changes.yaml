@@ -97,7 +97,8 @@ rows:
   given:
   - {send: POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions, change: {}}
   - {send: 'GET /apis/{group}/v1/widgets', until: {status: 200}}
-  send: GET /apis/{group}/v1/widgets?watch=true&timeoutSeconds=4
+  send: GET /apis/{group}/v1/widgets?watch=true&timeoutSeconds=60
+  events: 1
   during:
   - send: PATCH /apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.{group}
     with: {Content-Type: application/merge-patch+json}

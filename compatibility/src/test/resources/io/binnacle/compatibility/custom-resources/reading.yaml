@@ -234,7 +234,8 @@ rows:
     ''spec.color''', metadata: {}, reason: BadRequest, status: Failure}
 - what: Watch with a field selector sends DELETED when the object no longer matches
   given: [{send: 'POST /apis/{group}/v1/namespaces/{ns}/widgets', change: {/spec: {color: red}}}]
-  send: GET /apis/{group}/v1/namespaces/{ns}/widgets?watch=true&resourceVersion={rv}&timeoutSeconds=1&fieldSelector=spec.color%3Dred
+  send: GET /apis/{group}/v1/namespaces/{ns}/widgets?watch=true&resourceVersion={rv}&timeoutSeconds=60&fieldSelector=spec.color%3Dred
+  events: 1
   during:
   - send: PATCH /apis/{group}/v1/namespaces/{ns}/widgets/a
     with: {Content-Type: application/merge-patch+json}
