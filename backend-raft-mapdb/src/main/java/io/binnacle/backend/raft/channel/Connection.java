@@ -182,7 +182,8 @@ final class Connection {
         byte type = in.readByte();
         long callId = in.readLong();
         byte kind = in.readByte();
-        byte[] body = in.readNBytes(length);
+        byte[] body = new byte[length];
+        in.readFully(body);
         traffic.addReceived(length);
         receive(new Frame(type, callId, kind, Bytes.wrap(body)));
       }
