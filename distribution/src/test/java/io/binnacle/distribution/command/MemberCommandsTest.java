@@ -1,0 +1,31 @@
+package io.binnacle.distribution.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.kernel.codec.JsonReader;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import org.junit.jupiter.api.Test;
+
+class MemberCommandsTest {
+
+  /// The last member is as a server of the first release describes it.
+  @Test
+  void aMemberThatCannotBeReachedIsNotShownAsLagging() {
+    String members =
+        """
+        {"members": [
+          {"name": "a", "role": "leader", "address": "a:1", "appliedIndex": 9, "lag": 0,
+           "reachable": true},
+          {"name": "b", "role": "follower", "address": "b:1", "appliedIndex": 0, "lag": 9,
+           "reachable": false},
+          {"name": "c", "role": "follower", "address": "c:1", "appliedIndex": 7, "lag": 2}]}
+        """;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    MemberCommands.print(
+        JsonReader.readStored(members.getBytes(UTF_8)), new PrintStream(printed, true, UTF_8));
+    assertThat(printed.toString(UTF_8).lines().map(line -> line.replaceAll(" +", " ")))
+        .containsExactly("a leader a:1 9 0", "b follower b:1 - unreachable", "c follower c:1 7 2");
+  }
+}
