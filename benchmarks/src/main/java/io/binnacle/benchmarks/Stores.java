@@ -115,7 +115,7 @@ public final class Stores {
 
     @Override
     public Meters meters() {
-      throw new UnsupportedOperationException("benchmarks have no metrics");
+      return Meters.none();
     }
 
     @Override
