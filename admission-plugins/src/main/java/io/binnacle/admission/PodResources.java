@@ -15,7 +15,7 @@ import java.util.Set;
 ///   overhead, pod-level huge pages, and the resources in container statuses
 public record PodResources(ObjectValue pod, boolean forQuota) {
   private static final String HUGE_PAGES = "hugepages-";
-  private static final Set<String> POD_LEVEL_RESOURCES = Set.of("cpu", "memory");
+  private static final Set<String> CPU_AND_MEMORY = Set.of("cpu", "memory");
 
   public static PodResources of(ObjectValue pod) {
     return new PodResources(pod, /* forQuota= */ false);
@@ -33,7 +33,7 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
     }
     PodResources podResources = PodResources.of(pod);
     ResourceList computeResources = podResources.requests().plus(podResources.limits());
-    return computeResources.only(POD_LEVEL_RESOURCES).withoutZeros().isEmpty();
+    return computeResources.only(CPU_AND_MEMORY).withoutZeros().isEmpty();
   }
 
   /// The effective requests.
@@ -71,8 +71,7 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
     return declared.only(
         declared.names().stream()
             .filter(
-                name ->
-                    POD_LEVEL_RESOURCES.contains(name) || (forQuota && name.startsWith(HUGE_PAGES)))
+                name -> CPU_AND_MEMORY.contains(name) || (forQuota && name.startsWith(HUGE_PAGES)))
             .toList());
   }
 

@@ -53,7 +53,7 @@ public final class ConflictException extends Exception {
     return new Status(409, "Conflict", message, Optional.of(detailsWithCauses(causes)));
   }
 
-  /// Returns details without the object, which upstream does not name.
+  /// Returns details with only the causes: upstream leaves name, group and kind empty.
   private static Status.Details detailsWithCauses(List<Status.Cause> causes) {
     return new Status.Details("", "", "", "", causes, 0);
   }

@@ -178,8 +178,8 @@ final class BuiltInResource implements ServedResource {
   }
 
   @Override
-  public ObjectValue alignNotation(ObjectValue stored, ObjectValue changeable) {
-    return equality.alignNotation(stored, changeable);
+  public ObjectValue alignNotation(ObjectValue stored, ObjectValue updated) {
+    return equality.alignNotation(stored, updated);
   }
 
   @Override
@@ -199,7 +199,7 @@ final class BuiltInResource implements ServedResource {
   }
 
   @Override
-  public List<FieldError> validateNameLast(ObjectValue object) {
+  public List<FieldError> validateNameAfterOtherRules(ObjectValue object) {
     return MetadataRules.checkLast(definition, object);
   }
 

@@ -65,11 +65,11 @@ public interface ServedResource {
   /// empty values.
   ObjectValue afterStorage(ObjectValue object);
 
-  /// Returns the stored object in the notation of a changed one, so that the two can be compared:
-  /// `1` becomes `1000m` where the changed object has `1000m`.
+  /// Rewrites values of `stored` that equal those of `updated` to the same notation, so that the
+  /// two objects can be compared: `1` becomes `1000m` where `updated` has `1000m`.
   ///
-  /// @param changeable the part of the changed object that the request may change
-  ObjectValue alignNotation(ObjectValue stored, ObjectValue changeable);
+  /// @param updated the object of an update, without the parts that the request cannot change
+  ObjectValue alignNotation(ObjectValue stored, ObjectValue updated);
 
   /// Returns whether equal values are always written alike, so that [#alignNotation] changes
   /// nothing.
@@ -81,7 +81,7 @@ public interface ServedResource {
   List<FieldError> validateCreate(ObjectValue object, ObjectValue shown, WriteContext context);
 
   /// Validates the name of a new object, after all other rules have passed.
-  List<FieldError> validateNameLast(ObjectValue object);
+  List<FieldError> validateNameAfterOtherRules(ObjectValue object);
 
   /// Validates a changed object.
   ///

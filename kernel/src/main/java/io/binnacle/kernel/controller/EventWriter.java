@@ -60,16 +60,16 @@ final class EventWriter {
 
   private final Map<Repetition, WrittenEvent> written = new LimitedMap<>();
   private final Map<SimilarEvents, SimilarCount> similar = new LimitedMap<>();
-  private final Map<Source, Budget> budgets = new LimitedMap<>();
+  private final Map<EventSubject, Budget> budgets = new LimitedMap<>();
 
   private record PendingEvent(
       ControllerClient client, String component, Occurrence occurrence, Instant time) {}
 
-  /// A controller and an object.
-  private record Source(String component, String kind, ObjectKey key, String uid) {}
+  /// The object that Events are about, and the component that reports them.
+  private record EventSubject(String component, String kind, ObjectKey key, String uid) {}
 
   /// Identifies Events that differ at most in their messages.
-  private record SimilarEvents(Source source, EventType type, String reason) {}
+  private record SimilarEvents(EventSubject subject, EventType type, String reason) {}
 
   private record SimilarCount(int count, Instant last) {}
 
@@ -148,17 +148,17 @@ final class EventWriter {
 
   private void write(PendingEvent event) throws SpiException {
     ObjectValue regarding = event.occurrence().regarding();
-    Source source =
-        new Source(
+    EventSubject subject =
+        new EventSubject(
             event.component(),
             regarding.text("kind").orElse(""),
             new ObjectKey(metadata(regarding, "namespace"), metadata(regarding, "name")),
             metadata(regarding, "uid"));
-    if (!takeFromBudget(source, event.time())) {
+    if (!takeFromBudget(subject, event.time())) {
       return;
     }
     SimilarEvents group =
-        new SimilarEvents(source, event.occurrence().type(), event.occurrence().reason());
+        new SimilarEvents(subject, event.occurrence().type(), event.occurrence().reason());
     String message = event.occurrence().message();
     Repetition repetition = new Repetition(group, message);
     if (!written.containsKey(repetition) && mustCombine(group, event.time())) {
@@ -166,12 +166,12 @@ final class EventWriter {
       repetition = new Repetition(group, COMBINED);
     }
     WrittenEvent before = written.get(repetition);
-    if (before != null && raiseCount(event, before, source, message)) {
+    if (before != null && raiseCount(event, before, subject, message)) {
       written.put(repetition, new WrittenEvent(before.name(), before.count() + 1));
       return;
     }
     ObjectValue created =
-        event.client().create(EVENTS, eventNamespace(source), eventOf(event, source, message));
+        event.client().create(EVENTS, eventNamespace(subject), eventOf(event, subject, message));
     written.put(repetition, new WrittenEvent(metadata(created, "name"), 1));
   }
 
@@ -180,20 +180,20 @@ final class EventWriter {
   }
 
   /// Events about cluster-scoped objects are in the namespace `default`.
-  private static String eventNamespace(Source source) {
-    return source.key().namespace().isEmpty() ? "default" : source.key().namespace();
+  private static String eventNamespace(EventSubject subject) {
+    return subject.key().namespace().isEmpty() ? "default" : subject.key().namespace();
   }
 
-  /// Takes one Event from the budget of a source.
+  /// Takes one Event from the budget of a subject.
   ///
   /// @return false when none is left
-  private boolean takeFromBudget(Source source, Instant now) {
-    Budget before = budgets.getOrDefault(source, new Budget(BURST, now));
+  private boolean takeFromBudget(EventSubject subject, Instant now) {
+    Budget before = budgets.getOrDefault(subject, new Budget(BURST, now));
     double refilled =
         (double) ChronoUnit.MILLIS.between(before.last(), now) / 1000 / REFILL_SECONDS;
     double remaining = Math.min(BURST, before.remaining() + refilled);
     boolean isPossible = remaining >= 1;
-    budgets.put(source, new Budget(isPossible ? remaining - 1 : remaining, now));
+    budgets.put(subject, new Budget(isPossible ? remaining - 1 : remaining, now));
     return isPossible;
   }
 
@@ -211,7 +211,8 @@ final class EventWriter {
   ///
   /// @return false when it no longer exists
   private static boolean raiseCount(
-      PendingEvent event, WrittenEvent before, Source source, String message) throws SpiException {
+      PendingEvent event, WrittenEvent before, EventSubject subject, String message)
+      throws SpiException {
     ObjectValue change =
         ObjectValue.builder()
             .put("message", message)
@@ -223,7 +224,7 @@ final class EventWriter {
           .client()
           .patch(
               EVENTS,
-              new ObjectKey(eventNamespace(source), before.name()),
+              new ObjectKey(eventNamespace(subject), before.name()),
               "",
               Patch.strategicMerge(change));
       return true;
@@ -246,16 +247,16 @@ final class EventWriter {
     return NameRules.dnsSubdomain(name).isEmpty() ? name : UUID.randomUUID().toString();
   }
 
-  private static ObjectValue eventOf(PendingEvent event, Source source, String message) {
+  private static ObjectValue eventOf(PendingEvent event, EventSubject subject, String message) {
     Occurrence occurrence = event.occurrence();
     ObjectValue regarding = occurrence.regarding();
-    ObjectValue.Builder reference = ObjectValue.builder().put("kind", source.kind());
-    Optional.of(source.key().namespace())
+    ObjectValue.Builder reference = ObjectValue.builder().put("kind", subject.kind());
+    Optional.of(subject.key().namespace())
         .filter(namespace -> !namespace.isEmpty())
         .ifPresent(namespace -> reference.put("namespace", namespace));
     reference
-        .put("name", source.key().name())
-        .put("uid", source.uid())
+        .put("name", subject.key().name())
+        .put("uid", subject.uid())
         .put("apiVersion", regarding.text("apiVersion").orElse(""))
         .put("resourceVersion", metadata(regarding, "resourceVersion"));
     long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, event.time());
@@ -265,8 +266,8 @@ final class EventWriter {
         .put(
             "metadata",
             ObjectValue.builder()
-                .put("name", nameOf(source.key().name(), nanos))
-                .put("namespace", eventNamespace(source))
+                .put("name", nameOf(subject.key().name(), nanos))
+                .put("namespace", eventNamespace(subject))
                 .build())
         .put("involvedObject", reference.build())
         .put("reason", occurrence.reason())

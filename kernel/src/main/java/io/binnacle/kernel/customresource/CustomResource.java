@@ -190,7 +190,7 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
-  public ObjectValue alignNotation(ObjectValue stored, ObjectValue changeable) {
+  public ObjectValue alignNotation(ObjectValue stored, ObjectValue updated) {
     return stored;
   }
 
@@ -206,7 +206,7 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
-  public List<FieldError> validateNameLast(ObjectValue object) {
+  public List<FieldError> validateNameAfterOtherRules(ObjectValue object) {
     return ObjectMetaRules.errorsOnCreate(
         ObjectNameRule.PATH_SEGMENT, definition.namespaced(), object);
   }

@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Writes objects again that would be encrypted otherwise now. Thread-safe.
+/// Rewrites the objects that are not encrypted as the current configuration says, as after a key
+/// rotation. Thread-safe.
 public final class Reencryption {
   private static final KeyRange OBJECTS = KeyRange.prefix(Bytes.utf8("/registry/"));
   private static final int PAGE = 500;

@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has every server remove the history from its own files. A request is a key in the store; each
-/// server that has done it writes a key of its own. So it also reaches servers that are down now.
-/// Thread-safe.
+/// Makes every server remove the history from its own files. A purge is requested by writing a key
+/// to the store, so servers that are down see it later. Each server confirms its purge by writing a
+/// key of its own. Thread-safe.
 public final class HistoryPurge {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryPurge.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -40,7 +40,7 @@ public final class HistoryPurge {
   /// @return the number of the request
   long request() throws StorageException {
     long revision = storage.store().revision(Consistency.LINEARIZABLE);
-    // First, so that a server that sees the request takes no snapshot with the history.
+    // Compacts before it writes the request, so that no snapshot for the purge has the history.
     storage.maintenance().compact(revision);
     write(REQUEST, revision);
     return revision;

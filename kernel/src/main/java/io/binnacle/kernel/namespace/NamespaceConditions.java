@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /// The conditions of a terminating namespace, with the reasons and messages of
 /// kube-controller-manager. Unlike upstream's, `NamespaceContentRemaining` also counts objects that
-/// could not be deleted, and pods as long as the deletion of the other objects waits for them.
+/// could not be deleted. It counts pods too, which are deleted first while other objects wait.
 /// Pure.
 final class NamespaceConditions {
   private NamespaceConditions() {}
@@ -43,7 +43,8 @@ final class NamespaceConditions {
         : namespace.withAt(updated, "status", "conditions");
   }
 
-  /// The conditions in the order in which they are written. All group versions can be parsed here.
+  /// The conditions in the order in which they are written. The one about parsing is always false:
+  /// this server has no group versions that cannot be parsed.
   private static List<Condition> conditions(NamespaceContent content) {
     List<String> failures = content.failures();
     return List.of(

@@ -197,7 +197,7 @@ final class WriteSteps {
     ObjectValue forMessages = write.submitted().emptyFields().restoreForMessages(object);
     ServedResource resource = write.resource();
     throwIfAny(target, resource.validateCreate(object, forMessages, context));
-    throwIfAny(target, resource.validateNameLast(object));
+    throwIfAny(target, resource.validateNameAfterOtherRules(object));
     target.warnings().addAll(target.strategy().warnings(object, context));
     target.warnings().addAll(resource.createWarnings(object));
   }

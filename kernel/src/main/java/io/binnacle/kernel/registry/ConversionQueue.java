@@ -31,9 +31,9 @@ final class ConversionQueue {
   /// How many changed objects are converted together, by one call of the webhook.
   private static final int MAX_BATCH = 500;
 
-  /// After conversions have failed for this long, all objects are read again, which replaces the
-  /// waiting changes: they would pile up, and the object that cannot be converted may have been
-  /// deleted meanwhile. Not earlier, since it ends the resource's watches.
+  /// How long conversions may fail before all objects are reloaded. A reload drops the backlog,
+  /// including objects that were deleted since. It also ends the resource's watches, hence the
+  /// delay.
   private static final long RELOAD_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /// The cache that gets the converted objects.
@@ -101,8 +101,7 @@ final class ConversionQueue {
   private boolean running;
   private boolean closed;
 
-  /// Whether a reader waits for the next attempt, which then need not wait for the end of the
-  /// pause.
+  /// Whether a waiting reader has asked to retry at once.
   private boolean retryRequested;
 
   /// The result of the last call of [#appliedRevision].

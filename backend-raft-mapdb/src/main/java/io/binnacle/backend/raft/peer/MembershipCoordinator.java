@@ -157,9 +157,9 @@ final class MembershipCoordinator {
     }
     batcher
         .propose(
-            id ->
+            operationId ->
                 new Operation.PutMember(
-                    id, add.id(), new RegisteredMember(add.name(), add.address())),
+                    operationId, add.id(), new RegisteredMember(add.name(), add.address())),
             Deadline.usual())
         .orThrow();
     if (!status.isVoter(add.id()) && !status.learners().contains(add.id())) {

@@ -7,18 +7,18 @@ import java.util.List;
 /// what happens if pods are added or removed.
 ///
 /// @param requested the sum of what the pods request
-/// @param assumedRequested the sum of their [PodInfo#assumedRequests]
+/// @param nonZeroRequested the sum of their [PodInfo#nonZeroRequests]
 public record NodeInfo(
-    Node node, List<PodInfo> pods, Resources requested, Resources assumedRequested) {
+    Node node, List<PodInfo> pods, Resources requested, Resources nonZeroRequested) {
 
   public static NodeInfo of(Node node, List<PodInfo> pods) {
     Resources requested = Resources.NONE;
-    Resources assumedRequested = Resources.NONE;
+    Resources nonZeroRequested = Resources.NONE;
     for (PodInfo pod : pods) {
       requested = requested.plus(pod.requests());
-      assumedRequested = assumedRequested.plus(pod.assumedRequests());
+      nonZeroRequested = nonZeroRequested.plus(pod.nonZeroRequests());
     }
-    return new NodeInfo(node, List.copyOf(pods), requested, assumedRequested);
+    return new NodeInfo(node, List.copyOf(pods), requested, nonZeroRequested);
   }
 
   public String name() {
@@ -26,7 +26,7 @@ public record NodeInfo(
   }
 
   public NodeInfo with(Node updated) {
-    return new NodeInfo(updated, pods, requested, assumedRequested);
+    return new NodeInfo(updated, pods, requested, nonZeroRequested);
   }
 
   public NodeInfo with(PodInfo pod) {
@@ -37,7 +37,7 @@ public record NodeInfo(
         node,
         List.copyOf(more),
         requested.plus(pod.requests()),
-        assumedRequested.plus(pod.assumedRequests()));
+        nonZeroRequested.plus(pod.nonZeroRequests()));
   }
 
   /// Returns the node without a pod; the node itself if it does not have the pod.
@@ -50,7 +50,7 @@ public record NodeInfo(
             node,
             List.copyOf(fewer),
             requested.minus(removed.requests()),
-            assumedRequested.minus(removed.assumedRequests()));
+            nonZeroRequested.minus(removed.nonZeroRequests()));
       }
     }
     return this;

@@ -16,7 +16,7 @@ import java.util.List;
 ///
 /// @param node the node that it is assigned to; empty if there is none yet
 /// @param requests the resources that it needs
-/// @param assumedRequests the same for the scores of nodes, with an assumed amount for each
+/// @param nonZeroRequests the same for the scores of nodes, with a default amount for each
 ///   container without requests
 /// @param ports the host ports that it uses
 public record PodInfo(
@@ -27,7 +27,7 @@ public record PodInfo(
     int priority,
     String node,
     Resources requests,
-    Resources assumedRequests,
+    Resources nonZeroRequests,
     List<HostPort> ports,
     List<Toleration> tolerations,
     PodAffinity affinity) {
@@ -42,7 +42,7 @@ public record PodInfo(
         FieldValues.number(pod, "spec", "priority"),
         Pods.node(pod),
         requests.total(),
-        requests.assumedTotal(),
+        requests.nonZeroTotal(),
         HostPort.of(pod),
         Toleration.of(pod),
         PodAffinity.of(pod));
@@ -88,7 +88,7 @@ public record PodInfo(
         priority,
         nodeName,
         requests,
-        assumedRequests,
+        nonZeroRequests,
         ports,
         tolerations,
         affinity);
@@ -108,7 +108,7 @@ public record PodInfo(
         priority,
         node,
         requests,
-        assumedRequests,
+        nonZeroRequests,
         ports,
         tolerations,
         affinity);

@@ -16,9 +16,9 @@ final class PodRequests {
   private static final String REQUESTS = "requests";
   private static final String RESOURCES = "resources";
 
-  /// The assumed requests of a container without any, used for the scores of nodes, so that such
+  /// The default requests of a container without any, used for the scores of nodes, so that such
   /// containers are spread as well.
-  private static final ObjectValue ASSUMED =
+  private static final ObjectValue NON_ZERO_DEFAULTS =
       ObjectValue.builder().put(Resources.CPU, "100m").put(Resources.MEMORY, "200Mi").build();
 
   private final ObjectValue pod;
@@ -60,26 +60,26 @@ final class PodRequests {
     return total(ObjectValue.empty());
   }
 
-  /// Returns what the pod requests, with an assumed amount for each container without requests.
-  Resources assumedTotal() {
-    ObjectValue assumed = ASSUMED;
+  /// Returns what the pod requests, with a default amount for each container without requests.
+  Resources nonZeroTotal() {
+    ObjectValue defaults = NON_ZERO_DEFAULTS;
     for (String name : podLevel.names()) {
-      assumed = assumed.without(name);
+      defaults = defaults.without(name);
     }
-    return total(assumed);
+    return total(defaults);
   }
 
-  private Resources total(ObjectValue assumed) {
+  private Resources total(ObjectValue defaults) {
     Resources sum = Resources.NONE;
     for (ObjectValue container : FieldValues.objects(pod, "spec", "containers")) {
-      sum = sum.plus(of(container, assumed, /* usesStatus= */ true));
+      sum = sum.plus(of(container, defaults, /* usesStatus= */ true));
     }
     // Init containers run one after the other, beside the sidecars that were started before them.
     Resources sidecars = Resources.NONE;
     Resources largest = Resources.NONE;
     for (ObjectValue container : FieldValues.objects(pod, "spec", "initContainers")) {
       boolean isSidecar = container.text("restartPolicy").equals(Optional.of("Always"));
-      Resources requests = of(container, assumed, isSidecar);
+      Resources requests = of(container, defaults, isSidecar);
       largest = largest.max(sidecars.plus(requests));
       if (isSidecar) {
         sum = sum.plus(requests);
@@ -93,12 +93,12 @@ final class PodRequests {
     return total.plus(Resources.of(pod.object("spec", "overhead")));
   }
 
-  private Resources of(ObjectValue container, ObjectValue assumed, boolean usesStatus) {
+  private Resources of(ObjectValue container, ObjectValue defaults, boolean usesStatus) {
     ObjectValue requests = container.object(RESOURCES, REQUESTS).orElse(ObjectValue.empty());
     ObjectValue filled = requests;
-    for (String name : assumed.names()) {
+    for (String name : defaults.names()) {
       if (!requests.has(name)) {
-        filled = filled.with(name, assumed.get(name).orElse(Value.of(0)));
+        filled = filled.with(name, defaults.get(name).orElse(Value.of(0)));
       }
     }
     Resources specified = Resources.of(Optional.of(filled));

@@ -24,10 +24,10 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
 
   /// A resource with its weight in the score.
   ///
-  /// @param usesAssumedRequests whether containers without requests count with an assumed amount
+  /// @param usesNonZeroRequests whether containers without requests count with a default amount
   /// @param isScalar whether the resource is ignored for pods that do not request it
   record Weighted(
-      ToLongFunction<Resources> amount, boolean usesAssumedRequests, boolean isScalar, int weight) {
+      ToLongFunction<Resources> amount, boolean usesNonZeroRequests, boolean isScalar, int weight) {
     static Weighted of(String resource, int weight) {
       return new Weighted(
           Resources.reader(resource),
@@ -84,15 +84,15 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
     long weights = 0;
     for (Weighted weighted : resources) {
       ToLongFunction<Resources> amount = weighted.amount();
-      boolean usesAssumedRequests = weighted.usesAssumedRequests();
+      boolean usesNonZeroRequests = weighted.usesNonZeroRequests();
       long allocatable = amount.applyAsLong(node.node().allocatable());
       long requested =
-          amount.applyAsLong(usesAssumedRequests ? pod.assumedRequests() : pod.requests());
+          amount.applyAsLong(usesNonZeroRequests ? pod.nonZeroRequests() : pod.requests());
       if (allocatable == 0 || (requested == 0 && weighted.isScalar())) {
         continue;
       }
       long used =
-          amount.applyAsLong(usesAssumedRequests ? node.assumedRequested() : node.requested());
+          amount.applyAsLong(usesNonZeroRequests ? node.nonZeroRequested() : node.requested());
       long score = score(used + requested, allocatable);
       if (score > 0 || !ignoresZero) {
         sum += score * weighted.weight();

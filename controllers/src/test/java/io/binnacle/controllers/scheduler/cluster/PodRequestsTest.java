@@ -27,9 +27,9 @@ class PodRequestsTest {
           being made smaller    | {spec: {containers: [ONE]}, status: {containerStatuses: [{name: a, allocatedResources: {cpu: 2}, resources: {requests: {cpu: 2}}}]}} | 2000 | 2000
           impossible resize     | {spec: {containers: [ONE]}, status: {conditions: [{type: PodResizePending, reason: Infeasible}], containerStatuses: [{name: a, allocatedResources: {cpu: 500m}, resources: {requests: {cpu: 500m}}}]}} | 500 | 500
           """)
-  void addsUpWhatAPodNeeds(String story, String pod, long cpu, long assumedCpu) {
+  void addsUpWhatAPodNeeds(String story, String pod, long cpu, long nonZeroCpu) {
     PodRequests requests = new PodRequests(TestCluster.parse(pod.replace("ONE", ONE)));
     assertThat(requests.total().milliCpu()).as(story).isEqualTo(cpu);
-    assertThat(requests.assumedTotal().milliCpu()).as(story).isEqualTo(assumedCpu);
+    assertThat(requests.nonZeroTotal().milliCpu()).as(story).isEqualTo(nonZeroCpu);
   }
 }

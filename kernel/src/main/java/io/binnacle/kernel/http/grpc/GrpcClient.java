@@ -52,7 +52,7 @@ public final class GrpcClient {
     try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       Thread guard = closeAfterTimeout(channel, late);
       try {
-        // Also waits, when the service accepts no more connections.
+        // Connecting blocks while the service's backlog is full, so the timeout covers it too.
         var _ = channel.connect(UnixDomainSocketAddress.of(socket));
         Http2Call call = new Http2Call(channel);
         call.send(method, timeout, framed(message));

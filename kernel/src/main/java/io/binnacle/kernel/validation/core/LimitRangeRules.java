@@ -22,13 +22,13 @@ final class LimitRangeRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     Set<String> types = new HashSet<>();
-    for (ValidatedField limit : object.field("spec", "limits").items()) {
-      ValidatedField type = limit.field("type");
+    for (ValidatedField item : object.field("spec", "limits").items()) {
+      ValidatedField type = item.field("type");
       checkType(type);
       if (!types.add(type.text())) {
         type.reportDuplicate();
       }
-      checkLimit(limit);
+      checkItem(item);
     }
   }
 
@@ -45,36 +45,35 @@ final class LimitRangeRules implements KindRules {
     errors.forEach(error -> type.reportInvalid(error, type.jsonText()));
   }
 
-  private static void checkLimit(ValidatedField limit) {
+  private static void checkItem(ValidatedField item) {
     Set<String> keys = new LinkedHashSet<>();
-    checkNames(limit, "max", keys);
-    checkNames(limit, "min", keys);
-    boolean pod = limit.field("type").is("Pod");
+    checkNames(item, "max", keys);
+    checkNames(item, "min", keys);
+    boolean pod = item.field("type").is("Pod");
     for (String member : List.of("default", "defaultRequest")) {
       if (!pod) {
-        checkNames(limit, member, keys);
-      } else if (limit.field(member).size() > 0) {
-        limit.field(member).reportForbidden(NO_DEFAULTS);
+        checkNames(item, member, keys);
+      } else if (item.field(member).size() > 0) {
+        item.field(member).reportForbidden(NO_DEFAULTS);
       }
     }
-    if (limit.field("type").is("PersistentVolumeClaim")
-        && !limit.field("min", "storage").isPresent()
-        && !limit.field("max", "storage").isPresent()) {
+    if (item.field("type").is("PersistentVolumeClaim")
+        && !item.field("min", "storage").isPresent()
+        && !item.field("max", "storage").isPresent()) {
       // Upstream reports this on a field that does not exist.
-      limit
-          .field("limits")
+      item.field("limits")
           .reportRequired(
               "either minimum or maximum storage value is required, but neither was provided");
     }
-    checkNames(limit, "maxLimitRequestRatio", keys);
-    keys.forEach(key -> checkAmounts(limit, key, pod));
+    checkNames(item, "maxLimitRequestRatio", keys);
+    keys.forEach(key -> checkAmounts(item, key, pod));
   }
 
   /// Validates the resource names in a field, and adds them to `keys`.
-  private static void checkNames(ValidatedField limit, String member, Set<String> keys) {
-    ValidatedField amounts = limit.field(member);
+  private static void checkNames(ValidatedField item, String member, Set<String> keys) {
+    ValidatedField amounts = item.field(member);
     for (String key : amounts.keys()) {
-      if (limit.field("type").isOneOf("Pod", "Container")) {
+      if (item.field("type").isOneOf("Pod", "Container")) {
         ResourceRules.checkContainerResourceName(amounts.entry(key), key);
       } else {
         ResourceRules.checkName(amounts.entry(key), key);
@@ -83,31 +82,38 @@ final class LimitRangeRules implements KindRules {
     }
   }
 
-  private static void checkAmounts(ValidatedField limit, String key, boolean pod) {
-    ValidatedField min = limit.field("min").entry(key);
-    ValidatedField max = limit.field("max").entry(key);
-    ValidatedField absent = limit.field("none"); // No limit has such a field.
-    ValidatedField limits = pod ? absent : limit.field("default").entry(key);
-    ValidatedField requests = pod ? absent : limit.field("defaultRequest").entry(key);
+  private static void checkAmounts(ValidatedField item, String key, boolean pod) {
+    ValidatedField min = item.field("min").entry(key);
+    ValidatedField max = item.field("max").entry(key);
+    ValidatedField absent = item.field("noSuchField");
+    ValidatedField defaultLimit = pod ? absent : item.field("default").entry(key);
+    ValidatedField defaultRequest = pod ? absent : item.field("defaultRequest").entry(key);
     checkOrder(min, "min", max, "max", min, min);
-    checkOrder(min, "min", requests, "default request", requests, requests);
-    checkOrder(requests, "default request", max, "max", requests, requests);
-    checkOrder(requests, "default request", limits, "default limit", requests, requests);
-    checkOrder(min, "min", limits, "default", limits, min);
-    checkOrder(limits, "default", max, "max", limits, max);
-    checkRatio(limit.field("maxLimitRequestRatio").entry(key), min, max);
+    checkOrder(min, "min", defaultRequest, "default request", defaultRequest, defaultRequest);
+    checkOrder(defaultRequest, "default request", max, "max", defaultRequest, defaultRequest);
+    checkOrder(
+        defaultRequest,
+        "default request",
+        defaultLimit,
+        "default limit",
+        defaultRequest,
+        defaultRequest);
+    checkOrder(min, "min", defaultLimit, "default", defaultLimit, min);
+    checkOrder(defaultLimit, "default", max, "max", defaultLimit, max);
+    checkRatio(item.field("maxLimitRequestRatio").entry(key), min, max);
     if (!ResourceRules.allowsOvercommit(key)
-        && limits.isPresent()
-        && requests.isPresent()
-        && ResourceRules.valueOf(limits).compareTo(ResourceRules.valueOf(requests)) != 0) {
-      requests.reportInvalid(
+        && defaultLimit.isPresent()
+        && defaultRequest.isPresent()
+        && ResourceRules.valueOf(defaultLimit).compareTo(ResourceRules.valueOf(defaultRequest))
+            != 0) {
+      defaultRequest.reportInvalid(
           "default value "
-              + ResourceRules.quantityText(limits)
+              + ResourceRules.quantityText(defaultLimit)
               + " must equal to defaultRequest value "
-              + ResourceRules.quantityText(requests)
+              + ResourceRules.quantityText(defaultRequest)
               + " in "
               + key,
-          FieldError.quote(ResourceRules.quantityText(requests)));
+          FieldError.quote(ResourceRules.quantityText(defaultRequest)));
     }
   }
 
@@ -148,12 +154,12 @@ final class LimitRangeRules implements KindRules {
     if (!min.isPresent() || !max.isPresent() || ResourceRules.valueOf(min).signum() == 0) {
       return;
     }
-    BigDecimal limit =
+    BigDecimal maxRatio =
         ResourceRules.valueOf(max).divide(ResourceRules.valueOf(min), MathContext.DECIMAL64);
-    if (value.compareTo(limit) > 0) {
+    if (value.compareTo(maxRatio) > 0) {
       ratio.reportInvalid(
           "ratio %s is greater than max/min = %s"
-              .formatted(shown, String.format(Locale.ROOT, "%f", limit.doubleValue())),
+              .formatted(shown, String.format(Locale.ROOT, "%f", maxRatio.doubleValue())),
           FieldError.quote(shown));
     }
   }
