@@ -107,7 +107,7 @@ final class FairQueues {
     // Requests that are never refused wait even at a level without queues.
     Queuing current = queuing.orElse(ONE_QUEUE);
     grow(current.queues());
-    int[] hand = FlowHash.deal(flowHash, current.queues(), current.handSize());
+    int[] hand = ShuffleSharding.deal(flowHash, current.queues(), current.handSize());
     // Begin with another queue each time, so that none is preferred when all are empty.
     int first = Math.floorMod(added++, hand.length);
     FairQueue best = queues.get(hand[first]);

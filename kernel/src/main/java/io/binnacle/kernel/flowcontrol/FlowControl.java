@@ -126,7 +126,7 @@ public final class FlowControl implements RequestLimiter {
       return new Flow(schema, "", 0, meter);
     }
     String name = schema.flows().of(access);
-    return new Flow(schema, name, FlowHash.of(schema.name(), name), meter);
+    return new Flow(schema, name, ShuffleSharding.hash(schema.name(), name), meter);
   }
 
   private boolean waitForSeats(SeatRequest request, PriorityLevel level, Arrival arrival) {

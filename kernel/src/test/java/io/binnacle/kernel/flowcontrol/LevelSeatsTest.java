@@ -54,7 +54,7 @@ final class LevelSeatsTest {
         new Flow(
             FlowSchema.DEFAULT_CATCH_ALL,
             flow,
-            FlowHash.of("s", flow),
+            ShuffleSharding.hash("s", flow),
             metrics.flowControl().meter("l", "s")),
         new PathAccess(UserInfo.of(flow), "get", "/"),
         work,

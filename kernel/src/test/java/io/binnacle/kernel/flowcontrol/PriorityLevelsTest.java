@@ -57,7 +57,7 @@ final class PriorityLevelsTest {
               new Flow(
                   FlowSchema.DEFAULT_CATCH_ALL,
                   user,
-                  FlowHash.of("s", user),
+                  ShuffleSharding.hash("s", user),
                   metrics.flowControl().meter(level, "s")),
               new PathAccess(UserInfo.of(user), "get", "/"),
               WorkEstimate.ofSeats(1),

@@ -9,11 +9,11 @@ import java.security.NoSuchAlgorithmException;
 /// Assigns flows to queues by shuffle sharding: each flow gets a hand of queues, and hardly two
 /// flows get the same hand. So a busy flow that fills its queues leaves nearly every other flow an
 /// empty one.
-final class FlowHash {
-  private FlowHash() {}
+final class ShuffleSharding {
+  private ShuffleSharding() {}
 
   /// Returns a hash that nobody can choose, not even who chooses the names of users or namespaces.
-  static long of(String schema, String flow) {
+  static long hash(String schema, String flow) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(schema.getBytes(StandardCharsets.UTF_8));
