@@ -4,9 +4,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
+import java.util.regex.Pattern;
 
 /// Decodes a body with `Transfer-Encoding: chunked`. Confined to one thread.
 final class ChunkedBody extends InputStream {
+  private static final Pattern SIZE = Pattern.compile("[0-9a-fA-F]{1,15}");
+
   /// The limit for the lines that one call of [#readChunkHeader] reads.
   private static final int MAX_CHUNK_HEADER_BYTES = 4 << 10;
 
@@ -49,7 +52,7 @@ final class ChunkedBody extends InputStream {
     }
     hasReadChunk = true;
     String size = lines.readLine().split(";", 2)[0].strip();
-    if (!size.matches("[0-9a-fA-F]{1,15}")) {
+    if (!SIZE.matcher(size).matches()) {
       throw new ProtocolException("invalid byte in chunk length");
     }
     remaining = Long.parseLong(size, 16);

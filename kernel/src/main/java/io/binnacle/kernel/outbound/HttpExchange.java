@@ -15,11 +15,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Sends an HTTP/1.1 request over a connection and reads the headers of the response.
 final class HttpExchange {
   private static final int MAX_HEADER_BYTES = 1 << 20;
   private static final int CHUNK = 32 << 10;
+  private static final Pattern STATUS_CODE = Pattern.compile("[1-5]\\d\\d");
+  private static final Pattern CONTENT_LENGTH = Pattern.compile("\\d{1,18}");
 
   private HttpExchange() {}
 
@@ -198,7 +201,9 @@ final class HttpExchange {
 
   private static int parseStatus(String line) throws ProtocolException {
     String[] words = line.split(" ", 3);
-    if (!line.startsWith("HTTP/1.") || words.length < 2 || !words[1].matches("[1-5]\\d\\d")) {
+    if (!line.startsWith("HTTP/1.")
+        || words.length < 2
+        || !STATUS_CODE.matcher(words[1]).matches()) {
       throw new ProtocolException("malformed HTTP response \"" + line + "\"");
     }
     return Integer.parseInt(words[1]);
@@ -237,7 +242,7 @@ final class HttpExchange {
     if (length.isEmpty()) {
       return in;
     }
-    if (!length.get().matches("\\d{1,18}")) {
+    if (!CONTENT_LENGTH.matcher(length.get()).matches()) {
       throw new ProtocolException("bad Content-Length \"" + length.get() + "\"");
     }
     return new FixedLengthBody(in, Long.parseLong(length.get()));
