@@ -5,12 +5,14 @@ import io.binnacle.distribution.command.CommandLineInterface;
 import io.binnacle.distribution.command.ExitStatus;
 import io.binnacle.distribution.command.KernelServer;
 import io.binnacle.distribution.jvm.CacheTraining;
+import io.binnacle.distribution.jvm.CryptoPreload;
 import io.binnacle.distribution.jvm.JvmReplacement;
 import io.binnacle.distribution.logging.ErrorStreamLogging;
 import io.binnacle.distribution.process.HeapMonitor;
 import io.binnacle.distribution.process.JarLocation;
 import io.binnacle.distribution.process.UncaughtErrorHandler;
 import io.binnacle.kernel.server.BinnacleServer;
+import io.binnacle.launcher.ServerJvm;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -21,6 +23,9 @@ public final class Main {
 
   public static void main(String[] arguments) {
     JvmReplacement.replaceIfUseful(arguments);
+    if (ServerJvm.isServer(arguments)) {
+      CryptoPreload.start();
+    }
     HeapMonitor heap = HeapMonitor.start();
     UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
     Thread.setDefaultUncaughtExceptionHandler(errorHandler);

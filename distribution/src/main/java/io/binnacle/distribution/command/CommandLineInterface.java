@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,13 @@ public final class CommandLineInterface {
   private final CommandEnvironment environment;
   private final Map<String, Command> commands = new LinkedHashMap<>();
   private final Map<String, List<Parameter>> parameters = new HashMap<>();
+  private final List<IncompleteCommand> incompleteCommands = new ArrayList<>();
   private final CommandSpec root;
+
+  /// A command that does not have the flags of the settings yet.
+  ///
+  /// @param listedSettings the settings that its help lists
+  private record IncompleteCommand(CommandSpec spec, CommandSettings listedSettings) {}
 
   /// Defines all commands and their parameters.
   ///
@@ -239,10 +246,11 @@ public final class CommandLineInterface {
   ///
   /// @return the exit status
   public int run(String... arguments) {
-    CommandLine line = new CommandLine(root);
+    String[] words = withDefaultCommand(arguments);
+    CommandLine line = parserFor(words);
     line.setUnmatchedOptionsArePositionalParams(false);
     try {
-      return execute(innermost(line.parseArgs(withDefaultCommand(arguments))));
+      return execute(innermost(line.parseArgs(words)));
     } catch (ParameterException e) {
       return reportError(ExitStatus.USAGE, UsageErrors.of(e));
     } catch (SpiException e) {
@@ -256,10 +264,26 @@ public final class CommandLineInterface {
   /// @throws SpiException with the message that the command would print
   Configuration configurationOf(String... arguments) throws SpiException {
     try {
-      return configuration(innermost(new CommandLine(root).parseArgs(arguments)));
+      return configuration(innermost(parserFor(arguments).parseArgs(arguments)));
     } catch (ParameterException e) {
       throw new StartException(ErrorKind.CALLER, UsageErrors.of(e), e);
     }
+  }
+
+  /// Returns a parser in which the commands that the arguments may name have all their flags.
+  /// Giving every command the flags of all settings would delay each start.
+  private CommandLine parserFor(String... arguments) {
+    List<String> words = List.of(arguments);
+    // picocli reads further arguments from such a file.
+    boolean hasArgumentFile = words.stream().anyMatch(word -> word.startsWith("@"));
+    for (Iterator<IncompleteCommand> each = incompleteCommands.iterator(); each.hasNext(); ) {
+      IncompleteCommand command = each.next();
+      if (hasArgumentFile || words.contains(command.spec().name())) {
+        addSettings(command.spec(), command.listedSettings());
+        each.remove();
+      }
+    }
+    return new CommandLine(root);
   }
 
   private int execute(ParseResult parsed) throws SpiException {
@@ -423,6 +447,13 @@ public final class CommandLineInterface {
     for (Parameter parameter : commandParameters) {
       addParameter(spec, parameter);
     }
+    parent.addSubcommand(name, spec);
+    incompleteCommands.add(new IncompleteCommand(spec, listedSettings));
+    commands.put(spec.qualifiedName(), command);
+    parameters.put(spec.qualifiedName(), List.of(commandParameters));
+  }
+
+  private static void addSettings(CommandSpec spec, CommandSettings listedSettings) {
     spec.addOption(
         OptionSpec.builder(CONFIG)
             .paramLabel("FILE")
@@ -440,9 +471,6 @@ public final class CommandLineInterface {
               "",
               "\"binnacle config check --help\" lists all settings, which every command takes.");
     }
-    parent.addSubcommand(name, spec);
-    commands.put(spec.qualifiedName(), command);
-    parameters.put(spec.qualifiedName(), List.of(commandParameters));
   }
 
   private static void addParameter(CommandSpec spec, Parameter parameter) {

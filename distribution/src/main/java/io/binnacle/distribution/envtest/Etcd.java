@@ -2,6 +2,7 @@ package io.binnacle.distribution.envtest;
 
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.distribution.jvm.CacheTraining;
+import io.binnacle.distribution.jvm.CryptoPreload;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
@@ -28,6 +29,7 @@ public final class Etcd {
       EtcdFlags flags = EtcdFlags.parse(List.of(arguments));
       ServerOutput output = new ServerOutput(err);
       System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
+      CryptoPreload.start();
       ParentProcessMonitor.start();
       Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
       try (ApiServerListener socket = ApiServerListener.open(flags.dataDirectory());

@@ -123,10 +123,13 @@ public final class SchemaFile {
     }
 
     Optional<String> find(String prefix) {
-      return words.stream()
-          .filter(word -> word.startsWith(prefix))
-          .map(word -> word.substring(prefix.length()))
-          .findFirst();
+      // No stream: this runs thousands of times at each start, before the JVM has compiled it.
+      for (String word : words) {
+        if (word.startsWith(prefix)) {
+          return Optional.of(word.substring(prefix.length()));
+        }
+      }
+      return Optional.empty();
     }
 
     String text(String prefix) {
