@@ -102,6 +102,10 @@ public final class AdmissionBenchmark {
   /// Adds rows to the report, each with the results of both servers.
   private record Table(Report report, AdmissionCosts costs, Optional<AdmissionCosts> upstream) {
     void add(String work, String target, Function<AdmissionCosts, List<Double>> values) {
+      if (values.apply(costs).isEmpty()) {
+        // `--only` has left the row out.
+        return;
+      }
       report.addValue(
           work,
           Report.target(target)

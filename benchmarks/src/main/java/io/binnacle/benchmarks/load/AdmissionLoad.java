@@ -15,6 +15,11 @@ import java.util.function.DoubleSupplier;
 /// policies in turn.
 final class AdmissionLoad {
   private static final String NAMESPACE = "/api/v1/namespaces/default/";
+  private static final String CONFIG_MAPS = NAMESPACE + "configmaps";
+
+  /// How long each turn runs before it is measured.
+  private static final int SETTLE_SECONDS = 1;
+
   private static final int UNPROCESSABLE = 422;
   private static final long POLL_MILLIS = 10;
   private static final long IN_FORCE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -50,19 +55,40 @@ final class AdmissionLoad {
     WEBHOOK
   }
 
+  /// The warm-up consists of whole rounds: a JVM compiles the path of a request again when another
+  /// configuration takes branches that it has not seen.
   AdmissionCosts measure() throws InterruptedException {
+    List<Configuration> order = options.configurations();
+    long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.timing().warmUpSeconds());
+    while (System.nanoTime() - warm < 0) {
+      for (Configuration configuration : order) {
+        measure(configuration);
+      }
+    }
     Map<Configuration, List<Double>> costs = new EnumMap<>(Configuration.class);
-    List<Configuration> order = List.of(Configuration.values());
     for (int round = 0; round < options.timing().slices(); round++) {
       // In reverse order every second time, so that no configuration is always measured last.
       for (Configuration configuration : round % 2 == 0 ? order : order.reversed()) {
-        configure(configuration);
-        costs
-            .computeIfAbsent(configuration, _ -> new ArrayList<>())
-            .add(createConfigMaps(round == 0));
+        costs.computeIfAbsent(configuration, _ -> new ArrayList<>()).add(measure(configuration));
       }
     }
     return new AdmissionCosts(costs);
+  }
+
+  /// Returns the processor time per creation, in milliseconds. Deletes the ConfigMaps afterwards,
+  /// so that later turns do not pay for the garbage collection of a growing heap.
+  private double measure(Configuration configuration) throws InterruptedException {
+    configure(configuration);
+    int slices = 1;
+    ClosedLoop.Timing timing =
+        new ClosedLoop.Timing(SETTLE_SECONDS, options.timing().sliceSeconds(), slices);
+    Samples samples =
+        new ClosedLoop(cpuMillis, timing)
+            .runClients(
+                clients.size(),
+                client -> clients.get(client).send("POST", CONFIG_MAPS, nextConfigMap()));
+    clients.getFirst().send("DELETE", CONFIG_MAPS, "");
+    return samples.median();
   }
 
   private void configure(Configuration configuration) {
@@ -108,20 +134,6 @@ final class AdmissionLoad {
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
     }
-  }
-
-  /// Returns the processor time per creation, in milliseconds.
-  private double createConfigMaps(boolean isFirstRound) throws InterruptedException {
-    ClosedLoop.Timing timing = options.timing();
-    int slice = timing.sliceSeconds();
-    int slices = 1;
-    return new ClosedLoop(
-            cpuMillis,
-            new ClosedLoop.Timing(isFirstRound ? timing.warmUpSeconds() : slice, slice, slices))
-        .runClients(
-            clients.size(),
-            client -> clients.get(client).send("POST", NAMESPACE + "configmaps", nextConfigMap()))
-        .median();
   }
 
   private String nextConfigMap() {
