@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
@@ -93,18 +94,18 @@ public final class DefinitionsBenchmark {
         double empty = settledHeap(server, clients.getFirst());
         double cpu = server.cpuMillis();
         long began = System.nanoTime();
-        List<Double> seconds = createDefinitions(clients, count);
+        List<Creation> creations = createDefinitions(clients, count);
         double wall = secondsSince(began);
         double used = (server.cpuMillis() - cpu) / 1e3;
         report.addValue(
             "definition served after its creation, %,d by %d clients: median, p99, worst, s"
                 .formatted(count, clients.size()),
             Report.target("1.0 at worst"),
-            "%s, %s, %s"
-                .formatted(
-                    Report.number(seconds.get(count / 2)),
-                    Report.number(seconds.get(count * 99 / 100)),
-                    Report.number(seconds.getLast())));
+            quantiles(creations, Creation::secondsUntilServed));
+        report.addValue(
+            "the same with the request that creates it",
+            Report.target(""),
+            quantiles(creations, Creation::totalSeconds));
         report.addValue(
             "all %,d definitions served, wall s (CPU s)".formatted(count),
             Report.target("60"),
@@ -146,30 +147,46 @@ public final class DefinitionsBenchmark {
     return heap;
   }
 
-  /// Returns the time until each definition was served, in seconds, ascending.
-  private List<Double> createDefinitions(List<ApiClient> clients, int count)
+  /// How long the creation of a definition took.
+  ///
+  /// @param requestSeconds from the request that creates it to its response
+  /// @param secondsUntilServed from that response to the one that lists the objects of the new kind
+  record Creation(double requestSeconds, double secondsUntilServed) {
+    double totalSeconds() {
+      return requestSeconds + secondsUntilServed;
+    }
+  }
+
+  /// Returns the median, the 99th percentile and the maximum.
+  private static String quantiles(List<Creation> creations, ToDoubleFunction<Creation> seconds) {
+    double[] sorted = creations.stream().mapToDouble(seconds).sorted().toArray();
+    return "%s, %s, %s"
+        .formatted(
+            Report.number(sorted[sorted.length / 2]),
+            Report.number(sorted[sorted.length * 99 / 100]),
+            Report.number(sorted[sorted.length - 1]));
+  }
+
+  private List<Creation> createDefinitions(List<ApiClient> clients, int count)
       throws InterruptedException, ExecutionException {
     return inParallel(
-            clients,
-            count,
-            client ->
-                number ->
-                    createDefinition(
-                        client, GeneratedDefinition.json(number), GeneratedDefinition.path(number)))
-        .stream()
-        .sorted()
-        .toList();
+        clients,
+        count,
+        client ->
+            number ->
+                createDefinition(
+                    client, GeneratedDefinition.json(number), GeneratedDefinition.path(number)));
   }
 
   /// Creates a definition and waits until its kind is served.
   ///
   /// @param path the path of the definition's objects
-  /// @return the seconds from the request that creates it to the response that lists its objects
-  static double createDefinition(ApiClient client, String definition, String path) {
+  static Creation createDefinition(ApiClient client, String definition, String path) {
     long began = System.nanoTime();
     client.send("POST", DEFINITIONS, definition);
+    double requestSeconds = secondsSince(began);
     awaitServed(client, path);
-    return secondsSince(began);
+    return new Creation(requestSeconds, secondsSince(began) - requestSeconds);
   }
 
   private static void awaitServed(ApiClient client, String path) {

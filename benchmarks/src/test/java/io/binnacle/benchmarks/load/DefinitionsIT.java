@@ -21,7 +21,7 @@ class DefinitionsIT {
     String table = DefinitionsBenchmark.run(few);
 
     assertThat(table.lines().skip(2))
-        .hasSize(5)
+        .hasSize(6)
         .allSatisfy(row -> assertThat(row.split(" *\\| *", -1)[4]).matches("-?[0-9.,]+.*"));
   }
 }
