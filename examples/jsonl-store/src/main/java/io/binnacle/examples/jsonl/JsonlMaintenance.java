@@ -104,6 +104,12 @@ final class JsonlMaintenance implements Maintenance {
                 medianCommitTime()));
   }
 
+  /// The rewritten file has no value that was replaced before the compacted revision.
+  @Override
+  public void purgeHistory() throws StorageException {
+    defragment();
+  }
+
   /// Rewrites the file: the state at the compacted revision, then all later commits.
   @Override
   public void defragment() throws StorageException {
