@@ -13,6 +13,11 @@ final class HollowNodesFlowSchema {
   /// Just before `system-leader-election`.
   private static final int PRECEDENCE = 99;
 
+  /// The server knows its own FlowSchemas by this annotation. With `true` it would delete this one,
+  /// which is none of its defaults.
+  private static final ObjectValue OWN =
+      ObjectValue.of("apf.kubernetes.io/autoupdate-spec", Value.of("false"));
+
   private HollowNodesFlowSchema() {}
 
   static ObjectValue object() {
@@ -38,7 +43,7 @@ final class HollowNodesFlowSchema {
     return ObjectValue.builder()
         .put("apiVersion", "flowcontrol.apiserver.k8s.io/v1")
         .put("kind", "FlowSchema")
-        .put("metadata", named("binnacle-" + HollowNodesFactory.NAME))
+        .put("metadata", named("binnacle-" + HollowNodesFactory.NAME).with("annotations", OWN))
         .put(
             "spec",
             ObjectValue.builder()
