@@ -639,16 +639,20 @@ public final class ObjectStore implements AutoCloseable {
       }
     }
     String prefix = StorageKeys.prefix(resource);
+    long began = System.nanoTime();
     Page page =
         store.list(
             KeyRange.prefix(Bytes.utf8(prefix)),
             StoreListOptions.wholeRange(
                 new ReadOptions(Consistency.LOCAL, OptionalLong.of(revision), deadline)));
+    RequestTrace.spent(Latency.STORE, began);
+    long read = System.nanoTime();
     List<ObjectVersion> stored = new ArrayList<>(page.entries().size());
     for (Entry entry : page.entries()) {
       ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));
       stored.add(ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
     }
+    RequestTrace.spent(Latency.DECODING, read);
     ImmutableSortedMap<ObjectVersion> state = ImmutableSortedMap.empty();
     for (ObjectVersion object : ObjectVersion.toServed(stored, objects.conversion())) {
       state = state.with(object.key(), object);
