@@ -7,26 +7,50 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// An object in the [OwnerGraph]. There is one for each object of the cluster, so it takes little
-/// memory: it shares its strings with the server's cache. Thread-safe.
+/// memory: it shares its key with the server's cache, and keeps its uid and its version as numbers.
+/// Thread-safe.
 final class GraphNode {
   private final Kind kind;
   private final ObjectKey key;
   private final Deletion deletion;
   private final String deletionPolicy;
-  private volatile String uid;
-  private volatile List<OwnerReference> owners;
-  private volatile String resourceVersion;
+  private final List<OwnerReference> owners;
+
+  /// The uid, if it is not a UUID in the usual form, as those that the server makes are.
+  private final @Nullable String unusualUid;
+
+  private final long uidHighBits;
+  private final long uidLowBits;
+
+  /// The resourceVersion; 0 if the object has none.
+  private volatile long revision;
 
   private GraphNode(Kind kind, ObjectKey key, ObjectValue object) {
     this.kind = kind;
     this.key = key;
     this.deletion = Deletion.of(object);
     this.deletionPolicy = Deletion.policyOf(FieldValues.texts(object, "metadata", "finalizers"));
-    this.uid = ObjectMeta.uid(object);
     this.owners = List.copyOf(OwnerReference.of(object));
-    this.resourceVersion = object.text("metadata", "resourceVersion").orElse("");
+    String uid = ObjectMeta.uid(object);
+    Optional<UUID> uuid = parseUuid(uid);
+    this.unusualUid = uuid.isPresent() ? null : uid;
+    this.uidHighBits = uuid.map(UUID::getMostSignificantBits).orElse(0L);
+    this.uidLowBits = uuid.map(UUID::getLeastSignificantBits).orElse(0L);
+    this.revision = object.text("metadata", "resourceVersion").map(Long::parseLong).orElse(0L);
+  }
+
+  /// Returns the UUID whose text is exactly `uid`.
+  private static Optional<UUID> parseUuid(String uid) {
+    try {
+      return Optional.of(UUID.fromString(uid)).filter(uuid -> uuid.toString().equals(uid));
+    } catch (IllegalArgumentException notUuid) {
+      return Optional.empty();
+    }
   }
 
   static GraphNode of(Kind kind, ObjectKey key, ObjectValue object) {
@@ -42,7 +66,7 @@ final class GraphNode {
   }
 
   String uid() {
-    return uid;
+    return unusualUid != null ? unusualUid : new UUID(uidHighBits, uidLowBits).toString();
   }
 
   List<OwnerReference> owners() {
@@ -60,7 +84,7 @@ final class GraphNode {
 
   /// Returns the newest version of the object that has this state.
   String resourceVersion() {
-    return resourceVersion;
+    return revision == 0 ? "" : Long.toString(revision);
   }
 
   /// Updates the resourceVersion to that of `newer` if nothing else has changed.
@@ -69,15 +93,12 @@ final class GraphNode {
   boolean updateVersion(GraphNode newer) {
     boolean isSame =
         kind.equals(newer.kind)
-            && uid.equals(newer.uid)
+            && uid().equals(newer.uid())
             && owners.equals(newer.owners)
             && deletion == newer.deletion
             && deletionPolicy.equals(newer.deletionPolicy);
     if (isSame) {
-      resourceVersion = newer.resourceVersion;
-      // Equal strings, but only those of the newer version are shared with the cache.
-      uid = newer.uid;
-      owners = newer.owners;
+      revision = newer.revision;
     }
     return isSame;
   }
@@ -103,8 +124,8 @@ final class GraphNode {
             ObjectValue.builder()
                 .put("namespace", key.namespace())
                 .put("name", key.name())
-                .put("uid", uid)
-                .put("resourceVersion", Value.of(resourceVersion))
+                .put("uid", uid())
+                .put("resourceVersion", Value.of(resourceVersion()))
                 .build())
         .build();
   }
