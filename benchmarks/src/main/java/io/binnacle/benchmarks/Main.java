@@ -2,6 +2,7 @@ package io.binnacle.benchmarks;
 
 import io.binnacle.benchmarks.compare.StoreComparison;
 import io.binnacle.benchmarks.embedded.EmbeddedBenchmark;
+import io.binnacle.benchmarks.failover.CapacityBenchmark;
 import io.binnacle.benchmarks.failover.FailoverBenchmark;
 import io.binnacle.benchmarks.load.AdmissionBenchmark;
 import io.binnacle.benchmarks.load.ControllersBenchmark;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 /// - `compare`: how fast the replicated store is, compared with etcd
 /// - `restart`: how long a server takes to start with a full store
 /// - `failover`: how long writes fail after the leader of a cluster was killed
+/// - `capacity`: whether a cluster with small heaps holds much data through the loss of a node
 /// - `definitions`: how much processor time CustomResourceDefinitions and their objects take
 /// - `admission`: how much processor time admission webhooks and policies add to a request
 /// - `controllers`: how fast the controllers, the scheduler and the hollow nodes are
@@ -40,6 +42,8 @@ public final class Main {
       RestartBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("failover")) {
       FailoverBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("capacity")) {
+      CapacityBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("definitions")) {
       DefinitionsBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("admission")) {

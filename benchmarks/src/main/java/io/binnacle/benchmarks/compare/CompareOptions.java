@@ -3,6 +3,7 @@ package io.binnacle.benchmarks.compare;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// The options of `compare`.
 ///
@@ -12,6 +13,7 @@ import java.util.List;
 /// @param leaderOnly whether all clients use the leader; otherwise they are spread evenly over the
 ///   members
 /// @param directory the directory for the data of all stores, on the disk to measure
+/// @param only the rows to measure, such as `put-1` for puts by one client; empty for all
 /// @param rounds the number of measured rounds, of which the median is reported
 /// @param warmUpMillis how long each store works before anything is measured
 /// @param roundMillis how long a round of one store lasts
@@ -22,6 +24,7 @@ record CompareOptions(
     int members,
     boolean leaderOnly,
     Path directory,
+    Set<String> only,
     int rounds,
     long warmUpMillis,
     long roundMillis,
@@ -31,10 +34,11 @@ record CompareOptions(
       """
       compare --etcd PROGRAM [--store NAME] [--members N] [--clients spread|leader]
               [--directory DIR] [--rounds N] [--warm-up MILLISECONDS] [--round MILLISECONDS]
-              [--store-flag JVM-FLAG]...
+              [--only put-1,put-64,put-512,get-1,get-64,get-512] [--store-flag JVM-FLAG]...
       """;
 
   CompareOptions {
+    only = Set.copyOf(only);
     jvmFlags = List.copyOf(jvmFlags);
   }
 
@@ -44,6 +48,7 @@ record CompareOptions(
     int members = 1;
     boolean leaderOnly = false;
     Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+    Set<String> only = Set.of();
     int rounds = 5;
     long warmUp = 60_000;
     long round = 2_000;
@@ -59,6 +64,7 @@ record CompareOptions(
         case "--members" -> members = parsePositive(value);
         case "--clients" -> leaderOnly = isLeaderOnly(value);
         case "--directory" -> directory = Path.of(value);
+        case "--only" -> only = Set.of(value.split(",", -1));
         case "--rounds" -> rounds = parsePositive(value);
         case "--warm-up" -> warmUp = parsePositive(value);
         case "--round" -> round = parsePositive(value);
@@ -73,7 +79,20 @@ record CompareOptions(
       throw new IllegalArgumentException("the store " + store + " supports only one member");
     }
     return new CompareOptions(
-        etcd.getFirst(), store, members, leaderOnly, directory, rounds, warmUp, round, jvmFlags);
+        etcd.getFirst(),
+        store,
+        members,
+        leaderOnly,
+        directory,
+        only,
+        rounds,
+        warmUp,
+        round,
+        jvmFlags);
+  }
+
+  boolean includes(String operation, int clients) {
+    return only.isEmpty() || only.contains(operation + "-" + clients);
   }
 
   private static boolean isLeaderOnly(String text) {

@@ -86,7 +86,9 @@ public final class StoreComparison {
     System.out.println(head + "\n" + line);
     for (String operation : List.of("put", "get")) {
       for (int clients : CLIENTS) {
-        System.out.println(measureRow(options, sides, operation, clients));
+        if (options.includes(operation, clients)) {
+          System.out.println(measureRow(options, sides, operation, clients));
+        }
       }
     }
   }

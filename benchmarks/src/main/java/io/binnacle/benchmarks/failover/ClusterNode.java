@@ -1,8 +1,10 @@
 package io.binnacle.benchmarks.failover;
 
+import io.binnacle.benchmarks.ProcessMemory;
 import io.binnacle.benchmarks.ServerEnvironment;
 import io.binnacle.benchmarks.load.AdminTlsContext;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,17 +15,19 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the built jar as a node of a cluster, and sends it requests as the administrator. One
 /// thread starts and kills the node; any thread may send requests.
 final class ClusterNode implements AutoCloseable {
-  private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final long POLL_MILLIS = 20;
   private static final Pattern READY = Pattern.compile("binnacle is ready at (https://\\S+) ");
@@ -32,7 +36,7 @@ final class ClusterNode implements AutoCloseable {
 
   private final String name;
   private final Path directory;
-  private final Path jar;
+  private final Program program;
   private final List<String> arguments;
   private @Nullable Process process;
   private int starts;
@@ -40,10 +44,15 @@ final class ClusterNode implements AutoCloseable {
 
   private record Connection(HttpClient http, String address) {}
 
-  ClusterNode(String name, Path directory, Path jar, int port, int peerPort) {
+  /// What a node runs.
+  ///
+  /// @param heap the maximum heap, as `-Xmx` takes it
+  record Program(Path jar, String heap, boolean runsControllers) {}
+
+  ClusterNode(String name, Path directory, Program program, int port, int peerPort) {
     this.name = name;
     this.directory = directory;
-    this.jar = jar;
+    this.program = program;
     this.arguments =
         List.of(
             "server",
@@ -80,7 +89,7 @@ final class ClusterNode implements AutoCloseable {
   private List<String> command(List<String> subcommand) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx384m", "-jar", jar.toString()));
+    command.addAll(List.of("-Xmx" + program.heap(), "-jar", program.jar().toString()));
     command.addAll(subcommand);
     return command;
   }
@@ -94,8 +103,12 @@ final class ClusterNode implements AutoCloseable {
     Path out = directory.resolve("out-" + ++starts + ".txt");
     List<String> allArguments = new ArrayList<>(arguments);
     allArguments.addAll(List.of(extraArguments));
+    ProcessBuilder builder =
+        program.runsControllers()
+            ? new ProcessBuilder(command(allArguments))
+            : ServerEnvironment.withoutControllers(command(allArguments));
     Process started =
-        ServerEnvironment.withoutControllers(command(allArguments))
+        builder
             .redirectOutput(out.toFile())
             .redirectError(directory.resolve("log-" + starts + ".txt").toFile())
             .start();
@@ -117,8 +130,14 @@ final class ClusterNode implements AutoCloseable {
     connection = new Connection(http, ready.group(1));
   }
 
+  /// Starts the server as a new member of the cluster of another node.
+  void join(ClusterNode member) throws IOException, InterruptedException, GeneralSecurityException {
+    String[] token = member.createToken();
+    start("--join", member.address(), "--token", token[0], "--ca-hash", token[1]);
+  }
+
   /// Creates a token for a node that joins, and returns it with the hash of the cluster's CA.
-  String[] createToken() throws IOException, InterruptedException {
+  private String[] createToken() throws IOException, InterruptedException {
     Process tokenProcess =
         new ProcessBuilder(
                 command(List.of("member", "token", "--data-dir", dataDirectory().toString())))
@@ -156,6 +175,54 @@ final class ClusterNode implements AutoCloseable {
       return new Answer(answer.statusCode(), answer.body());
     } catch (IOException e) {
       return new Answer(0, String.valueOf(e));
+    }
+  }
+
+  /// Sends a GET request, and returns the body of its response while that arrives.
+  InputStream open(String path) throws IOException, InterruptedException {
+    Connection server = connection();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(server.address() + path))
+            .header("Accept", "application/json")
+            .build();
+    HttpResponse<InputStream> response =
+        server.http().send(request, HttpResponse.BodyHandlers.ofInputStream());
+    if (response.statusCode() != 200) {
+      response.body().close();
+      throw new IOException("GET " + path + " at " + name + ": " + response.statusCode());
+    }
+    return response.body();
+  }
+
+  /// The heap in use right after a full collection, in MiB.
+  double heapAfterCollection() throws IOException {
+    return ProcessMemory.heapAfterCollection(running());
+  }
+
+  private Process running() throws IOException {
+    if (process == null || !process.isAlive()) {
+      throw new IOException(name + " has ended; see " + directory);
+    }
+    return process;
+  }
+
+  /// Sends SIGTERM, and waits for the end of the process.
+  void stop() throws IOException, InterruptedException {
+    Process stopped = running();
+    stopped.destroy();
+    if (stopped.waitFor() != 0) {
+      throw new IOException(name + " did not stop cleanly; see " + directory);
+    }
+  }
+
+  /// Kills the server, and deletes its data and its logs.
+  void destroy() throws IOException, InterruptedException {
+    kill();
+    awaitEnd();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
     }
   }
 

@@ -1,8 +1,6 @@
 package io.binnacle.benchmarks.failover;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 /// survivors. The killed node is started again before the next round.
 public final class FailoverBenchmark {
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
-  private static final long POLL_MILLIS = 20;
   private static final long SETTLE_MILLIS = 2000;
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
@@ -42,13 +38,15 @@ public final class FailoverBenchmark {
     }
     Path folder =
         Files.createTempDirectory(Files.createDirectories(options.directory()), "failover-");
-    List<ClusterNode> nodes = new ArrayList<>();
-    try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-      startCluster(options, folder, nodes);
+    ClusterNode.Program program =
+        new ClusterNode.Program(options.jar(), "384m", /* runsControllers= */ false);
+    try (Cluster cluster = new Cluster(folder, program);
+        ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      cluster.start();
       List<Long> throughOne = new ArrayList<>();
       List<Long> throughBoth = new ArrayList<>();
       for (int round = 1; round <= options.rounds(); round++) {
-        List<Long> nanos = runRound(nodes, round, clients);
+        List<Long> nanos = runRound(cluster, round, clients);
         throughOne.add(nanos.getFirst());
         throughBoth.add(nanos.getLast());
         System.out.printf(
@@ -60,43 +58,19 @@ public final class FailoverBenchmark {
       }
       System.out.println(summary("through one", throughOne));
       System.out.println(summary("through both", throughBoth));
-    } finally {
-      nodes.forEach(ClusterNode::close);
-    }
-  }
-
-  private static void startCluster(FailoverOptions options, Path folder, List<ClusterNode> nodes)
-      throws IOException, InterruptedException, GeneralSecurityException {
-    for (String name : List.of("a", "b", "c")) {
-      ClusterNode node =
-          new ClusterNode(name, folder.resolve(name), options.jar(), freePort(), freePort());
-      if (nodes.isEmpty()) {
-        nodes.add(node);
-        node.start("--init");
-      } else {
-        ClusterNode first = nodes.getFirst();
-        String[] token = first.createToken();
-        nodes.add(node);
-        node.start("--join", first.address(), "--token", token[0], "--ca-hash", token[1]);
-      }
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 
   /// @return nanoseconds from the kill to the first write through each survivor, ascending
-  private static List<Long> runRound(List<ClusterNode> nodes, int round, ExecutorService clients)
+  private static List<Long> runRound(Cluster cluster, int round, ExecutorService clients)
       throws IOException, InterruptedException, ExecutionException, GeneralSecurityException {
+    List<ClusterNode> nodes = cluster.nodes();
     for (ClusterNode node : nodes) {
       write(node, "before-" + round + "-" + node.name(), System.nanoTime());
     }
     // After this time the followers know the commit index, and no message is in flight.
     TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
-    ClusterNode leader = leader(nodes);
+    ClusterNode leader = cluster.leader();
     List<ClusterNode> survivors = nodes.stream().filter(node -> node != leader).toList();
     long killed = System.nanoTime();
     leader.kill();
@@ -113,21 +87,6 @@ public final class FailoverBenchmark {
     leader.awaitEnd();
     leader.start();
     return nanos;
-  }
-
-  private static ClusterNode leader(List<ClusterNode> nodes)
-      throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
-    while (System.nanoTime() - deadline < 0) {
-      Optional<String> name = nodes.getFirst().leader();
-      for (ClusterNode node : nodes) {
-        if (name.equals(Optional.of(node.name()))) {
-          return node;
-        }
-      }
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-    }
-    throw new IOException("there is no leader");
   }
 
   /// Repeats a write until it is acknowledged.

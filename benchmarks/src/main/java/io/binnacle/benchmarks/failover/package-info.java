@@ -1,4 +1,5 @@
-/// Measures how long a cluster accepts no writes after its leader was killed.
+/// Measures a cluster that loses its leader: how long it accepts no writes, and how much data it
+/// holds meanwhile.
 @NullMarked
 package io.binnacle.benchmarks.failover;
 

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.ProcessMemory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,6 +56,11 @@ final class KubeApiServer implements AutoCloseable {
   /// The processor time used since the start by kube-apiserver and etcd, in milliseconds.
   double cpuMillis() {
     return ProcessorTime.millis(process);
+  }
+
+  /// The memory that kube-apiserver and etcd have in use, in MiB.
+  double residentMebibytes() throws IOException {
+    return ProcessMemory.residentMebibytes(process);
   }
 
   private SSLContext tls() throws IOException, GeneralSecurityException {

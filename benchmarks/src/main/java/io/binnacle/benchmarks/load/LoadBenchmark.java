@@ -166,7 +166,7 @@ public final class LoadBenchmark {
   }
 
   /// Creates a pod, deletes it, and returns its stored size in bytes.
-  private static int storedSize(ApiClient client, String pod) {
+  static int storedSize(ApiClient client, String pod) {
     int size = client.send("POST", PODS, pod).length();
     client.send("DELETE", PODS + "/" + nameOf(pod) + "?gracePeriodSeconds=0", "");
     return size;
@@ -278,7 +278,7 @@ public final class LoadBenchmark {
     }
   }
 
-  private static String revision(String list) {
+  static String revision(String list) {
     String before = "\"resourceVersion\":\"";
     int start = list.indexOf(before) + before.length();
     return list.substring(start, list.indexOf('"', start));
@@ -308,16 +308,15 @@ public final class LoadBenchmark {
         loop.runClients(
             CLIENTS,
             client ->
-                clients
-                    .get(client)
-                    .send(
-                        "POST",
-                        CONFIG_MAPS,
-                        """
-                        {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","labels":\
-                        {"app":"web"}},"data":{"a.properties":"one=1\\ntwo=2","mode":"fast"}}\
-                        """
-                            .formatted(next.getAndIncrement()))));
+                clients.get(client).send("POST", CONFIG_MAPS, configMap(next.getAndIncrement()))));
+  }
+
+  static String configMap(int number) {
+    return """
+    {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","labels":\
+    {"app":"web"}},"data":{"a.properties":"one=1\\ntwo=2","mode":"fast"}}\
+    """
+        .formatted(number);
   }
 
   private void updatePods() throws InterruptedException {

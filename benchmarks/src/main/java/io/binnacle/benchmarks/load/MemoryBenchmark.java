@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
 /// Starts the built jar, stores objects in it, and measures the heap that they take after a full
-/// collection.
+/// collection, and the memory of its process after a load.
 public final class MemoryBenchmark {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final int CLIENTS = 8;
@@ -65,6 +66,9 @@ public final class MemoryBenchmark {
       }
       if (options.includes("updates")) {
         memory.measureUpdates();
+      }
+      if (options.includes("resident")) {
+        memory.measureResident();
       }
       return memory.report.table();
     }
@@ -152,6 +156,28 @@ public final class MemoryBenchmark {
         clients.forEach(ApiClient::close);
       }
     }
+  }
+
+  private void measureResident() throws Exception {
+    String upstream = "";
+    if (options.kubeApiServer().isPresent()) {
+      try (KubeApiServer server = KubeApiServer.start(options.kubeApiServer().get())) {
+        upstream = resident(() -> server.connect(threads), server::residentMebibytes);
+      }
+    }
+    try (ServerProcess server = start()) {
+      SSLContext tls = AdminTlsContext.of(server.kubeconfig());
+      report.addValue(
+          "memory of the process after a load and a minute of rest (before the rest), MiB",
+          Report.target("half").andUpstream(upstream),
+          resident(() -> new ApiClient(tls, server.address(), threads), server::residentMebibytes));
+    }
+  }
+
+  private String resident(Callable<ApiClient> connect, Callable<Double> mebibytes)
+      throws Exception {
+    ResidentMemoryLoad.Result result = new ResidentMemoryLoad(connect, threads).measure(mebibytes);
+    return "%s (%s)".formatted(Report.number(result.rested()), Report.number(result.loaded()));
   }
 
   /// Returns the heap in use, in MiB, after some seconds without requests.

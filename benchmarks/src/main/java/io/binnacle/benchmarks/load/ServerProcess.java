@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.ProcessMemory;
 import io.binnacle.benchmarks.ServerEnvironment;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
 final class ServerProcess implements AutoCloseable {
   private static final long STOP_SECONDS = 15;
   private static final Pattern READY = Pattern.compile("binnacle is ready at (\\S+) .*");
-  private static final Pattern USED =
-      Pattern.compile("(?:heap|Heap).*?used (\\d+)K", Pattern.DOTALL);
 
   private final List<String> command;
   private final Path directory;
@@ -104,30 +103,12 @@ final class ServerProcess implements AutoCloseable {
 
   /// The memory that the process has in use, in MiB, as Linux reports it.
   double residentMebibytes() throws IOException {
-    Path status = Path.of("/proc", Long.toString(running.process().pid()), "status");
-    try (Stream<String> lines = Files.lines(status)) {
-      String line = lines.filter(found -> found.startsWith("VmRSS:")).findFirst().orElseThrow();
-      return Long.parseLong(line.replaceAll("[^0-9]", "")) / 1024.0;
-    }
+    return ProcessMemory.residentMebibytes(running.process());
   }
 
   /// The heap in use right after a full collection, in MiB.
   double heapAfterCollection() throws IOException {
-    jcmd("GC.run");
-    String info = jcmd("GC.heap_info");
-    Matcher used = USED.matcher(info);
-    if (!used.find()) {
-      throw new IOException("jcmd reports no heap usage: " + info);
-    }
-    return Long.parseLong(used.group(1)) / 1024.0;
-  }
-
-  private String jcmd(String command) throws IOException {
-    Process jcmd =
-        new ProcessBuilder(tool("jcmd"), Long.toString(running.process().pid()), command)
-            .redirectErrorStream(true)
-            .start();
-    return new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return ProcessMemory.heapAfterCollection(running.process());
   }
 
   /// Returns a tool of the JDK that runs this process, so that the jar's launcher need not start
