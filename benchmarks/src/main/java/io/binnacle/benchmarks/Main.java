@@ -5,11 +5,13 @@ import io.binnacle.benchmarks.embedded.EmbeddedBenchmark;
 import io.binnacle.benchmarks.failover.CapacityBenchmark;
 import io.binnacle.benchmarks.failover.FailoverBenchmark;
 import io.binnacle.benchmarks.load.AdmissionBenchmark;
+import io.binnacle.benchmarks.load.AuditBenchmark;
 import io.binnacle.benchmarks.load.ControllersBenchmark;
 import io.binnacle.benchmarks.load.DefinitionsBenchmark;
 import io.binnacle.benchmarks.load.FairnessBenchmark;
 import io.binnacle.benchmarks.load.LoadBenchmark;
 import io.binnacle.benchmarks.load.MemoryBenchmark;
+import io.binnacle.benchmarks.load.ScrapeBenchmark;
 import io.binnacle.benchmarks.load.StartBenchmark;
 import io.binnacle.benchmarks.restart.RestartBenchmark;
 import java.util.Arrays;
@@ -25,6 +27,8 @@ import java.util.Arrays;
 /// - `admission`: how much processor time admission webhooks and policies add to a request
 /// - `controllers`: how fast the controllers, the scheduler and the hollow nodes are
 /// - `fairness`: how long the requests of one client take while another is busy
+/// - `audit`: how much processor time the audit log and encryption add to a request
+/// - `scrape`: how long a client waits for `/metrics`
 /// - `memory`: how much of the heap stored objects take
 /// - `start`: how soon ephemeral servers are ready, and at full speed
 /// - `embedded`: how much time and memory a control plane within a program takes
@@ -52,6 +56,10 @@ public final class Main {
       ControllersBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("fairness")) {
       FairnessBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("audit")) {
+      AuditBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("scrape")) {
+      ScrapeBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("memory")) {
       MemoryBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("start")) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
-/// Starts the built jar, and measures how long the renewals of a Lease take while another client
+/// Starts the built jar, and measures how long the renewals of Leases take while another client
 /// requests very many lists at the same time. Both clients are ordinary users of one priority
 /// level.
 public final class FairnessBenchmark {
@@ -22,7 +22,7 @@ public final class FairnessBenchmark {
   private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/default/leases";
   private static final String LEASE =
       """
-      {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"lock"%s},
+      {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"lock-%d"%s},
       "spec":{"holderIdentity":"a","leaseDurationSeconds":15,"leaseTransitions":%d}}\
       """;
   private static final String RIGHTS =
@@ -35,7 +35,11 @@ public final class FairnessBenchmark {
       """;
   private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"\\d+\"");
   private static final int CONNECTIONS = 8;
-  private static final long RENEWAL_MILLIS = 50;
+
+  /// Several, so that there are enough renewals for a 99th percentile even if each takes long.
+  private static final int LEASE_COUNT = 10;
+
+  private static final long RENEWAL_MILLIS = 200;
   private static final long RETRY_MILLIS = 1_000;
   private static final int WARM_UP_SECONDS = 10;
   private static final int TOO_MANY_REQUESTS = 429;
@@ -90,7 +94,9 @@ public final class FairnessBenchmark {
 
   private void createObjects(ExecutorService threads) throws Exception {
     holder.send("POST", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", RIGHTS);
-    holder.send("POST", LEASES, LEASE.formatted("", 0));
+    for (int i = 0; i < LEASE_COUNT; i++) {
+      holder.send("POST", LEASES, LEASE.formatted(i, "", 0));
+    }
     PodManifests manifests =
         PodManifests.withStoredSize(
             manifest -> {
@@ -117,7 +123,7 @@ public final class FairnessBenchmark {
   }
 
   private void measure(ExecutorService threads) throws Exception {
-    addRow("renewal of a Lease", renew());
+    addRow("renewal of a Lease", renewAll(WARM_UP_SECONDS));
     AtomicBoolean stop = new AtomicBoolean();
     LongAdder answered = new LongAdder();
     LongAdder refused = new LongAdder();
@@ -145,7 +151,7 @@ public final class FairnessBenchmark {
     addRow(
         "the same while another client requests %,d lists of %,d pods at a time"
             .formatted(options.lists(), options.pods()),
-        renew());
+        renewAll(options.seconds()));
     report.addValue(
         "lists per second; refused",
         Report.target(""),
@@ -157,18 +163,35 @@ public final class FairnessBenchmark {
     }
   }
 
-  /// Renews the Lease again and again, and returns how long each renewal took, in milliseconds.
-  private List<Double> renew() throws InterruptedException {
+  /// Renews the Leases for so long, and returns the milliseconds of each renewal, ascending.
+  private List<Double> renewAll(int seconds) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    List<Future<List<Double>>> renewals = new ArrayList<>();
+    try (ExecutorService ownThreads = Executors.newCachedThreadPool()) {
+      for (int i = 0; i < LEASE_COUNT; i++) {
+        int number = i;
+        renewals.add(ownThreads.submit(() -> renew(number, end)));
+      }
+    }
     List<Double> millis = new ArrayList<>();
-    String lease = holder.send("GET", LEASES + "/lock", "");
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.seconds());
+    for (Future<List<Double>> ofOneLease : renewals) {
+      millis.addAll(ofOneLease.get());
+    }
+    return millis.stream().sorted().toList();
+  }
+
+  private List<Double> renew(int number, long end) throws InterruptedException {
+    List<Double> millis = new ArrayList<>();
+    String path = LEASES + "/lock-" + number;
+    TimeUnit.MILLISECONDS.sleep(number * RENEWAL_MILLIS / LEASE_COUNT);
+    String lease = holder.send("GET", path, "");
     for (int i = 0; System.nanoTime() - end < 0; i++) {
       long began = System.nanoTime();
-      lease = holder.sendAs("holder", "PUT", LEASES + "/lock", LEASE.formatted(version(lease), i));
+      lease = holder.sendAs("holder", "PUT", path, LEASE.formatted(number, version(lease), i));
       millis.add((System.nanoTime() - began) / 1e6);
       TimeUnit.MILLISECONDS.sleep(RENEWAL_MILLIS);
     }
-    return millis.stream().sorted().toList();
+    return millis;
   }
 
   /// Returns the field with the version of a Lease.
@@ -182,7 +205,7 @@ public final class FairnessBenchmark {
 
   private void addRow(String work, List<Double> millis) {
     report.addValue(
-        work + ": median, p99, worst, ms",
+        "%s: median, p99, worst of %,d, ms".formatted(work, millis.size()),
         Report.target("p99 1,000"),
         "%s, %s, %s"
             .formatted(
