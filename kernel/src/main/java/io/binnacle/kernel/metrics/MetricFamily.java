@@ -89,7 +89,7 @@ abstract class MetricFamily<S> {
     return text.toString();
   }
 
-  private static String escape(String value) {
+  static String escape(String value) {
     boolean isPlain = value.indexOf('\\') < 0 && value.indexOf('"') < 0 && value.indexOf('\n') < 0;
     return isPlain ? value : value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }

@@ -188,7 +188,8 @@ public final class Metrics implements AutoCloseable {
   /// All metrics in Prometheus' text format.
   public byte[] scrape() {
     ScrapeOutput out = new ScrapeOutput(lastLength + (lastLength >> 3));
-    out.add(registry.scrape()).add(aggregation.scrapeCounters()).add(access.scrapeCounters());
+    registry.getPrometheusRegistry().scrape().forEach(new SnapshotWriter(out)::write);
+    out.add(aggregation.scrapeCounters()).add(access.scrapeCounters());
     buildInfo.ifPresent(info -> info.write(out));
     utilization.write(out);
     requests.write(out);
