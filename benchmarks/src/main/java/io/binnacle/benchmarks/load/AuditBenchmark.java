@@ -25,7 +25,6 @@ public final class AuditBenchmark {
       {"apiVersion":"audit.k8s.io/v1","kind":"Policy","rules":[{"level":"Metadata"}]}
       """;
 
-
   private AuditBenchmark() {}
 
   public static void main(String[] arguments) throws Exception {
@@ -64,12 +63,13 @@ public final class AuditBenchmark {
   private static List<String> serverArguments(Path folder, String provider) throws IOException {
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
-    String encryption = 
-"""
+    String encryption =
+        """
       {"apiVersion":"apiserver.config.k8s.io/v1","kind":"EncryptionConfiguration",
       "resources":[{"resources":["configmaps"],
       "providers":[{"%s":{"keys":[{"name":"key1","secret":"%s"}]}}]}]}
-      """.formatted(provider, Base64.getEncoder().encodeToString(key));
+      """
+            .formatted(provider, Base64.getEncoder().encodeToString(key));
     return List.of(
         "--audit-policy-file",
         Files.writeString(folder.resolve("policy.json"), POLICY).toString(),
@@ -134,12 +134,7 @@ public final class AuditBenchmark {
     /// Creates ConfigMaps for so long, and returns the milliseconds of processor time for each.
     double cost(int seconds) throws InterruptedException {
       return new ClosedLoop(server::cpuMillis, new ClosedLoop.Timing(0, seconds, 1))
-          .runClients(
-              CLIENTS,
-              client ->
-                  clients
-                      .get(client)
-                      .send("POST", PATH, nextConfigMap()))
+          .runClients(CLIENTS, client -> clients.get(client).send("POST", PATH, nextConfigMap()))
           .median();
     }
 
@@ -147,7 +142,8 @@ public final class AuditBenchmark {
       return """
       {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","labels":{"app":"web"}},\
       "data":{"a.properties":"one=1\\ntwo=2","mode":"fast"}}\
-      """.formatted(next.getAndIncrement());
+      """
+          .formatted(next.getAndIncrement());
     }
 
     @Override

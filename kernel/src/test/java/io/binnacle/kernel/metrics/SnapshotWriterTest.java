@@ -26,7 +26,12 @@ final class SnapshotWriterTest {
         .register(registry)
         .record(Duration.ofMillis(5));
     var library = registry.getPrometheusRegistry();
-    Histogram.builder().name("bare").classicOnly().register(library).observe(1e9);
+    Histogram.builder()
+        .name("bare")
+        .withoutExemplars()
+        .classicOnly()
+        .register(library)
+        .observe(1e9);
     Histogram.builder().name("unused").labelNames("kind").classicOnly().register(library);
     Info.builder().name("file_info").labelNames("hash").register(library).addLabelValues("abc");
 
