@@ -2,6 +2,7 @@ package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.peer.LogLimits;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tck.storage.StorageFixture;
@@ -45,11 +46,22 @@ final class ClusterFixture implements StorageFixture {
     return follower();
   }
 
+  /// Returns a follower once all members are connected with the leader. In a JVM that has just
+  /// started, the first handshakes may take longer than a read waits.
   private StorageBackend follower() {
     try {
+      Cluster.await(() -> NAMES.stream().map(cluster::member).allMatch(ClusterFixture::hasQuorum));
       return cluster.member(cluster.follower());
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  private static boolean hasQuorum(StorageBackend member) {
+    try {
+      return member.store().revision(Consistency.LINEARIZABLE) > 0;
+    } catch (StorageException notYet) {
+      return false;
     }
   }
 
