@@ -188,7 +188,7 @@ public final class Metrics implements AutoCloseable {
   /// All metrics in Prometheus' text format.
   public byte[] scrape() {
     ScrapeOutput out = new ScrapeOutput(lastLength + (lastLength >> 3));
-    registry.getPrometheusRegistry().scrape().forEach(new SnapshotWriter(out)::write);
+    registry.getPrometheusRegistry().scrape().forEach(new PrometheusTextWriter(out)::write);
     out.add(aggregation.scrapeCounters()).add(access.scrapeCounters());
     buildInfo.ifPresent(info -> info.write(out));
     utilization.write(out);

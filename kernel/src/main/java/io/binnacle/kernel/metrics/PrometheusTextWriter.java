@@ -16,13 +16,13 @@ import java.util.Map;
 /// Writes the metrics of the Prometheus library in its text format. The library's own writer takes
 /// several times as long: it escapes the labels again for each bucket, character by character.
 /// Confined to one thread.
-final class SnapshotWriter {
+final class PrometheusTextWriter {
   private final ScrapeOutput out;
 
   /// The end of the labels of a bucket, by its bound.
   private final Map<Double, byte[]> bucketEnds = new HashMap<>();
 
-  SnapshotWriter(ScrapeOutput out) {
+  PrometheusTextWriter(ScrapeOutput out) {
     this.out = out;
   }
 

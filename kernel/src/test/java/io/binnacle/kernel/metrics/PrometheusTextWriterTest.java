@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-final class SnapshotWriterTest {
+final class PrometheusTextWriterTest {
   @Test
   void theTextIsThatOfTheLibrary() {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -36,7 +36,7 @@ final class SnapshotWriterTest {
     Info.builder().name("file_info").labelNames("hash").register(library).addLabelValues("abc");
 
     ScrapeOutput out = new ScrapeOutput(1);
-    library.scrape().forEach(new SnapshotWriter(out)::write);
+    library.scrape().forEach(new PrometheusTextWriter(out)::write);
     assertThat(new String(out.toArray(), StandardCharsets.UTF_8)).isEqualTo(registry.scrape());
     registry.close();
   }
