@@ -2,7 +2,6 @@ package io.binnacle.auth;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -29,17 +28,13 @@ public final class TokenCache<V> {
 
   /// Returns the key for a token that is presented for these audiences.
   public static String key(String token, Collection<String> audiences) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(token.getBytes(StandardCharsets.UTF_8));
-      for (String audience : new TreeSet<>(audiences)) {
-        digest.update((byte) 0);
-        digest.update(audience.getBytes(StandardCharsets.UTF_8));
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(token.getBytes(StandardCharsets.UTF_8));
+    for (String audience : new TreeSet<>(audiences)) {
+      digest.update((byte) 0);
+      digest.update(audience.getBytes(StandardCharsets.UTF_8));
     }
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   public Optional<V> find(String key, Instant now) {

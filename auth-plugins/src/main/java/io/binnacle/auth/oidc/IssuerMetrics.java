@@ -1,13 +1,11 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.auth.Sha256;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.PluginContext;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -46,12 +44,7 @@ final class IssuerMetrics {
   }
 
   static String hash(byte[] content) {
-    try {
-      return "sha256:"
-          + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return "sha256:" + Sha256.hex(content);
   }
 
   void recordToken(boolean isAccepted, Duration duration) {

@@ -1,15 +1,14 @@
 package io.binnacle.auth.x509;
 
+import io.binnacle.auth.Sha256;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.UserInfo;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,14 +66,9 @@ final class ClientCertificateAuthenticator implements Authenticator {
               name,
               uids.isEmpty() ? "" : uids.getFirst(),
               groups,
-              Map.of(CREDENTIAL, List.of("X509SHA256=" + fingerprint(certificate)))));
+              Map.of(CREDENTIAL, List.of("X509SHA256=" + Sha256.hex(certificate.getEncoded())))));
     } catch (NamingException | GeneralSecurityException e) {
       return new AuthenticationResult.Rejected("the certificate's subject cannot be read");
     }
-  }
-
-  private static String fingerprint(X509Certificate certificate) throws GeneralSecurityException {
-    return HexFormat.of()
-        .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
   }
 }

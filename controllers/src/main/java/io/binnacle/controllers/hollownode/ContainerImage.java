@@ -1,9 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.binnacle.controllers.meta.Sha256;
 
 /// The name of a container image, completed as container runtimes do.
 ///
@@ -31,16 +28,6 @@ record ContainerImage(String repository, String reference) {
 
   /// Returns the `imageID` in the status of a container, with a digest made from the name.
   String id() {
-    return reference.startsWith("@") ? name() : repository + "@sha256:" + sha256(name());
-  }
-
-  static String sha256(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    return reference.startsWith("@") ? name() : repository + "@sha256:" + Sha256.hex(name());
   }
 }

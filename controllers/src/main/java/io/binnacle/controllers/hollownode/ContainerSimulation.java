@@ -4,6 +4,7 @@ import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.Sha256;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -135,7 +136,7 @@ record ContainerSimulation(ObjectValue pod, ObjectValue spec, Role role, Contain
         .with("restartCount", Value.of(restarts))
         .with("image", Value.of(image.name()))
         .with("imageID", Value.of(image.id()))
-        .with("containerID", Value.of("hollow://" + ContainerImage.sha256(identity(restarts))))
+        .with("containerID", Value.of("hollow://" + Sha256.hex(identity(restarts))))
         .with("started", Value.of(true));
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.Sha256;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
@@ -194,7 +195,7 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
   }
 
   private static ObjectValue nodeInfo(String name) {
-    String id = ContainerImage.sha256(name);
+    String id = Sha256.hex(name);
     String uuid = id.replaceFirst("^(.{8})(.{4})(.{4})(.{4})(.{12}).*$", "$1-$2-$3-$4-$5");
     return ObjectValue.builder()
         .put("machineID", id.substring(0, 32))

@@ -2,13 +2,10 @@ package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.Sha256;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -57,14 +54,7 @@ record Attachment(String driver, String handle, String node) {
 
   /// Returns the name of the VolumeAttachment.
   String name() {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256")
-              .digest((handle + driver + node).getBytes(StandardCharsets.UTF_8));
-      return "csi-" + HexFormat.of().formatHex(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java runtime has SHA-256", e);
-    }
+    return "csi-" + Sha256.hex(handle + driver + node);
   }
 
   /// Returns the name of the volume in the status of its node.

@@ -1,4 +1,4 @@
-/// Validation of the certificates, keys and signing requests in objects that clients store.
+/// Validation of the certificates, keys and signing requests in objects that clients store; hashes.
 @NullMarked
 package io.binnacle.kernel.crypto;
 

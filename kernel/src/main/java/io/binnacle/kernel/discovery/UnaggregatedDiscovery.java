@@ -1,6 +1,7 @@
 package io.binnacle.kernel.discovery;
 
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.kernel.discovery.DiscoveredGroups.DiscoveredVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
@@ -8,9 +9,6 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -121,13 +119,7 @@ final class UnaggregatedDiscovery {
   /// Returns the first bytes of the SHA-256 hash of a kind, in base64.
   private static String storageVersionHash(GroupVersionKind kind) {
     String stored = kind.group() + "/" + kind.version() + "/" + kind.kind();
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(stored.getBytes(StandardCharsets.UTF_8));
-      return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, HASH_BYTES));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Base64.getEncoder().encodeToString(Arrays.copyOf(Sha256.of(stored), HASH_BYTES));
   }
 
   private static ObjectValue subresource(

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.file;
 
+import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -111,12 +111,7 @@ final class WatchedFiles<T> implements Supplier<T> {
   }
 
   private String hash() {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
     for (Path file : files) {
       byte[] content = content(file);
       digest.update((content.length + ":").getBytes(StandardCharsets.US_ASCII));

@@ -1,12 +1,10 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.spi.Meters;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -33,12 +31,7 @@ public final class ConfigurationMetrics {
   }
 
   private static String hash(byte[] content) {
-    try {
-      return "sha256:"
-          + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return "sha256:" + Sha256.hex(content);
   }
 
   /// Counts that a changed file was loaded, or refused.

@@ -1,11 +1,9 @@
 package io.binnacle.kernel.presence;
 
+import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -32,12 +30,7 @@ public record IdentityLease(String node, String holder, Instant renewTime)
   /// Returns the name of a server's Lease: `apiserver-` and the first half of the SHA-256 of the
   /// server's name, in base 32.
   public static String nameOf(String node) {
-    byte[] hash;
-    try {
-      hash = MessageDigest.getInstance("SHA-256").digest(node.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    byte[] hash = Sha256.of(node);
     StringBuilder name = new StringBuilder("apiserver-");
     int bits = 0;
     int bitCount = 0;

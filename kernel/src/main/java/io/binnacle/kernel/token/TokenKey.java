@@ -1,9 +1,8 @@
 package io.binnacle.kernel.token;
 
+import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.spi.value.ObjectValue;
 import java.math.BigInteger;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -43,11 +42,7 @@ record TokenKey(PublicKey key, String id, String algorithm, String signature) {
   }
 
   private static String id(PublicKey key) {
-    try {
-      return BASE64.encodeToString(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return BASE64.encodeToString(Sha256.of(key.getEncoded()));
   }
 
   /// Returns the key as a JSON Web Key.
