@@ -20,9 +20,13 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
 
   private static final String APPENDER = "standard-error";
 
+  /// The logger of Jetty, whose debug messages have the headers and bodies of requests and
+  /// responses, and so tokens, Secrets and data keys.
+  private static final String JETTY = "org.eclipse.jetty";
+
   /// Libraries whose info messages only matter to their developers.
   private static final String[] QUIET = {
-    "org.eclipse.jetty", "io.javalin", "com.zaxxer", "h2database", "org.apache.ratis", "org.mapdb"
+    "io.javalin", "com.zaxxer", "h2database", "org.apache.ratis", "org.mapdb"
   };
 
   /// A logger of Javalin, which is turned off: it only repeats the exceptions of a failed start,
@@ -76,7 +80,7 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
   }
 
   /// Sets the log level of all servers in the process. Libraries stay at `warn` unless the level is
-  /// `debug` or `trace`.
+  /// `debug` or `trace`; Jetty does so then too.
   public static void setLevel(String name) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.putProperty(LEVEL_CHOSEN_PROPERTY, name);
@@ -99,6 +103,7 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
       boolean isInfo = level.isGreaterOrEqual(Level.INFO) && !level.isGreaterOrEqual(Level.WARN);
       context.getLogger(library).setLevel(isInfo ? Level.WARN : level);
     }
+    context.getLogger(JETTY).setLevel(level.isGreaterOrEqual(Level.WARN) ? level : Level.WARN);
     if (level.isGreaterOrEqual(Level.INFO)) {
       context.getLogger(RATIS).setLevel(Level.ERROR);
     }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,19 @@ class OperationsIT {
       {"metadata": {"name": "s"}, "data": {"k": "%s"}}
       """
           .formatted(SECRET_VALUE);
+
+  /// The value of a Secret that is written with encryption on.
+  private static final String LATER_VALUE = "bmV2ZXIgaW4gYSBmaWxl";
+
+  /// Records all bodies but those of Secrets, as `docs/audit.md` advises.
+  private static final String AUDIT_POLICY =
+      """
+      apiVersion: audit.k8s.io/v1
+      kind: Policy
+      rules:
+      - {level: Metadata, resources: [{resources: [secrets]}]}
+      - {level: RequestResponse}
+      """;
 
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String NAMESPACES = "/api/v1/namespaces";
@@ -156,9 +170,17 @@ class OperationsIT {
         .isEqualTo(
             "binnacle: --data-dir restored: restored/store holds a store; name a directory without"
                 + " one");
+    Files.writeString(folder.resolve("policy.yaml"), AUDIT_POLICY);
     try (JarProcess server =
             JarProcess.ready(
-                folder, "--store", store, "--data-dir", "restored", "--encrypt-secrets");
+                folder,
+                "--store=" + store,
+                "--data-dir",
+                "restored",
+                "--encrypt-secrets",
+                "--log-level=trace",
+                "--audit-policy-file=policy.yaml",
+                "--audit-log-path=restored/audit.log");
         AdminClient admin = server.admin()) {
       for (Map.Entry<String, String> one : before.entrySet()) {
         ObjectValue found = object(admin.get(CONFIG_MAPS + "/" + one.getKey()));
@@ -168,23 +190,57 @@ class OperationsIT {
       assertThat(version(object(admin.get(CONFIG_MAPS)))).isGreaterThan(newest);
       assertThat(version(object(admin.post(CONFIG_MAPS, configMap("new", "1")))))
           .isGreaterThan(newest);
+      noFileHasASecretThatIsWrittenEncrypted(admin);
       noFileHasTheSecretOnceItIsEncrypted(admin);
       assertThat(server.stop()).isZero();
+      assertThat(server.complaints() + Files.readString(folder.resolve("restored/audit.log")))
+          .contains("encrypting Secrets with a new key", SECRETS + "/later")
+          .doesNotContain(forms(SECRET_VALUE))
+          .doesNotContain(forms(LATER_VALUE));
     }
   }
 
-  private void noFileHasTheSecretOnceItIsEncrypted(AdminClient admin) throws Exception {
-    assertThat(filesWithTheSecret()).isNotEmpty();
-    succeeds("encrypted again: 1 objects\\R.*", "secrets", "reencrypt", "--data-dir", "restored");
-    assertThat(filesWithTheSecret()).isEmpty();
-    assertThat(admin.get(SECRETS + "/s").body()).contains(SECRET_VALUE);
+  /// A value as Secrets have it, and decoded.
+  private static String[] forms(String base64) {
+    return new String[] {
+      base64, new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8)
+    };
   }
 
-  private List<Path> filesWithTheSecret() throws IOException {
+  private static String backup(AdminClient admin) throws Exception {
+    HttpResponse<String> backup = admin.get("/binnacle/backup");
+    assertThat(backup.statusCode()).isEqualTo(200);
+    return backup.body();
+  }
+
+  /// The Secret is small at first, and then so large that it does not stay in memory.
+  private void noFileHasASecretThatIsWrittenEncrypted(AdminClient admin) throws Exception {
+    String later = SECRET.replace("\"s\"", "\"later\"").replace(SECRET_VALUE, LATER_VALUE);
+    assertThat(admin.post(SECRETS, later).statusCode()).isEqualTo(201);
+    String large = later.replace(LATER_VALUE, LATER_VALUE.repeat(10_000));
+    assertThat(admin.send("PUT", SECRETS + "/later", "application/json", large).statusCode())
+        .isEqualTo(200);
+    assertThat(filesWith(LATER_VALUE)).isEmpty();
+    assertThat(backup(admin)).contains("secrets/default/later").doesNotContain(forms(LATER_VALUE));
+  }
+
+  private void noFileHasTheSecretOnceItIsEncrypted(AdminClient admin) throws Exception {
+    assertThat(filesWith(SECRET_VALUE)).isNotEmpty();
+    assertThat(backup(admin)).contains(SECRET_VALUE);
+    succeeds("encrypted again: 1 objects\\R.*", "secrets", "reencrypt", "--data-dir", "restored");
+    assertThat(filesWith(SECRET_VALUE)).isEmpty();
+    assertThat(filesWith(LATER_VALUE)).isEmpty();
+    assertThat(backup(admin)).doesNotContain(forms(SECRET_VALUE));
+    assertThat(admin.get(SECRETS + "/s").body()).contains(SECRET_VALUE);
+    assertThat(admin.get(SECRETS + "/later").body()).contains(LATER_VALUE);
+  }
+
+  private List<Path> filesWith(String value) throws IOException {
     List<Path> found = new ArrayList<>();
     try (Stream<Path> files = Files.walk(folder.resolve("restored"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(SECRET_VALUE)) {
+        if (Stream.of(forms(value))
+            .anyMatch(Files.readString(file, StandardCharsets.ISO_8859_1)::contains)) {
           found.add(file);
         }
       }
