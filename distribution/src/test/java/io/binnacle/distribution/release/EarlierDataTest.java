@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// tells of. Everything must be as it was, and the next revisions must be later ones.
 class EarlierDataTest {
   private static final long REVISION_BUMP = 1_000_000_000;
+  private static final String NAMED_IN_LOG = "admission-in-force";
   private static final String DEFINITION = "CustomResourceDefinition//widgets.example.com";
   private static final String AUTHENTICATION =
       "ConfigMap/kube-system/extension-apiserver-authentication";
@@ -75,7 +76,9 @@ class EarlierDataTest {
 
     assertThat(ServerHere.run("verify", folder.resolve("plain.backup").toString()))
         .contains("good: revision " + revision);
-    Path restored = folder.resolve("restored");
+    Path restored = Files.createDirectory(folder.resolve("restored"));
+    // As in a directory that has lost only its store.
+    Path named = Files.copy(data.resolve(NAMED_IN_LOG), restored.resolve(NAMED_IN_LOG));
     ServerHere.run(
         "restore",
         folder.resolve("encrypted.backup").toString(),
@@ -83,6 +86,7 @@ class EarlierDataTest {
         folder.resolve("key").toString(),
         "--data-dir",
         restored.toString());
+    assertThat(named).as("the start names what comes into force").doesNotExist();
     // A backup has no certificates, and the authority is in the objects.
     Files.move(data.resolve("pki"), restored.resolve("pki"));
     goesOn(restored, before, revision + REVISION_BUMP);

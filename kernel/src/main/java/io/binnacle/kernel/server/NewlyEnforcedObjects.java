@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /// Logs the webhook configurations, policy bindings, flow control objects, APIServices and Pod
 /// Security labels that come into force with an upgrade: earlier releases stored them and did not
-/// act on them. This happens once, at the first start with an old data directory: a file in the
-/// directory records it.
+/// act on them. This happens once, at the first start with an old data directory or a restored
+/// backup: a file in the directory records it.
 final class NewlyEnforcedObjects {
   private static final Logger LOG = LoggerFactory.getLogger(NewlyEnforcedObjects.class);
   private static final String FILE = "admission-in-force";
@@ -55,6 +55,18 @@ final class NewlyEnforcedObjects {
     this.isUpgrade = hasData && !Files.exists(file);
     this.enforcesLabels = enforcesLabels;
     this.enforcesNewLabels = hasData && enforcesLabels && !coversLabels();
+  }
+
+  /// Has the next start in a data directory log the objects, since it gets others than it had.
+  ///
+  /// @throws SpiException when the file cannot be deleted
+  static void reset(Path dataDirectory) throws SpiException {
+    Path file = dataDirectory.resolve(FILE);
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw SpiException.misconfigured("cannot delete " + file + ": " + FileErrors.reason(e, file));
+    }
   }
 
   private boolean coversLabels() {

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 public final class OfflineStore implements AutoCloseable {
   private static final String DIRECTORY = "store";
 
+  private final Path dataDirectory;
   private final Path directory;
   private final Metrics metrics = new Metrics();
   private final CachedObjectReader objects =
@@ -50,6 +51,7 @@ public final class OfflineStore implements AutoCloseable {
       Optional<PeerNetwork> peers)
       throws SpiException {
     this.peers = peers;
+    this.dataDirectory = dataDirectory;
     this.directory = dataDirectory.resolve(DIRECTORY);
     this.storage = plugins.create(ExtensionPoint.STORAGE, choice, new Context(choice.name()));
   }
@@ -102,6 +104,7 @@ public final class OfflineStore implements AutoCloseable {
   /// @param revisionBump by how much to advance the revision, so that it is above every revision
   ///   that the lost store may have acknowledged
   public void restore(InputStream snapshot, long revisionBump) throws SpiException {
+    NewlyEnforcedObjects.reset(dataDirectory);
     storage.maintenance().restore(snapshot, revisionBump);
   }
 
