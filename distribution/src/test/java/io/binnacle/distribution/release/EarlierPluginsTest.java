@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EarlierPluginsTest {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String PODS = "/api/v1/namespaces/default/pods";
+  private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String DIGEST = "@sha256:" + "0f".repeat(32);
 
   @TempDir Path folder;
@@ -51,12 +52,25 @@ class EarlierPluginsTest {
       assertThat(admin.post(PODS, pod("image")).message()).contains("403", "image");
       ApiResponse pinned = admin.post(PODS, pod("image" + DIGEST));
       assertThat(pinned.object().text("metadata", "labels", "checked")).contains("yes");
+      assertThat(
+              admin
+                  .post(SECRETS, object("{'metadata':{'name':'s','labels':{'team':'x'}}}"))
+                  .status())
+          .isEqualTo(201);
       assertThat(review(admin, "list").flag("status", "allowed")).isTrue();
       assertThat(review(admin, "create").text("status", "reason"))
           .contains("group auditors may only read");
     }
-    try (ServerHere server = ServerHere.start(data, "--config", configuration.toString())) {
+    try (ServerHere server =
+        ServerHere.start(data, "--config", configuration.toString(), "--encrypt-secrets")) {
       assertThat(server.admin().get(CONFIG_MAPS + "/a").status()).isEqualTo(200);
+      // Stores of this release have no `purgeHistory`.
+      assertThat(ServerHere.run(1, "secrets", "reencrypt", "--data-dir", data.toString()))
+          .matches(
+              "encrypted again: 1 objects\\Rbinnacle: the files of these servers may still have"
+                  + " the earlier values: \\S+; their store was compacted and defragmented, but"
+                  + " does not implement purgeHistory\\R");
+      assertThat(server.admin().get(SECRETS + "/s").status()).isEqualTo(200);
     }
   }
 

@@ -38,6 +38,11 @@ public final class ServerHere implements AutoCloseable {
 
   /// Runs a command that ends by itself, which it must do well.
   static String run(String... arguments) {
+    return run(0, arguments);
+  }
+
+  /// Runs a command that ends by itself with a status, and returns what it has printed.
+  static String run(int expectedStatus, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     int status =
         command(
@@ -47,7 +52,7 @@ public final class ServerHere implements AutoCloseable {
             },
             arguments);
     String text = out.toString(StandardCharsets.UTF_8);
-    assertThat(status).as(text).isZero();
+    assertThat(status).as(text).isEqualTo(expectedStatus);
     return text;
   }
 
