@@ -32,10 +32,11 @@ final class EncryptionSettings {
           "must be set with --encryption-provider-config");
     }
     Optional<ExtensionChoice> keyProvider = keyProvider(configuration);
-    if (keyProvider.isPresent() && (file.isPresent() || encryptsSecrets)) {
+    if (keyProvider.isPresent() && encryptsSecrets) {
       throw new ConfigurationException(
           keyProvider.get().path(),
-          "cannot be used together with --encryption-provider-config or --encrypt-secrets");
+          "cannot be used together with --encrypt-secrets; without that flag, what it has encrypted"
+              + " stays readable");
     }
     return new EncryptionOptions(file, automaticReload, encryptsSecrets, keyProvider);
   }

@@ -124,12 +124,22 @@ public final class Encryption {
     Context context = context(resource.get(), entry.key(), mayWait);
     byte[] stored = entry.value().unsafeArray();
     try {
-      Bytes plain = cipher.decrypt(stored, 0, context).value();
+      Bytes plain = decrypt(cipher, stored, context).value();
       return IdentityCipher.isEncrypted(stored)
           ? withValue(entry, plaintext(entry.value(), plain, cipher, context))
           : entry;
     } catch (SpiException e) {
       return withValue(entry, UnreadableValue.of(String.valueOf(e.getMessage())));
+    }
+  }
+
+  /// @throws EncryptionException naming the key that is needed
+  private static Plaintext decrypt(ValueCipher cipher, byte[] stored, Context context)
+      throws EncryptionException {
+    try {
+      return cipher.decrypt(stored, 0, context);
+    } catch (SpiException e) {
+      throw new EncryptionException(StoredKeyName.addTo(String.valueOf(e.getMessage()), stored), e);
     }
   }
 
@@ -144,7 +154,7 @@ public final class Encryption {
         plain.unsafeArray(),
         () -> {
           try {
-            return cipher.decrypt(stored.unsafeArray(), 0, later).value().unsafeArray();
+            return decrypt(cipher, stored.unsafeArray(), later).value().unsafeArray();
           } catch (SpiException e) {
             throw ApiErrors.internal(String.valueOf(e.getMessage()), e);
           }
@@ -171,8 +181,10 @@ public final class Encryption {
       return Optional.empty();
     }
     Plaintext plaintext =
-        cipher(resource.get())
-            .decrypt(entry.value().unsafeArray(), 0, context(resource.get(), entry.key(), true));
+        decrypt(
+            cipher(resource.get()),
+            entry.value().unsafeArray(),
+            context(resource.get(), entry.key(), true));
     return plaintext.isOutdated() ? Optional.of(plaintext.value()) : Optional.empty();
   }
 }

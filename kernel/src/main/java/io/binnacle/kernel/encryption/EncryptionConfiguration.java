@@ -1,5 +1,6 @@
 package io.binnacle.kernel.encryption;
 
+import io.binnacle.kernel.encryption.EncryptionProvider.KeyService;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
@@ -9,6 +10,7 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// An `EncryptionConfiguration`, by which kube-apiserver says how objects are encrypted. Immutable.
@@ -33,16 +35,36 @@ public record EncryptionConfiguration(List<Rule> rules) {
     rules = List.copyOf(rules);
   }
 
-  /// Returns the configuration by which a key service encrypts Secrets.
-  public static EncryptionConfiguration ofSecrets(EncryptionProvider.KeyService service) {
-    return new EncryptionConfiguration(
-        List.of(new Rule(List.of("secrets"), List.of(service, new EncryptionProvider.Identity()))));
+  /// Returns the configuration by which the key provider of a plugin encrypts Secrets.
+  ///
+  /// @param earlier the configuration whose providers still decrypt them; empty if Secrets were not
+  ///   encrypted
+  public static EncryptionConfiguration ofSecrets(
+      String keyProvider, Optional<EncryptionConfiguration> earlier) {
+    List<EncryptionProvider> first =
+        new ArrayList<>(List.of(new KeyService(keyProvider, "", KeyService.USUAL_TIMEOUT)));
+    if (earlier.isEmpty()) {
+      first.add(new EncryptionProvider.Identity());
+    }
+    List<Rule> rules = new ArrayList<>(List.of(new Rule(List.of("secrets"), first)));
+    earlier.ifPresent(configuration -> rules.addAll(configuration.rules()));
+    return new EncryptionConfiguration(rules);
+  }
+
+  /// Whether a rule has the key provider of a plugin.
+  public boolean usesKeyProvider(String name) {
+    return rules.stream()
+        .flatMap(rule -> rule.providers().stream())
+        .anyMatch(provider -> provider instanceof KeyService kms && kms.isKeyProvider(name));
   }
 
   /// Reads a configuration, with kube-apiserver's defaults and checks.
   ///
+  /// @param keyProvider the name of a plugin's key provider, which a `kms` provider of that name
+  ///   and without an endpoint stands for
   /// @throws SpiException with kube-apiserver's messages
-  public static EncryptionConfiguration of(ObjectValue file) throws SpiException {
+  public static EncryptionConfiguration of(ObjectValue file, Optional<String> keyProvider)
+      throws SpiException {
     String version = file.text("apiVersion").orElse("");
     String kind = file.text("kind").orElse("");
     if (!kind.equals(KIND) || !version.equals(VERSION)) {
@@ -59,7 +81,7 @@ public record EncryptionConfiguration(List<Rule> rules) {
     List<String> unknown = new ArrayList<>();
     List<FieldError> errors = new ArrayList<>();
     addUnknown(unknown, "", file, Set.of("apiVersion", "kind", "resources"));
-    ProviderReader providers = new ProviderReader(unknown, errors);
+    ProviderReader providers = new ProviderReader(unknown, errors, keyProvider);
     List<Rule> rules = new ArrayList<>();
     List<Value> items = items(file, "resources");
     if (items.isEmpty()) {

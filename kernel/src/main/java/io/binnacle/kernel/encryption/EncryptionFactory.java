@@ -3,6 +3,7 @@ package io.binnacle.kernel.encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.kernel.encryption.EncryptionProvider.NamedKey;
 import io.binnacle.kernel.metrics.EncryptionMetrics;
+import io.binnacle.kernel.metrics.EnvelopeMetrics;
 import io.binnacle.spi.SpiException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.random.RandomGenerator;
 public final class EncryptionFactory {
   private final StorageResources resources;
   private final EncryptionMetrics metrics;
+  private final EnvelopeMetrics envelopeMetrics;
   private final RandomGenerator random;
   private final KeyServices keyServices;
 
@@ -27,11 +29,13 @@ public final class EncryptionFactory {
   public EncryptionFactory(
       StorageResources resources,
       EncryptionMetrics metrics,
+      EnvelopeMetrics envelopeMetrics,
       RandomGenerator random,
       KeyServices keyServices) {
     this.keyServices = keyServices;
     this.resources = resources;
     this.metrics = metrics;
+    this.envelopeMetrics = envelopeMetrics;
     this.random = random;
   }
 
@@ -81,7 +85,8 @@ public final class EncryptionFactory {
                   metrics));
       case EncryptionProvider.KeyService service -> {
         EnvelopeCipher cipher =
-            new EnvelopeCipher(service.name(), keyServices.open(service), metrics, random);
+            new EnvelopeCipher(
+                service, keyServices.open(service), metrics, envelopeMetrics, random);
         envelopes.add(cipher);
         yield PrefixedCiphers.Entry.of("k8s:enc:kms:v2:" + service.name() + ":", cipher);
       }

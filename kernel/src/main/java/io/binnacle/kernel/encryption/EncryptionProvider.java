@@ -15,8 +15,15 @@ public sealed interface EncryptionProvider {
 
   /// Has a key service encrypt its keys.
   ///
-  /// @param socket the path of the service's Unix socket
-  record KeyService(String name, String socket, Duration timeout) implements EncryptionProvider {}
+  /// @param socket the path of the service's Unix socket; empty for the key provider of a plugin
+  record KeyService(String name, String socket, Duration timeout) implements EncryptionProvider {
+    static final Duration USUAL_TIMEOUT = Duration.ofSeconds(3);
+
+    /// Whether this is the key provider of a plugin that has this name.
+    public boolean isKeyProvider(String providerName) {
+      return socket.isEmpty() && name.equals(providerName);
+    }
+  }
 
   /// A key, whose name is stored with each value.
   record NamedKey(String name, Bytes secret) {

@@ -4,10 +4,13 @@ import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.ProtobufMessage;
 import io.binnacle.kernel.encryption.KeyService.EncryptedKey;
 import io.binnacle.kernel.metrics.EncryptionMetrics;
+import io.binnacle.kernel.metrics.EncryptionMetrics.Direction;
+import io.binnacle.kernel.metrics.EnvelopeMetrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +42,7 @@ final class EnvelopeCipher implements ValueCipher {
   private static final int SEED_BYTES = 32;
   private static final int INFO_BYTES = 32;
   private static final int MAX_SEEDS = 10_000;
+  private static final int MAX_KEY_ID_BYTES = 1024;
 
   /// The fields of a stored value, and the type of its key.
   private static final int DATA = 1;
@@ -51,14 +55,20 @@ final class EnvelopeCipher implements ValueCipher {
 
   private final String name;
   private final KeyService service;
+
+  /// How long a request may wait for the service: longer than its timeout, which says more.
+  private final Duration longWait;
+
   private final EncryptionMetrics metrics;
+  private final EnvelopeMetrics keyMetrics;
   private final RandomGenerator random;
   private final Map<EncryptedKey, Bytes> seeds = new ConcurrentHashMap<>();
   private final Map<EncryptedKey, Failure> failures = new ConcurrentHashMap<>();
 
-  /// The last call that the service did not answer. For a while no other key is asked for, so that
-  /// a start does not wait once for each.
-  private volatile @Nullable Failure unanswered;
+  /// Whether the service has left a call unanswered, and answered none since. Meanwhile nobody
+  /// waits for it, so that neither a start nor the changes of other resources wait once for each
+  /// seed.
+  private volatile boolean hangs;
 
   private volatile @Nullable Seed current;
   private volatile Optional<String> problem = Optional.of("not checked yet");
@@ -70,12 +80,17 @@ final class EnvelopeCipher implements ValueCipher {
 
   private record Failure(SpiException cause, long expiry) {}
 
-  /// @param name the provider's name, for messages
   EnvelopeCipher(
-      String name, KeyService service, EncryptionMetrics metrics, RandomGenerator random) {
-    this.name = name;
+      EncryptionProvider.KeyService provider,
+      KeyService service,
+      EncryptionMetrics metrics,
+      EnvelopeMetrics keyMetrics,
+      RandomGenerator random) {
+    this.name = provider.name();
     this.service = service;
+    this.longWait = provider.timeout().plus(SHORT_WAIT);
     this.metrics = metrics;
+    this.keyMetrics = keyMetrics;
     this.random = random;
   }
 
@@ -88,7 +103,7 @@ final class EnvelopeCipher implements ValueCipher {
   void check() {
     try {
       long expiry = System.nanoTime() + SEED_LIFETIME.toNanos();
-      String keyId = service.currentKeyId();
+      String keyId = currentKeyId();
       Seed before = current;
       current =
           before != null && before.wrapped().keyId().equals(keyId)
@@ -98,6 +113,18 @@ final class EnvelopeCipher implements ValueCipher {
     } catch (SpiException | RuntimeException e) {
       problem = Optional.of("kmsv2 Provider " + name + " is not healthy, error: " + e.getMessage());
     }
+  }
+
+  private String currentKeyId() throws SpiException {
+    String keyId = service.currentKeyId();
+    int length = Bytes.utf8(keyId).length();
+    if (length == 0 || length > MAX_KEY_ID_BYTES) {
+      keyMetrics.countInvalidKeyId(name, length == 0 ? "empty" : "too_long");
+      throw new EncryptionException(
+          "the id of its key has " + length + " bytes, not 1 to " + MAX_KEY_ID_BYTES);
+    }
+    keyMetrics.recordCurrentKey(name, keyId);
+    return keyId;
   }
 
   private Seed newSeed(long expiry) throws SpiException {
@@ -117,6 +144,7 @@ final class EnvelopeCipher implements ValueCipher {
       seeds.clear();
     }
     seeds.put(wrapped, seed);
+    keyMetrics.setCacheSize(name, seeds.size());
   }
 
   @Override
@@ -135,6 +163,7 @@ final class EnvelopeCipher implements ValueCipher {
     byte[] data = new byte[INFO_BYTES + encrypted.length];
     System.arraycopy(info, 0, data, 0, INFO_BYTES);
     System.arraycopy(encrypted, 0, data, INFO_BYTES, encrypted.length);
+    keyMetrics.recordUse(Direction.TO_STORAGE, name, seed.wrapped().keyId());
     return ProtobufMessage.builder()
         .put(DATA, Bytes.wrap(data))
         .put(KEY_ID, seed.wrapped().keyId())
@@ -149,9 +178,7 @@ final class EnvelopeCipher implements ValueCipher {
     ProtobufMessage message;
     EncryptedKey wrapped;
     try {
-      byte[] encoded = new byte[encrypted.length - start];
-      System.arraycopy(encrypted, start, encoded, 0, encoded.length);
-      message = ProtobufMessage.read(encoded);
+      message = read(encrypted, start);
       wrapped =
           new EncryptedKey(message.text(KEY_ID), message.bytes(KEY), message.map(ANNOTATIONS));
     } catch (MalformedException e) {
@@ -170,9 +197,23 @@ final class EnvelopeCipher implements ValueCipher {
     } else {
       plaintext = new AesGcmCipher(seed.unsafeArray(), random).decrypt(data, 0, context);
     }
+    keyMetrics.recordUse(Direction.FROM_STORAGE, name, wrapped.keyId());
     Seed newest = current;
     boolean isOutdated = newest != null && !newest.wrapped().keyId().equals(wrapped.keyId());
     return new Plaintext(plaintext.value(), isOutdated);
+  }
+
+  private static ProtobufMessage read(byte[] encrypted, int start) throws MalformedException {
+    return ProtobufMessage.read(Arrays.copyOfRange(encrypted, start, encrypted.length));
+  }
+
+  /// Returns the id of the service's key in a stored value; empty if the value is damaged.
+  static Optional<String> keyIdOf(byte[] encrypted, int start) {
+    try {
+      return Optional.of(read(encrypted, start).text(KEY_ID));
+    } catch (MalformedException damaged) {
+      return Optional.empty();
+    }
   }
 
   private Bytes unwrap(EncryptedKey wrapped, boolean mayWait) throws SpiException {
@@ -180,16 +221,13 @@ final class EnvelopeCipher implements ValueCipher {
     if (known != null) {
       return known;
     }
-    throwIfRecent(unanswered);
-    throwIfRecent(failures.get(wrapped));
-    metrics.countCacheMiss();
-    return mayWait ? askService(wrapped) : askServiceShortly(wrapped);
-  }
-
-  private static void throwIfRecent(@Nullable Failure failure) throws SpiException {
+    Failure failure = failures.get(wrapped);
     if (failure != null && System.nanoTime() - failure.expiry() < 0) {
       throw failure.cause();
     }
+    metrics.countCacheMiss();
+    Duration patience = mayWait ? longWait : SHORT_WAIT;
+    return askServiceWithin(hangs ? Duration.ZERO : patience, wrapped);
   }
 
   private Bytes askService(EncryptedKey wrapped) throws SpiException {
@@ -198,26 +236,26 @@ final class EnvelopeCipher implements ValueCipher {
       if (seed.length() == 0) {
         throw new EncryptionException("the key service returned an empty key");
       }
+      hangs = false;
       remember(wrapped, seed);
       failures.remove(wrapped);
-      unanswered = null;
       return seed;
     } catch (SpiException | RuntimeException e) {
-      Failure failure = rememberFailure(wrapped, String.valueOf(e.getMessage()), e);
-      if (e instanceof SpiException reported && reported.code().equals(NO_ANSWER)) {
-        unanswered = failure;
-      }
-      throw failure.cause();
+      hangs = e instanceof SpiException reported && reported.code().equals(NO_ANSWER);
+      throw rememberFailure(wrapped, String.valueOf(e.getMessage()), e).cause();
     }
   }
 
-  /// Gives up soon, while the call goes on. Its result is there for whoever asks next.
-  private Bytes askServiceShortly(EncryptedKey wrapped) throws SpiException {
+  /// The call goes on when the time is over. Its result is there for whoever asks next.
+  private Bytes askServiceWithin(Duration wait, EncryptedKey wrapped) throws SpiException {
     FutureTask<Bytes> call = new FutureTask<>(() -> askService(wrapped));
     Thread.ofVirtual().name("key-service-call").start(call);
     try {
-      return call.get(SHORT_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+      return call.get(wait.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
+      if (wait.isPositive()) {
+        hangs = true;
+      }
       throw rememberFailure(wrapped, "the key service has not answered yet", e).cause();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof SpiException failure

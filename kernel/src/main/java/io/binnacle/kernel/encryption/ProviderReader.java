@@ -28,15 +28,17 @@ final class ProviderReader {
   private static final String IDENTITY = "identity";
   private static final String KMS = "kms";
   private static final Set<String> KINDS = Set.of("aesgcm", "aescbc", "secretbox", IDENTITY, KMS);
-  private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(3);
 
   private final List<String> unknown;
   private final List<FieldError> errors;
+  private final Optional<String> keyProvider;
   private final Set<String> kmsNames = new HashSet<>();
 
   /// @param unknown gets the fields that do not exist
   /// @param errors gets the values that are not valid
-  ProviderReader(List<String> unknown, List<FieldError> errors) {
+  /// @param keyProvider the name of the `kms` provider that needs no endpoint
+  ProviderReader(List<String> unknown, List<FieldError> errors, Optional<String> keyProvider) {
+    this.keyProvider = keyProvider;
     this.unknown = unknown;
     this.errors = errors;
   }
@@ -161,7 +163,9 @@ final class ProviderReader {
               "duplicate KMS provider name " + name + ", names must be unique"));
     }
     Duration timeout = readTimeout(settings, path + ".timeout");
-    String socket = readEndpoint(settings.text("endpoint").orElse(""), path + ".endpoint");
+    String endpoint = settings.text("endpoint").orElse("");
+    boolean isKeyProvider = endpoint.isEmpty() && keyProvider.equals(Optional.of(name));
+    String socket = isKeyProvider ? "" : readEndpoint(endpoint, path + ".endpoint");
     if (settings.has("cachesize")) {
       errors.add(
           FieldError.invalid(
@@ -182,7 +186,7 @@ final class ProviderReader {
   private Duration readTimeout(ObjectValue settings, String path) {
     Optional<String> text = settings.text("timeout");
     if (text.isEmpty()) {
-      return USUAL_TIMEOUT;
+      return EncryptionProvider.KeyService.USUAL_TIMEOUT;
     }
     Duration timeout = ConfigDuration.parse(text.get()).orElse(Duration.ZERO);
     if (timeout.isZero() || timeout.isNegative()) {

@@ -22,7 +22,7 @@ public final class UnreadableValue {
       return Optional.empty();
     }
     if (IdentityCipher.isEncrypted(value.unsafeArray())) {
-      return Optional.of(IdentityCipher.REFUSAL);
+      return Optional.of(StoredKeyName.addTo(IdentityCipher.REFUSAL, value.unsafeArray()));
     }
     int start = MARK.length();
     return value.startsWith(MARK)

@@ -6,6 +6,7 @@ import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Clock;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,7 @@ public final class EncryptionMetrics {
   /// The status of a failure that no key provider has reported.
   private static final String OWN_FAILURE = "unknown-non-grpc";
 
+  private final PrometheusRegistry registry;
   private final Counter operations;
   private final Histogram durations;
   private final Counter cacheMisses;
@@ -32,6 +34,10 @@ public final class EncryptionMetrics {
     FROM_STORAGE;
 
     private final String label = name().toLowerCase(Locale.ROOT);
+
+    String label() {
+      return label;
+    }
   }
 
   private record Operation(String resource, Direction direction, String prefix) {}
@@ -39,6 +45,7 @@ public final class EncryptionMetrics {
   private record Success(CounterDataPoint count, DistributionDataPoint duration) {}
 
   EncryptionMetrics(PrometheusRegistry registry) {
+    this.registry = registry;
     operations =
         Counter.builder()
             .name("apiserver_storage_transformation_operations_total")
@@ -70,6 +77,13 @@ public final class EncryptionMetrics {
             .classicOnly()
             .classicExponentialUpperBounds(0.0001, 2, 20)
             .register(registry);
+  }
+
+  /// Registers the metrics of the keys of key services. To be called once.
+  ///
+  /// @param server the server's id
+  public EnvelopeMetrics registerEnvelopes(String server, Clock clock) {
+    return new EnvelopeMetrics(registry, server, clock);
   }
 
   /// Records a value that was encrypted or decrypted.

@@ -578,9 +578,11 @@ public final class BinnacleServer implements AutoCloseable {
             new EncryptionFactory(
                 ConfiguredEncryption.builtInResources(),
                 metrics.encryption(),
+                metrics.encryption().registerEnvelopes(names.serverId(), clock),
                 random,
                 provider ->
                     keyProvider
+                        .filter(_ -> provider.isKeyProvider(choice.orElseThrow().name()))
                         .<KeyService>map(ExtensionKeyService::new)
                         .orElseGet(() -> new GrpcKeyService(provider, metrics.encryption()))),
             fileWatcher,

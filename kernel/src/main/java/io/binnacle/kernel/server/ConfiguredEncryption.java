@@ -5,37 +5,44 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
-import io.binnacle.kernel.encryption.EncryptionProvider;
 import io.binnacle.kernel.encryption.SecretsKeyFile;
 import io.binnacle.kernel.encryption.StorageResources;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.metrics.ConfigurationMetrics;
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The encryption of stored objects by an `EncryptionConfiguration` file. Confined to the thread
 /// that loads the file.
 final class ConfiguredEncryption {
   private final Path file;
+  private final Optional<String> keyProvider;
   private final EncryptionFactory factory;
   private final ConfigurationMetrics metrics;
   private boolean isLoaded;
 
-  private ConfiguredEncryption(Path file, EncryptionFactory factory, ConfigurationMetrics metrics) {
+  private ConfiguredEncryption(
+      Path file,
+      Optional<String> keyProvider,
+      EncryptionFactory factory,
+      ConfigurationMetrics metrics) {
     this.file = file;
+    this.keyProvider = keyProvider;
     this.factory = factory;
     this.metrics = metrics;
   }
 
   /// Loads the file that the options name, or the one that `--encrypt-secrets` has made here or on
-  /// the node through which this one joined.
+  /// the node through which this one joined. Where the options name no file, the key provider of a
+  /// plugin encrypts Secrets, and that other file only decrypts them.
   ///
   /// @return a supplier of the current encryption, which changes with the file
   /// @throws SpiException naming the file and what is wrong, in kube-apiserver's words
@@ -46,24 +53,26 @@ final class ConfiguredEncryption {
       ConfigurationMetrics metrics)
       throws SpiException {
     EncryptionOptions encryption = options.encryption();
-    if (encryption.keyProvider().isPresent()) {
-      EncryptionProvider.KeyService service =
-          new EncryptionProvider.KeyService(
-              encryption.keyProvider().get().name(), "", Duration.ZERO);
-      Encryption secrets = factory.create(EncryptionConfiguration.ofSecrets(service));
-      return () -> secrets;
-    }
+    Optional<String> keyProvider = encryption.keyProvider().map(ExtensionChoice::name);
     Path directory = options.dataDirectory().resolve("pki");
     if (encryption.encryptsSecrets()) {
       SecretsKeyFile.create(directory);
     }
     Path own = directory.resolve(SecretsKeyFile.NAME);
+    if (encryption.configurationFile().isEmpty() && keyProvider.isPresent()) {
+      Optional<EncryptionConfiguration> earlier =
+          Files.exists(own) ? Optional.of(read(own, Optional.empty())) : Optional.empty();
+      Encryption secrets =
+          factory.create(EncryptionConfiguration.ofSecrets(keyProvider.get(), earlier));
+      return () -> secrets;
+    }
     if (encryption.configurationFile().isEmpty() && !Files.exists(own)) {
       Encryption none = Encryption.none(builtInResources());
       return () -> none;
     }
     ConfiguredEncryption configured =
-        new ConfiguredEncryption(encryption.configurationFile().orElse(own), factory, metrics);
+        new ConfiguredEncryption(
+            encryption.configurationFile().orElse(own), keyProvider, factory, metrics);
     if (encryption.configurationFile().isEmpty() || encryption.automaticReload()) {
       return files.watch(List.of(configured.file), configured::load);
     }
@@ -71,14 +80,36 @@ final class ConfiguredEncryption {
     return () -> unchanging;
   }
 
-  /// Checks a file without asking the key services that it names.
+  /// Checks the file that the options name, without asking its key services.
   ///
   /// @throws SpiException naming the file and what is wrong
-  static void check(Path file) throws SpiException {
+  static void check(EncryptionOptions options) throws SpiException {
+    if (options.configurationFile().isPresent()) {
+      var _ =
+          read(options.configurationFile().get(), options.keyProvider().map(ExtensionChoice::name));
+    }
+  }
+
+  private static EncryptionConfiguration read(Path file, Optional<String> keyProvider)
+      throws SpiException {
     try {
-      var _ = EncryptionConfiguration.of(ObjectFile.read(file));
+      EncryptionConfiguration configuration =
+          EncryptionConfiguration.of(ObjectFile.read(file), keyProvider);
+      requireUse(keyProvider, configuration);
+      return configuration;
     } catch (SpiException e) {
       throw withName(file, e);
+    }
+  }
+
+  /// Whoever configures a key provider expects it to encrypt something.
+  private static void requireUse(
+      Optional<String> keyProvider, EncryptionConfiguration configuration) throws SpiException {
+    if (keyProvider.isPresent() && !configuration.usesKeyProvider(keyProvider.get())) {
+      throw SpiException.misconfigured(
+          "the key provider is not used; add the provider kms: {apiVersion: v2, name: "
+              + keyProvider.get()
+              + "}, or remove its section from the configuration");
     }
   }
 
@@ -105,8 +136,12 @@ final class ConfiguredEncryption {
     boolean isReload = isLoaded;
     try {
       byte[] content = ObjectFile.readBytes(file);
-      Encryption encryption =
-          factory.create(EncryptionConfiguration.of(ObjectFile.parse(file.toString(), content)));
+      EncryptionConfiguration configuration =
+          EncryptionConfiguration.of(ObjectFile.parse(file.toString(), content), keyProvider);
+      if (!isReload) {
+        requireUse(keyProvider, configuration);
+      }
+      Encryption encryption = factory.create(configuration);
       if (isReload && encryption.keyServiceProblem().isPresent()) {
         throw SpiException.misconfigured(encryption.keyServiceProblem().get());
       }

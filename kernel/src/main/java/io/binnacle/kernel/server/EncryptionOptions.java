@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param configurationFile the `EncryptionConfiguration`, if the administrator provides one
 /// @param automaticReload whether that file is read again when it changes
 /// @param encryptsSecrets whether to make a key for Secrets, if there is none yet
-/// @param keyProvider the extension that encrypts the keys of Secrets, if one is configured
+/// @param keyProvider the extension that encrypts the keys of objects, if one is configured
 public record EncryptionOptions(
     Optional<Path> configurationFile,
     boolean automaticReload,

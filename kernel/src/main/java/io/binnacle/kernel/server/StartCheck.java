@@ -73,9 +73,7 @@ public final class StartCheck {
           extensions,
           ExtensionPoint.ENCRYPTION,
           options.encryption().keyProvider().stream().toList());
-      if (options.encryption().configurationFile().isPresent()) {
-        ConfiguredEncryption.check(options.encryption().configurationFile().get());
-      }
+      ConfiguredEncryption.check(options.encryption());
     }
   }
 

@@ -122,7 +122,9 @@ class EncryptedStoreTest {
     var _ = backend.store().commit(Commit.create(other, read(backend.store(), SECRET)));
 
     assertThat(UnreadableValue.reasonOf(read(store, other)))
-        .hasValue("cipher: message authentication failed");
+        .hasValue(
+            "cipher: message authentication failed; the object is encrypted with the aesgcm key"
+                + " \"one\"");
   }
 
   @Test
@@ -166,13 +168,14 @@ class EncryptedStoreTest {
     "aescbc, no matching key was found for the provided AES transformer",
     "secretbox, no matching key was found for the provided Secretbox transformer"
   })
-  void aLostKeyIsNamedInUpstreamsWords(String provider, String reason) throws Exception {
+  void aLostKeyIsNamedAfterUpstreamsWords(String provider, String reason) throws Exception {
     var _ = store("secrets", keys(provider, "one")).commit(Commit.create(SECRET, PLAIN));
+    String key = "; the object is encrypted with the " + provider + " key \"one\"";
 
     assertThat(UnreadableValue.reasonOf(read(store("secrets", keys(provider, "two")), SECRET)))
-        .hasValue(reason);
+        .hasValue(reason + key);
     assertThat(UnreadableValue.reasonOf(read(store("configmaps", keys(provider, "two")), SECRET)))
-        .hasValue("identity transformer tried to read encrypted data");
+        .hasValue("identity transformer tried to read encrypted data" + key);
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package io.binnacle.kernel.encryption;
 
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
+import io.binnacle.kernel.metrics.EnvelopeMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
@@ -12,10 +13,14 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Encryption by a configuration that a test writes, and values that kube-apiserver wrote.
 final class EncryptionFixture {
@@ -28,6 +33,8 @@ final class EncryptionFixture {
               "services/specs", "services",
               "deployments", "deployments.apps"));
 
+  private static final Clock CLOCK = Clock.fixed(Instant.ofEpochSecond(1_000), ZoneOffset.UTC);
+
   private EncryptionFixture() {}
 
   static Encryption of(String yaml) throws SpiException {
@@ -35,10 +42,17 @@ final class EncryptionFixture {
   }
 
   static Encryption of(String yaml, KeyService keys) throws SpiException {
+    return of(yaml, keys, new Metrics());
+  }
+
+  static Encryption of(String yaml, KeyService keys, Metrics metrics) throws SpiException {
     try {
+      EnvelopeMetrics envelopes = metrics.encryption().registerEnvelopes("here", CLOCK);
       return new EncryptionFactory(
-              RESOURCES, new Metrics().encryption(), new SecureRandom(), _ -> keys)
-          .create(EncryptionConfiguration.of((ObjectValue) YamlReader.parse(yaml).value()));
+              RESOURCES, metrics.encryption(), envelopes, new SecureRandom(), _ -> keys)
+          .create(
+              EncryptionConfiguration.of(
+                  (ObjectValue) YamlReader.parse(yaml).value(), Optional.empty()));
     } catch (MalformedException e) {
       throw SpiException.misconfigured(String.valueOf(e.getMessage()));
     }

@@ -122,7 +122,8 @@ class ReencryptionTest {
 
     assertThatThrownBy(() -> new Reencryption(backend.store(), () -> encryption).run())
         .hasMessage(
-            "/registry/secrets/a/lost: no matching key was found for the provided AES transformer");
+            "/registry/secrets/a/lost: no matching key was found for the provided AES transformer;"
+                + " the object is encrypted with the aesgcm key \"two\"");
     assertThat(stored("/registry/secrets/a/plain")).startsWith("k8s:enc:aesgcm:v1:one:");
   }
 }

@@ -16,6 +16,7 @@ import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
 import io.binnacle.kernel.encryption.StorageResources;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.metrics.EncryptionMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
@@ -26,9 +27,11 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tck.storage.ReferenceStore;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +44,8 @@ class UnreadableObjectsTest {
   private static final ResourceDefinition OTHERS =
       ResourceCatalog.builtIn().find(GroupVersionResource.core("limitranges")).orElseThrow();
   private static final String REASON =
-      "no matching key was found for the provided Secretbox transformer";
+      "no matching key was found for the provided Secretbox transformer; the object is encrypted"
+          + " with the secretbox key \"old\"";
 
   private final ReferenceStore backend =
       new ReferenceStore(System::nanoTime, Duration.ofMinutes(5));
@@ -74,14 +78,18 @@ class UnreadableObjectsTest {
             .formatted(
                 keys.replaceAll(
                     "\\w+", "{name: $0, secret: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}"));
+    EncryptionMetrics metrics = new Metrics().encryption();
     return new EncryptionFactory(
             new StorageResources(Map.of("configmaps", "configmaps", "limitranges", "limitranges")),
-            new Metrics().encryption(),
+            metrics,
+            metrics.registerEnvelopes("here", Clock.systemUTC()),
             new SecureRandom(),
             provider -> {
               throw new IllegalStateException(provider.name());
             })
-        .create(EncryptionConfiguration.of((ObjectValue) YamlReader.parse(yaml).value()));
+        .create(
+            EncryptionConfiguration.of(
+                (ObjectValue) YamlReader.parse(yaml).value(), Optional.empty()));
   }
 
   private ObjectStore open() throws Exception {
@@ -169,7 +177,7 @@ class UnreadableObjectsTest {
         create(other, MAPS, "a/unknown");
       }
       eventually(() -> hasEnded(watcher));
-      assertThat(failure(() -> list(store, MAPS)).message()).endsWith(REASON);
+      assertThat(failure(() -> list(store, MAPS)).message()).endsWith(REASON.replace("old", "new"));
     }
   }
 

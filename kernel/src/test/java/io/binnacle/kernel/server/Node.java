@@ -42,10 +42,20 @@ final class Node implements AutoCloseable {
   }
 
   Node(StoreMember member, Path directory, ControllerOptions controllers) throws Exception {
+    this(member, directory, controllers, EncryptionOptions.NONE);
+  }
+
+  Node(
+      StoreMember member,
+      Path directory,
+      ControllerOptions controllers,
+      EncryptionOptions encryption)
+      throws Exception {
     this.member = member;
     this.server =
         BinnacleServer.begin(
-            NodesPlugin.options(directory, member, controllers), NodesPlugin.registry(directory));
+            NodesPlugin.options(directory, member, controllers, encryption),
+            NodesPlugin.registry(directory));
     this.client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)

@@ -13,6 +13,7 @@ import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.AuthenticatorFactory;
 import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.encryption.KeyManagementFactory;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
@@ -43,6 +44,14 @@ public final class NodesPlugin implements Plugin {
 
   static ServerOptions options(
       Path directory, StorageBackend member, ControllerOptions controllers) {
+    return options(directory, member, controllers, EncryptionOptions.NONE);
+  }
+
+  static ServerOptions options(
+      Path directory,
+      StorageBackend member,
+      ControllerOptions controllers,
+      EncryptionOptions encryption) {
     MEMBERS.put(directory.resolve("store"), member);
     return new ServerOptions(
         directory,
@@ -66,7 +75,7 @@ public final class NodesPlugin implements Plugin {
         controllers,
         FlowControlOptions.defaults(),
         MaintenanceOptions.none(),
-        EncryptionOptions.NONE);
+        encryption);
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {
@@ -89,6 +98,11 @@ public final class NodesPlugin implements Plugin {
   @Override
   public List<ControllerFactory<?>> controllers() {
     return List.of(new MarkingController.Factory());
+  }
+
+  @Override
+  public List<KeyManagementFactory<?>> keyManagement() {
+    return List.of(new FakeKeyProvider.Factory());
   }
 
   private static final class Members implements StorageFactory<Config> {
