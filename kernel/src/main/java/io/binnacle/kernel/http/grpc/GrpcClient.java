@@ -1,8 +1,13 @@
 package io.binnacle.kernel.http.grpc;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -10,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Calls the methods of a gRPC service at a Unix socket. Thread-safe; blocks.
+/// Calls the methods of a gRPC service, at a Unix socket or by TCP. Thread-safe; blocks.
 public final class GrpcClient {
   /// The names of gRPC's statuses by their numbers.
   private static final List<String> STATUSES =
@@ -36,11 +41,16 @@ public final class GrpcClient {
   /// The compression flag and the length before each message.
   private static final int MESSAGE_HEAD = 5;
 
-  private final Path socket;
+  private final SocketAddress address;
   private final Duration timeout;
 
   public GrpcClient(Path socket, Duration timeout) {
-    this.socket = socket;
+    this(UnixDomainSocketAddress.of(socket), timeout);
+  }
+
+  /// @param address a Unix socket, or a host and a port; the host is resolved at each call
+  public GrpcClient(SocketAddress address, Duration timeout) {
+    this.address = address;
     this.timeout = timeout;
   }
 
@@ -49,13 +59,13 @@ public final class GrpcClient {
   /// @param method such as `/v2.KeyManagementService/Status`
   public byte[] call(String method, byte[] message) throws GrpcException {
     AtomicBoolean late = new AtomicBoolean();
-    try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+    try (SocketChannel channel = open()) {
       Thread guard = closeAfterTimeout(channel, late);
       try {
         // Connecting blocks while the service's backlog is full, so the timeout covers it too.
-        var _ = channel.connect(UnixDomainSocketAddress.of(socket));
+        var _ = channel.connect(resolve());
         Http2Call call = new Http2Call(channel);
-        call.send(method, timeout, framed(message));
+        call.send(authority(), method, timeout, framed(message));
         return response(call.receive());
       } finally {
         guard.interrupt();
@@ -64,9 +74,28 @@ public final class GrpcClient {
       if (late.get()) {
         throw new GrpcException("DeadlineExceeded", "context deadline exceeded", e);
       }
+      String service = address instanceof InetSocketAddress ? authority() : address.toString();
       throw new GrpcException(
-          "Unavailable", "cannot call the service at " + socket + ": " + e.getMessage(), e);
+          "Unavailable", "cannot call the service at " + service + ": " + e.getMessage(), e);
     }
+  }
+
+  private SocketChannel open() throws IOException {
+    return address instanceof InetSocketAddress
+        ? SocketChannel.open().setOption(StandardSocketOptions.TCP_NODELAY, true)
+        : SocketChannel.open(StandardProtocolFamily.UNIX);
+  }
+
+  private SocketAddress resolve() throws UnknownHostException {
+    return address instanceof InetSocketAddress host
+        ? new InetSocketAddress(InetAddress.getByName(host.getHostString()), host.getPort())
+        : address;
+  }
+
+  private String authority() {
+    return address instanceof InetSocketAddress host
+        ? host.getHostString() + ":" + host.getPort()
+        : "localhost";
   }
 
   /// Channels have no timeout of their own.

@@ -14,8 +14,8 @@ import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.http2.hpack.HpackDecoder;
 import org.eclipse.jetty.http2.hpack.HpackException;
 
-/// The only request of an HTTP/2 connection. Request and response are smaller than the windows that
-/// both sides begin with. Confined to one thread.
+/// The only request of an HTTP/2 connection. The response is smaller than the window that a
+/// connection begins with. Confined to one thread.
 final class Http2Call {
   private static final byte[] PREFACE =
       "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -26,7 +26,13 @@ final class Http2Call {
   private static final int SETTINGS = 4;
   private static final int PING = 6;
   private static final int GOAWAY = 7;
+  private static final int WINDOW_UPDATE = 8;
   private static final int CONTINUATION = 9;
+
+  /// The setting for the window that streams begin with.
+  private static final int INITIAL_WINDOW_SIZE = 4;
+
+  private static final int DEFAULT_WINDOW = 65_535;
 
   private static final int ACK = 1;
   private static final int END_STREAM = 1;
@@ -47,6 +53,15 @@ final class Http2Call {
   private final HpackDecoder decoder = new HpackDecoder(LARGEST_HEADERS, System::nanoTime);
   private final ByteArrayOutputStream headers = new ByteArrayOutputStream();
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+
+  /// The service takes so many bytes in all on the connection.
+  private long connectionWindow = DEFAULT_WINDOW;
+
+  /// The service takes the sum of these in all on the stream.
+  private long initialStreamWindow = DEFAULT_WINDOW;
+
+  private long addedStreamWindow;
+  private boolean isAnswered;
   private int status;
   private String grpcStatus = "";
   private String grpcMessage = "";
@@ -55,7 +70,7 @@ final class Http2Call {
   /// @param grpcStatus the header or trailer `grpc-status`; empty if there is none
   record Response(int status, String grpcStatus, String grpcMessage, Bytes body) {}
 
-  private record Frame(int type, int flags, Bytes payload) {
+  private record Frame(int type, int flags, int stream, Bytes payload) {
     boolean has(int flag) {
       return (flags & flag) != 0;
     }
@@ -65,23 +80,30 @@ final class Http2Call {
     this.channel = channel;
   }
 
-  void send(String path, Duration timeout, byte[] content) throws IOException {
+  /// Sends the request, or as much of it as the service takes before it answers.
+  void send(String authority, String path, Duration timeout, byte[] content) throws IOException {
     write(ByteBuffer.wrap(PREFACE));
     write(SETTINGS, 0, 0, new byte[0]);
     ByteArrayOutputStream fields = new ByteArrayOutputStream();
     putField(fields, ":method", "POST");
     putField(fields, ":scheme", "http");
     putField(fields, ":path", path);
-    putField(fields, ":authority", "localhost");
+    putField(fields, ":authority", authority);
     putField(fields, "content-type", "application/grpc");
     putField(fields, "te", "trailers");
     putField(fields, "grpc-timeout", Math.min(timeout.toMillis(), 99_999_999) + "m");
     write(HEADERS, END_HEADERS, STREAM, fields.toByteArray());
-    for (int start = 0; start < content.length; start += LARGEST_FRAME) {
-      int length = Math.min(LARGEST_FRAME, content.length - start);
-      byte[] part = new byte[length];
-      System.arraycopy(content, start, part, 0, length);
-      write(DATA, start + length == content.length ? END_STREAM : 0, STREAM, part);
+    int sent = 0;
+    while (sent < content.length && !isAnswered) {
+      long window = Math.min(connectionWindow, initialStreamWindow + addedStreamWindow);
+      int end = (int) Math.min(Math.min(content.length, sent + LARGEST_FRAME), window);
+      if (end > sent) {
+        byte[] part = Arrays.copyOfRange(content, sent, end);
+        write(DATA, end == content.length ? END_STREAM : 0, STREAM, part);
+        sent = end;
+      } else {
+        isAnswered = receive(readFrame());
+      }
     }
   }
 
@@ -90,8 +112,20 @@ final class Http2Call {
     fields.write(0);
     for (String text : new String[] {name, value}) {
       byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-      fields.write(bytes.length); // One byte, as all are shorter than 127.
+      putLength(fields, bytes.length);
       fields.writeBytes(bytes);
+    }
+  }
+
+  /// Writes HPACK's integer with a prefix of seven bits.
+  private static void putLength(ByteArrayOutputStream fields, int length) {
+    fields.write(Math.min(length, 0x7f));
+    if (length >= 0x7f) {
+      int rest = length - 0x7f;
+      for (; rest > 0x7f; rest >>= 7) {
+        fields.write((rest & 0x7f) | 0x80);
+      }
+      fields.write(rest);
     }
   }
 
@@ -114,8 +148,8 @@ final class Http2Call {
   }
 
   Response receive() throws IOException {
-    while (!receive(readFrame())) {
-      // The response has more frames.
+    while (!isAnswered) {
+      isAnswered = receive(readFrame());
     }
     return new Response(status, grpcStatus, grpcMessage, Bytes.wrap(body.toByteArray()));
   }
@@ -142,7 +176,16 @@ final class Http2Call {
       }
       case SETTINGS -> {
         if (!frame.has(ACK)) {
+          readSettings(ByteBuffer.wrap(frame.payload().unsafeArray()));
           write(SETTINGS, ACK, 0, new byte[0]);
+        }
+      }
+      case WINDOW_UPDATE -> {
+        int added = ByteBuffer.wrap(frame.payload().unsafeArray()).getInt() & Integer.MAX_VALUE;
+        if (frame.stream() == STREAM) {
+          addedStreamWindow += added;
+        } else {
+          connectionWindow += added;
         }
       }
       case PING -> {
@@ -152,10 +195,20 @@ final class Http2Call {
       }
       case RST_STREAM, GOAWAY -> throw new IOException("the service ended the call");
       default -> {
-        // Windows are never full, and other frames only inform.
+        // Other frames only inform.
       }
     }
     return false;
+  }
+
+  private void readSettings(ByteBuffer settings) {
+    while (settings.hasRemaining()) {
+      int setting = settings.getShort();
+      int value = settings.getInt();
+      if (setting == INITIAL_WINDOW_SIZE) {
+        initialStreamWindow = value;
+      }
+    }
   }
 
   /// Returns the payload without padding and priority.
@@ -203,9 +256,10 @@ final class Http2Call {
     }
     int type = head.get();
     int flags = head.get();
+    int stream = head.getInt() & Integer.MAX_VALUE;
     byte[] payload = new byte[length];
     read(ByteBuffer.wrap(payload));
-    return new Frame(type, flags, Bytes.wrap(payload));
+    return new Frame(type, flags, stream, Bytes.wrap(payload));
   }
 
   private void read(ByteBuffer bytes) throws IOException {

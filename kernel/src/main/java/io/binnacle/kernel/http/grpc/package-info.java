@@ -1,4 +1,4 @@
-/// A client for gRPC services at Unix sockets, such as key services. It has what those need: unary
+/// A client for gRPC services: key services and collectors of traces. It has what those need: unary
 /// calls without TLS, one connection for each.
 @NullMarked
 package io.binnacle.kernel.http.grpc;

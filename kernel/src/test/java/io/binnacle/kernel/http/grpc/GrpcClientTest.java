@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,9 @@ import org.junit.jupiter.api.Timeout;
 class GrpcClientTest {
   private static final int DATA = 0;
   private static final int HEADERS = 1;
+  private static final int SETTINGS = 4;
   private static final int PING = 6;
+  private static final int WINDOW_UPDATE = 8;
   private static final int END_STREAM = 1;
   private static final int END_HEADERS = 4;
 
@@ -133,6 +137,42 @@ class GrpcClientTest {
     assertThat(client(Duration.ofSeconds(30)).call("/a.B/C", new byte[40_000]))
         .asString(StandardCharsets.US_ASCII)
         .isEqualTo("ok");
+  }
+
+  @Test
+  @Timeout(30)
+  void aLongRequestKeepsToTheWindowsOfTheService() throws Exception {
+    GrpcClient client = client(Duration.ofSeconds(30));
+    FutureTask<byte[]> call = new FutureTask<>(() -> client.call("/a.B/C", new byte[100_000]));
+    Thread.startVirtualThread(call);
+    try (SocketChannel connection = server.accept()) {
+      DataInputStream in = new DataInputStream(Channels.newInputStream(connection));
+      OutputStream out = Channels.newOutputStream(connection);
+      in.skipNBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".length());
+      assertThat(dataUntilItWaits(in, out)).isEqualTo(65_535);
+      frame(out, WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(1_000).array());
+      assertThat(dataUntilItWaits(in, out)).as("the stream's window is full").isZero();
+      frame(out, SETTINGS, 0, 0, new byte[] {0, 4, 0, 1, 0, 0});
+      assertThat(dataUntilItWaits(in, out)).as("streams begin with 65,536").isEqualTo(1);
+      frame(out, WINDOW_UPDATE, 0, 1, ByteBuffer.allocate(4).putInt(50_000).array());
+      assertThat(dataUntilItWaits(in, out)).as("the connection's window").isEqualTo(999);
+      frame(out, HEADERS, END_HEADERS | END_STREAM, 1, trailers("grpc-status", "8"));
+      assertThatThrownBy(call::get).hasMessageContaining("ResourceExhausted");
+    }
+  }
+
+  /// Counts the bytes of the request up to the answer to a ping, which the client reads only when
+  /// it cannot send.
+  private static int dataUntilItWaits(DataInputStream in, OutputStream out) throws IOException {
+    frame(out, PING, 0, 0, new byte[8]);
+    int data = 0;
+    for (int type = DATA; type != PING; ) {
+      int length = in.readUnsignedShort() << 8 | in.readUnsignedByte();
+      type = in.readUnsignedByte();
+      in.skipNBytes(5L + length);
+      data += type == DATA ? length : 0;
+    }
+    return data;
   }
 
   @Test
