@@ -80,7 +80,7 @@ final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle
     }
     List<Supplier<Outcome>> calls = new ArrayList<>();
     for (Invocation invocation : invocations) {
-      calls.add(() -> webhooks.call(invocation, context));
+      calls.add(() -> context.withinRequest(() -> webhooks.call(invocation, context)));
     }
     List<Outcome> outcomes = ConcurrentCalls.run(calls);
     List<Status> refusals = new ArrayList<>();

@@ -7,6 +7,8 @@ import io.binnacle.distribution.webhook.WebhookedServer.Answer;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,32 @@ class AdmissionWebhooksTest {
 
   private static String by(ObjectValue request, String object) {
     return request.text(object, "data", "by").map(by -> "{by: " + by + "}").orElse("{}");
+  }
+
+  @Test
+  void everyWebhookContinuesTheTraceOfTheRequest() throws Exception {
+    String traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+    String mutating = server.configure("mutating", webhooks.webhook("first", ALLOW, "{}"));
+    String validating =
+        server.configure(
+            "validating",
+            webhooks.webhook("second", ALLOW, "{}"),
+            webhooks.webhook("beside-it", ALLOW, "{}"));
+    Answer answer =
+        server.send(
+            "POST",
+            CONFIGMAPS + "?dryRun=All",
+            Map.of("content-type", "application/json", "traceparent", traceparent),
+            "{\"metadata\": {\"name\": \"traced\"}}");
+    server.remove(mutating);
+    server.remove(validating);
+
+    assertThat(answer.code()).as(answer.message()).isEqualTo(201);
+    for (String webhook : List.of("first", "second", "beside-it")) {
+      assertThat(webhooks.lastHeaders(webhook).all("traceparent"))
+          .as(webhook)
+          .containsExactly(traceparent);
+    }
   }
 
   @Test

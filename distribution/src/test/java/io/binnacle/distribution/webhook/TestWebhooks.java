@@ -2,6 +2,7 @@ package io.binnacle.distribution.webhook;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.http.HttpServer;
@@ -34,6 +35,7 @@ final class TestWebhooks implements AutoCloseable {
   }
 
   private final Map<String, Queue<ObjectValue>> received = new ConcurrentHashMap<>();
+  private final Map<String, Headers> lastHeaders = new ConcurrentHashMap<>();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final HttpServer server;
   private final String caBundle;
@@ -61,12 +63,18 @@ final class TestWebhooks implements AutoCloseable {
     String name = request.path().substring(1);
     ObjectValue review = JsonReader.readStored(request.body().read());
     received.computeIfAbsent(name, _ -> new ConcurrentLinkedQueue<>()).add(review);
+    lastHeaders.put(name, request.headers());
     return Optional.ofNullable(answers.get(name)).orElseThrow().to(review);
   }
 
   /// Returns the reviews that a webhook has received.
   List<ObjectValue> received(String name) {
     return List.copyOf(received.getOrDefault(name, new ConcurrentLinkedQueue<>()));
+  }
+
+  /// Returns the headers of a webhook's last call.
+  Headers lastHeaders(String name) {
+    return lastHeaders.getOrDefault(name, Headers.none());
   }
 
   static Response json(int status, String text) {

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,6 +54,12 @@ final class WebhookedServer implements AutoCloseable {
   }
 
   Answer send(String method, String path, String type, String body) {
+    return send(method, path, Map.of("content-type", type), body);
+  }
+
+  Answer send(String method, String path, Map<String, String> headers, String body) {
+    Map<String, List<String>> all = new HashMap<>(Map.of("accept", List.of("application/json")));
+    headers.forEach((name, value) -> all.put(name, List.of(value)));
     int query = path.indexOf('?');
     Response response =
         server.handle(
@@ -60,8 +67,7 @@ final class WebhookedServer implements AutoCloseable {
                 method,
                 query < 0 ? path : path.substring(0, query),
                 query < 0 ? Query.none() : Query.parse(path.substring(query + 1)),
-                new Headers(
-                    Map.of("content-type", List.of(type), "accept", List.of("application/json"))),
+                new Headers(all),
                 () -> body.getBytes(StandardCharsets.UTF_8),
                 InetAddress.getLoopbackAddress(),
                 List.of()));

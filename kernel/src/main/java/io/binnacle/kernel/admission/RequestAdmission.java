@@ -173,6 +173,11 @@ final class RequestAdmission {
     }
 
     @Override
+    public <T> T withinRequest(Supplier<T> work) {
+      return trace.during(work);
+    }
+
+    @Override
     public void recordWebhookCall(WebhookCall call) {
       if (validating) {
         trace.addValidatingWebhook(call.duration());

@@ -9,6 +9,7 @@ import io.binnacle.kernel.outbound.OutboundException;
 import io.binnacle.kernel.outbound.PersistentProxy;
 import io.binnacle.kernel.outbound.Proxy;
 import io.binnacle.kernel.request.AggregatedApiFinder;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.webhook.WebhookException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -127,9 +128,11 @@ final class AggregationProxy implements AggregatedApiFinder {
         isDiscovery && !endsEarlier
             ? Optional.of(Deadline.after(DISCOVERY_TIMEOUT))
             : call.deadline();
+    List<Header> added = new ArrayList<>(addedHeaders(call));
+    added.addAll(RequestTrace.outgoingHeaders());
     Response.Proxied response;
     try {
-      response = server.forward(request, addedHeaders(call), address, deadline);
+      response = server.forward(request, added, address, deadline);
     } catch (OutboundException e) {
       if (call.deadline().filter(Deadline::passed).isPresent()) {
         throw ApiErrors.timeout("request did not complete within the allotted timeout", 0);

@@ -56,15 +56,23 @@ final class ProtobufFieldReader {
     return type == DELIMITED;
   }
 
+  boolean isFixed64() {
+    return type == FIXED64;
+  }
+
   long readVarint() throws MalformedException {
     expect(VARINT);
     return readRawVarint();
   }
 
   double readDouble() throws MalformedException {
+    return Double.longBitsToDouble(readFixed64());
+  }
+
+  long readFixed64() throws MalformedException {
     expect(FIXED64);
-    int start = advance(Double.BYTES);
-    return ByteBuffer.wrap(bytes, start, Double.BYTES).order(ByteOrder.LITTLE_ENDIAN).getDouble();
+    int start = advance(Long.BYTES);
+    return ByteBuffer.wrap(bytes, start, Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).getLong();
   }
 
   byte[] readBytes() throws MalformedException {

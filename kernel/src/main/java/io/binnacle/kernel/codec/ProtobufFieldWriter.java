@@ -63,8 +63,12 @@ final class ProtobufFieldWriter {
   }
 
   void writeDouble(int number, double value) {
-    reserve(Double.BYTES);
-    ByteBuffer.wrap(bytes, start, Double.BYTES).order(ByteOrder.LITTLE_ENDIAN).putDouble(value);
+    writeFixed64(number, Double.doubleToRawLongBits(value));
+  }
+
+  void writeFixed64(int number, long value) {
+    reserve(Long.BYTES);
+    ByteBuffer.wrap(bytes, start, Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(value);
     writeTag(number, FIXED64);
   }
 

@@ -12,7 +12,13 @@ public final class ProtobufMessage {
   private final List<Field> fields;
 
   /// A field; a number has no content.
-  private record Field(int id, long number, Bytes content, boolean isNumber) {}
+  private record Field(int id, long number, Bytes content, WireType type) {}
+
+  private enum WireType {
+    VARINT,
+    FIXED64,
+    DELIMITED
+  }
 
   private ProtobufMessage(List<Field> fields) {
     this.fields = List.copyOf(fields);
@@ -24,10 +30,12 @@ public final class ProtobufMessage {
     while (reader.next()) {
       if (reader.isDelimited()) {
         fields.add(
-            new Field(reader.number(), 0, Bytes.wrap(reader.readBytes()), /* isNumber= */ false));
-      } else {
+            new Field(reader.number(), 0, Bytes.wrap(reader.readBytes()), WireType.DELIMITED));
+      } else if (reader.isFixed64()) {
         fields.add(
-            new Field(reader.number(), reader.readVarint(), Bytes.empty(), /* isNumber= */ true));
+            new Field(reader.number(), reader.readFixed64(), Bytes.empty(), WireType.FIXED64));
+      } else {
+        fields.add(new Field(reader.number(), reader.readVarint(), Bytes.empty(), WireType.VARINT));
       }
     }
     return new ProtobufMessage(fields);
@@ -51,7 +59,7 @@ public final class ProtobufMessage {
   /// Returns a number; 0 if the message does not have it.
   public long number(int id) {
     return fields.stream()
-        .filter(field -> field.id() == id && field.isNumber())
+        .filter(field -> field.id() == id && field.type() != WireType.DELIMITED)
         .mapToLong(Field::number)
         .reduce(0, (_, last) -> last);
   }
@@ -76,7 +84,7 @@ public final class ProtobufMessage {
 
     public Builder put(int id, Bytes content) {
       if (content.length() > 0) {
-        fields.add(new Field(id, 0, content, /* isNumber= */ false));
+        fields.add(new Field(id, 0, content, WireType.DELIMITED));
       }
       return this;
     }
@@ -87,26 +95,35 @@ public final class ProtobufMessage {
 
     public Builder put(int id, long number) {
       if (number != 0) {
-        fields.add(new Field(id, number, Bytes.empty(), /* isNumber= */ true));
+        fields.add(new Field(id, number, Bytes.empty(), WireType.VARINT));
       }
       return this;
     }
 
+    public Builder put(int id, Builder message) {
+      return put(id, Bytes.wrap(message.toBytes()));
+    }
+
     public Builder put(int id, Map<String, Bytes> entries) {
       new TreeMap<>(entries)
-          .forEach(
-              (key, value) ->
-                  put(id, Bytes.wrap(new Builder().put(1, key).put(2, value).toBytes())));
+          .forEach((key, value) -> put(id, new Builder().put(1, key).put(2, value)));
+      return this;
+    }
+
+    public Builder putFixed64(int id, long number) {
+      if (number != 0) {
+        fields.add(new Field(id, number, Bytes.empty(), WireType.FIXED64));
+      }
       return this;
     }
 
     public byte[] toBytes() {
       ProtobufFieldWriter writer = new ProtobufFieldWriter();
       for (Field field : fields.reversed()) {
-        if (field.isNumber()) {
-          writer.writeVarint(field.id(), field.number());
-        } else {
-          writer.writeBytes(field.id(), field.content().unsafeArray());
+        switch (field.type()) {
+          case VARINT -> writer.writeVarint(field.id(), field.number());
+          case FIXED64 -> writer.writeFixed64(field.id(), field.number());
+          case DELIMITED -> writer.writeBytes(field.id(), field.content().unsafeArray());
         }
       }
       return writer.toBytes();

@@ -248,9 +248,8 @@ public final class RequestPipeline {
     if (!notes.audit().authenticated(user)) {
       return ErrorResponses.notEvaluated("failed to store audit event", request.raw());
     }
-    if (user.inGroup(UserInfo.MASTERS) || user.inGroup(MONITORING)) {
-      RequestTrace.current().trust();
-    }
+    boolean isTrusted = user.inGroup(UserInfo.MASTERS) || user.inGroup(MONITORING);
+    tracer.begin(request.raw().headers(), isTrusted, RequestTrace.current());
     RawRequest withoutCredentials = authentication.withoutCredentials(request.raw());
     AuthenticatedRequest authenticated =
         new AuthenticatedRequest(new ResolvedRequest(withoutCredentials, request.info()), user);

@@ -10,6 +10,9 @@ import java.util.TreeMap;
 
 /// Describes requests for traces: with upstream's names, and OpenTelemetry's names of attributes.
 final class TracedRequest {
+  /// Clients choose these texts. Long ones would make collectors refuse the spans of others too.
+  private static final int MAX_LENGTH = 1024;
+
   private TracedRequest() {}
 
   static Ended of(ResolvedRequest request, int status, String auditId) {
@@ -17,13 +20,17 @@ final class TracedRequest {
     Map<String, String> attributes = new TreeMap<>();
     attributes.put("http.request.method", raw.method());
     attributes.put("url.path", raw.path());
-    attributes.put("http.response.status_code", Integer.toString(status));
     attributes.put("client.address", raw.remoteAddress().getHostAddress());
     raw.headers()
         .first("user-agent")
         .ifPresent(agent -> attributes.put("user_agent.original", agent));
     attributes.put("audit-id", auditId);
-    return new Ended(name(request), raw.headers().first("traceparent"), status, attributes);
+    attributes.replaceAll((_, text) -> cut(text));
+    return new Ended(cut(name(request)), status, attributes);
+  }
+
+  private static String cut(String text) {
+    return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text;
   }
 
   /// The method and, for resources, the path with placeholders for names.

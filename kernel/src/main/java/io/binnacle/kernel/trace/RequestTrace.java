@@ -1,8 +1,10 @@
 package io.binnacle.kernel.trace;
 
+import io.binnacle.kernel.exchange.Header;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The steps of one request, and the time that it spent outside of the server. What handles a
@@ -22,7 +24,7 @@ public final class RequestTrace {
   /// The sum of all that [#measure] has added.
   private long measured;
 
-  private volatile boolean trusted;
+  private volatile Optional<TraceContext> context = Optional.empty();
 
   /// A step, which began when the one before it ended.
   ///
@@ -116,13 +118,20 @@ public final class RequestTrace {
     addLatency(Latency.QUEUE, duration.toNanos());
   }
 
-  /// Says that the client may have its own trace continued.
-  public void trust() {
-    trusted = true;
+  void setContext(Optional<TraceContext> context) {
+    this.context = context;
   }
 
-  boolean isTrusted() {
-    return trusted;
+  Optional<TraceContext> context() {
+    return context;
+  }
+
+  /// Returns the headers by which another server continues the trace of the request that this
+  /// thread handles; none if there is no such request or no trace.
+  public static List<Header> outgoingHeaders() {
+    return CURRENT.isBound()
+        ? CURRENT.get().context.map(TraceContext::headers).orElse(List.of())
+        : List.of();
   }
 
   /// Returns for how long the request waited for webhooks and for its turn.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.trace;
 
+import io.binnacle.kernel.exchange.Headers;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -15,7 +16,6 @@ public final class RequestTracer {
   private static final int MILLION = 1_000_000;
   private static final int TRACE_ID_BYTES = 16;
   private static final int SPAN_ID_BYTES = 8;
-  private static final int SERVER_ERROR = 500;
 
   private final int samplingRatePerMillion;
   private final Optional<Consumer<Span>> exporter;
@@ -52,45 +52,57 @@ public final class RequestTracer {
     return new RequestTracer(0, Optional.empty(), Clock.systemUTC(), () -> 0);
   }
 
+  /// Gives an authenticated request its place in a trace. A server without a collector has no
+  /// spans, and passes on that of the client.
+  ///
+  /// @param isTrusted whether the client may have its own trace continued
+  public void begin(Headers request, boolean isTrusted, RequestTrace trace) {
+    Optional<TraceContext> client = TraceContext.ofClient(request);
+    if (exporter.isEmpty()) {
+      trace.setContext(client);
+      return;
+    }
+    String spanId = newId(SPAN_ID_BYTES);
+    trace.setContext(
+        Optional.of(isTrusted && client.isPresent() ? client.get().child(spanId) : root(spanId)));
+  }
+
+  private TraceContext root(String spanId) {
+    boolean isChosen = random.nextInt(MILLION) < samplingRatePerMillion;
+    return new TraceContext(new TraceParent(newId(TRACE_ID_BYTES), spanId, isChosen), "", "");
+  }
+
   /// A request that has ended.
   ///
   /// @param name the method, and the path with placeholders for names
-  /// @param traceparent the client's header; empty if there is none
-  public record Ended(
-      String name, Optional<String> traceparent, int status, Map<String, String> attributes) {}
+  public record Ended(String name, int status, Map<String, String> attributes) {}
 
-  /// Passes a request on to the collector if it is chosen.
+  /// Passes a request on to the collector if it was chosen.
   ///
-  /// @param ended describes the request; not called while nothing is traced
+  /// @param ended describes the request; called only then
   public void report(Supplier<Ended> ended, RequestTrace trace) {
-    if (exporter.isEmpty()) {
+    Optional<TraceContext> context = trace.context();
+    if (exporter.isEmpty() || context.isEmpty() || !context.get().span().isSampled()) {
       return;
     }
     Ended request = ended.get();
-    Optional<TraceParent> parent =
-        request.traceparent().flatMap(TraceParent::parse).filter(_ -> trace.isTrusted());
-    boolean isChosen =
-        parent.isPresent()
-            ? parent.get().isSampled()
-            : random.nextInt(MILLION) < samplingRatePerMillion;
-    if (isChosen) {
-      Instant now = clock.instant();
-      long duration = trace.elapsed().toNanos();
-      long end = now.getEpochSecond() * 1_000_000_000L + now.getNano();
-      exporter
-          .get()
-          .accept(
-              new Span(
-                  parent.map(TraceParent::traceId).orElseGet(() -> newId(TRACE_ID_BYTES)),
-                  newId(SPAN_ID_BYTES),
-                  parent.map(TraceParent::spanId).orElse(""),
-                  request.name(),
-                  end - duration,
-                  duration,
-                  request.attributes(),
-                  request.status() >= SERVER_ERROR,
-                  trace.steps()));
-    }
+    Instant now = clock.instant();
+    long duration = trace.elapsed().toNanos();
+    long end = now.getEpochSecond() * 1_000_000_000L + now.getNano();
+    TraceParent span = context.get().span();
+    exporter
+        .get()
+        .accept(
+            new Span(
+                span.traceId(),
+                span.spanId(),
+                context.get().parentId(),
+                request.name(),
+                end - duration,
+                duration,
+                request.attributes(),
+                request.status(),
+                trace.steps()));
   }
 
   private String newId(int bytes) {

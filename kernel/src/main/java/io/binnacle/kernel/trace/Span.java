@@ -8,7 +8,7 @@ import java.util.Map;
 /// @param parentId the client's span; empty if there is none
 /// @param start in nanoseconds since 1970
 /// @param duration in nanoseconds
-/// @param hasFailed whether the server failed
+/// @param status the HTTP status of the response
 record Span(
     String traceId,
     String id,
@@ -17,5 +17,5 @@ record Span(
     long start,
     long duration,
     Map<String, String> attributes,
-    boolean hasFailed,
+    int status,
     List<RequestTrace.Step> steps) {}

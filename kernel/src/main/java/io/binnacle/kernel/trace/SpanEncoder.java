@@ -1,96 +1,94 @@
 package io.binnacle.kernel.trace;
 
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
+import io.binnacle.kernel.codec.ProtobufMessage;
+import io.binnacle.spi.value.Bytes;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 
-/// Encodes spans as the body of an OTLP request in JSON. Immutable.
+/// Encodes spans as OTLP's `ExportTraceServiceRequest`, in protobuf. Immutable.
 ///
 /// @param serverId the attribute `service.instance.id`
 record SpanEncoder(String serverId) {
-  private static final int INTERNAL = 1;
-  private static final int SERVER = 2;
-  private static final int ERROR = 2;
+  // The fields of OTLP's `Span`.
+  private static final int TRACE_ID = 1;
+  private static final int SPAN_ID = 2;
+  private static final int PARENT_SPAN_ID = 4;
+  private static final int NAME = 5;
+  private static final int KIND = 6;
+  private static final int START_TIME = 7;
+  private static final int END_TIME = 8;
+  private static final int ATTRIBUTES = 9;
+  private static final int STATUS = 15;
 
-  ObjectValue request(List<Span> spans) {
-    List<Value> encoded = new ArrayList<>();
+  private static final int KIND_INTERNAL = 1;
+  private static final int KIND_SERVER = 2;
+  private static final int STATUS_ERROR = 2;
+  private static final int SERVER_ERROR = 500;
+
+  byte[] request(List<Span> spans) {
+    ProtobufMessage.Builder scopeSpans = message().put(1, message().put(1, "binnacle"));
     for (Span span : spans) {
-      encoded.add(span(span));
-      encoded.addAll(steps(span));
+      scopeSpans.put(2, span(span));
+      addSteps(span, scopeSpans);
     }
-    ObjectValue resource =
-        ObjectValue.of(
-            "attributes",
-            attributes(Map.of("service.name", "apiserver", "service.instance.id", serverId)));
-    ObjectValue scope =
-        ObjectValue.builder()
-            .put("scope", ObjectValue.of("name", Value.of("binnacle")))
-            .put("spans", new ListValue(encoded))
-            .build();
-    return ObjectValue.of(
-        "resourceSpans",
-        ListValue.of(
-            ObjectValue.builder()
-                .put("resource", resource)
-                .put("scopeSpans", ListValue.of(scope))
-                .build()));
+    ProtobufMessage.Builder resource =
+        message()
+            .put(1, attribute("service.name", "apiserver"))
+            .put(1, attribute("service.instance.id", serverId));
+    return message().put(1, message().put(1, resource).put(2, scopeSpans)).toBytes();
   }
 
-  private static ObjectValue span(Span span) {
-    ObjectValue.Builder encoded =
-        times(span.traceId(), span.id(), span.name(), span.start(), span.start() + span.duration())
-            .put("kind", Value.of(SERVER))
-            .put("attributes", attributes(span.attributes()));
-    if (!span.parentId().isEmpty()) {
-      encoded.put("parentSpanId", span.parentId());
-    }
-    if (span.hasFailed()) {
-      encoded.put("status", ObjectValue.of("code", Value.of(ERROR)));
-    }
-    return encoded.build();
+  private static ProtobufMessage.Builder span(Span span) {
+    ProtobufMessage.Builder encoded =
+        ids(span.traceId(), span.id(), span.parentId())
+            .put(NAME, span.name())
+            .put(KIND, KIND_SERVER)
+            .putFixed64(START_TIME, span.start())
+            .putFixed64(END_TIME, span.start() + span.duration())
+            .put(ATTRIBUTES, attribute("http.response.status_code", span.status()));
+    span.attributes().forEach((key, value) -> encoded.put(ATTRIBUTES, attribute(key, value)));
+    return span.status() >= SERVER_ERROR
+        ? encoded.put(STATUS, message().put(3, STATUS_ERROR))
+        : encoded;
   }
 
-  /// The steps as spans. Their ids follow from that of the request.
-  private static List<Value> steps(Span span) {
-    List<Value> encoded = new ArrayList<>();
+  /// Adds the steps as spans. Their ids follow from that of the request.
+  private static void addSteps(Span span, ProtobufMessage.Builder scopeSpans) {
     long start = span.start();
     long id = HexFormat.fromHexDigitsToLong(span.id());
     for (RequestTrace.Step step : span.steps()) {
       long end = span.start() + step.end();
-      encoded.add(
-          times(span.traceId(), HexFormat.of().toHexDigits(++id), step.name(), start, end)
-              .put("parentSpanId", span.id())
-              .put("kind", Value.of(INTERNAL))
-              .build());
+      scopeSpans.put(
+          2,
+          ids(span.traceId(), HexFormat.of().toHexDigits(++id), span.id())
+              .put(NAME, step.name())
+              .put(KIND, KIND_INTERNAL)
+              .putFixed64(START_TIME, start)
+              .putFixed64(END_TIME, end));
       start = end;
     }
-    return encoded;
   }
 
-  /// OTLP has 64-bit numbers as strings.
-  private static ObjectValue.Builder times(
-      String traceId, String id, String name, long start, long end) {
-    return ObjectValue.builder()
-        .put("traceId", traceId)
-        .put("spanId", id)
-        .put("name", name)
-        .put("startTimeUnixNano", Long.toString(start))
-        .put("endTimeUnixNano", Long.toString(end));
+  private static ProtobufMessage.Builder ids(String traceId, String id, String parentId) {
+    return message()
+        .put(TRACE_ID, bytes(traceId))
+        .put(SPAN_ID, bytes(id))
+        .put(PARENT_SPAN_ID, bytes(parentId));
   }
 
-  private static ListValue attributes(Map<String, String> attributes) {
-    List<Value> encoded = new ArrayList<>();
-    attributes.forEach(
-        (key, value) ->
-            encoded.add(
-                ObjectValue.builder()
-                    .put("key", key)
-                    .put("value", ObjectValue.of("stringValue", Value.of(value)))
-                    .build()));
-    return new ListValue(encoded);
+  private static Bytes bytes(String hexDigits) {
+    return Bytes.wrap(HexFormat.of().parseHex(hexDigits));
+  }
+
+  private static ProtobufMessage.Builder attribute(String key, String text) {
+    return message().put(1, key).put(2, message().put(1, text));
+  }
+
+  private static ProtobufMessage.Builder attribute(String key, long number) {
+    return message().put(1, key).put(2, message().put(3, number));
+  }
+
+  private static ProtobufMessage.Builder message() {
+    return ProtobufMessage.builder();
   }
 }

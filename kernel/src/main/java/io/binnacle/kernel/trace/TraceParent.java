@@ -4,12 +4,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The header `traceparent` of W3C Trace Context: the client's span, of which the request is a
-/// part.
+/// The header `traceparent` of W3C Trace Context: the span of which a request is a part.
 ///
 /// @param traceId 32 hexadecimal digits
 /// @param spanId 16 hexadecimal digits
-/// @param isSampled whether the client records the trace
+/// @param isSampled whether the trace is recorded
 record TraceParent(String traceId, String spanId, boolean isSampled) {
   static final String HEADER = "traceparent";
 
@@ -30,6 +29,11 @@ record TraceParent(String traceId, String spanId, boolean isSampled) {
             new TraceParent(
                 parts.group(1), parts.group(2), (Integer.parseInt(parts.group(3), 16) & 1) == 1))
         : Optional.empty();
+  }
+
+  /// Returns the value of the header.
+  String text() {
+    return "00-" + traceId + "-" + spanId + (isSampled ? "-01" : "-00");
   }
 
   private static boolean isZero(String digits) {

@@ -5,11 +5,13 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Objects;
 import java.util.Set;
 
 /// A `TracingConfiguration`, by which kube-apiserver configures its traces.
 ///
-/// @param collector the URL of a collector that takes OTLP over HTTP
+/// @param collector `dns://HOST:PORT` or `unix:///PATH` for OTLP over gRPC, `http://HOST:PORT/PATH`
+///   for OTLP over HTTP
 /// @param samplingRatePerMillion of so many requests without a trace of their client, one is traced
 public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
   private static final String GROUP = "apiserver.config.k8s.io/";
@@ -17,8 +19,9 @@ public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
   private static final Set<String> FIELDS =
       Set.of("apiVersion", "kind", "endpoint", "samplingRatePerMillion");
   private static final String KIND = "TracingConfiguration";
-  private static final String DEFAULT_ENDPOINT = "localhost:4318";
+  private static final String DEFAULT_ENDPOINT = "localhost:4317";
   private static final String DEFAULT_PATH = "/v1/traces";
+  private static final int MAX_PORT = 65_535;
   private static final int MILLION = 1_000_000;
 
   /// Reads a configuration.
@@ -60,10 +63,21 @@ public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
 
   private static URI collector(String endpoint) throws SpiException {
     try {
-      URI url = new URI(endpoint.contains("//") ? endpoint : "http://" + endpoint);
-      if ("http".equals(url.getScheme()) && url.getHost() != null && url.getPort() > 0) {
-        String path = String.valueOf(url.getRawPath());
-        return path.isEmpty() || path.equals("/") ? url.resolve(DEFAULT_PATH) : url;
+      // In gRPC's names the host is the path; what may stand before it is a name server.
+      String text = endpoint.replaceFirst("^dns:///", "dns://");
+      URI url = new URI(text.contains("//") ? text : "dns://" + text);
+      String path = Objects.requireNonNullElse(url.getRawPath(), "");
+      boolean hasPath = path.length() > 1;
+      boolean hasAddress = url.getHost() != null && url.getPort() > 0 && url.getPort() <= MAX_PORT;
+      boolean isValid =
+          switch (String.valueOf(url.getScheme())) {
+            case "dns" -> hasAddress && !hasPath;
+            case "unix" -> url.getRawAuthority() == null && hasPath;
+            case "http" -> hasAddress;
+            default -> false;
+          };
+      if (isValid) {
+        return url.getScheme().equals("http") && !hasPath ? url.resolve(DEFAULT_PATH) : url;
       }
     } catch (URISyntaxException malformed) {
       // Reported below.
@@ -71,7 +85,7 @@ public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
     throw invalid(
         "endpoint",
         FieldError.quote(endpoint),
-        "must be HOST:PORT or http://HOST:PORT of a collector that takes OTLP over HTTP");
+        "must be HOST:PORT or unix:///PATH for OTLP over gRPC, or http://HOST:PORT for HTTP");
   }
 
   private static SpiException invalid(String field, String value, String why) {

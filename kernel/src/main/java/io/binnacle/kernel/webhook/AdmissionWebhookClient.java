@@ -1,5 +1,6 @@
 package io.binnacle.kernel.webhook;
 
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.webhook.WebhookClient.Endpoint;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
@@ -25,7 +26,7 @@ public final class AdmissionWebhookClient implements io.binnacle.spi.webhook.Web
       throw new CallFailure("could not get REST client: " + e.message(), INTERNAL_ERROR, e);
     }
     try {
-      return client.call(webhook, review, Deadline.after(timeout));
+      return client.call(webhook, review, RequestTrace.outgoingHeaders(), Deadline.after(timeout));
     } catch (WebhookException e) {
       throw new CallFailure("failed to call webhook: " + e.message(), e.statusCode(), e);
     }

@@ -100,13 +100,19 @@ public final class WebhookClient {
   /// Sends a review to a webhook and returns the review in the response.
   ObjectValue call(Endpoint webhook, ObjectValue review, Deadline deadline)
       throws WebhookException {
+    return call(webhook, review, List.of(), deadline);
+  }
+
+  /// @param added further headers of the request
+  ObjectValue call(Endpoint webhook, ObjectValue review, List<Header> added, Deadline deadline)
+      throws WebhookException {
     Duration remaining = deadline.remaining();
     Duration timeout = remaining.compareTo(MAX_TIMEOUT) < 0 ? remaining : MAX_TIMEOUT;
     // Upstream sends full seconds to webhooks, rounded up.
     long seconds = timeout.plusSeconds(1).minusNanos(1).toSeconds();
     String target = webhook.path() + "?timeout=" + seconds + "s";
     CompleteResponse response =
-        send(webhook, target, JsonWriter.write(review), Deadline.after(timeout));
+        send(webhook, target, added, JsonWriter.write(review), Deadline.after(timeout));
     return ReviewDecoder.decode(response, review);
   }
 
@@ -114,7 +120,7 @@ public final class WebhookClient {
   ///
   /// @throws WebhookException unless the webhook accepts it with a status of 2xx
   static void post(Endpoint webhook, byte[] document, Deadline deadline) throws WebhookException {
-    CompleteResponse response = send(webhook, webhook.path(), document, deadline);
+    CompleteResponse response = send(webhook, webhook.path(), List.of(), document, deadline);
     if (response.status() / 100 != 2) {
       throw new WebhookException(
           "the webhook responded with status " + response.status(), response.status());
@@ -165,8 +171,9 @@ public final class WebhookClient {
   }
 
   private static CompleteResponse send(
-      Endpoint webhook, String target, byte[] review, Deadline deadline) throws WebhookException {
-    List<Header> headers = headers(webhook.user());
+      Endpoint webhook, String target, List<Header> added, byte[] review, Deadline deadline)
+      throws WebhookException {
+    List<Header> headers = headers(webhook.user(), added);
     long maxResponseBytes = ADDITIONAL_RESPONSE_BYTES + (long) MAX_RESPONSE_FACTOR * review.length;
     for (int retries = 0; ; retries++) {
       CompleteResponse response;
@@ -183,13 +190,11 @@ public final class WebhookClient {
     }
   }
 
-  private static List<Header> headers(WebhookUser user) throws WebhookException {
-    Optional<Header> authorization = user.header();
-    if (authorization.isEmpty()) {
-      return HEADERS;
-    }
+  private static List<Header> headers(WebhookUser user, List<Header> added)
+      throws WebhookException {
     List<Header> headers = new ArrayList<>(HEADERS);
-    headers.add(authorization.get());
+    user.header().ifPresent(headers::add);
+    headers.addAll(added);
     return headers;
   }
 

@@ -15,6 +15,10 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.kernel.trace.RequestTracer;
+import io.binnacle.kernel.trace.SpanExporter;
+import io.binnacle.kernel.trace.TracingConfiguration;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -24,6 +28,7 @@ import io.binnacle.spi.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -32,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -183,6 +189,28 @@ class AggregationProxyTest {
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.status().code()).isEqualTo(503));
     assertThat(proxy.find("/apis/apps/v1/deployments")).isEmpty();
+  }
+
+  @Test
+  void theServerContinuesTheTraceOfTheRequestAndNotThatOfAnUntrustedClient() throws Exception {
+    register(true);
+    String ofClient = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+    Headers headers = new Headers(Map.of("traceparent", List.of(ofClient)));
+    URI unused = URI.create("dns://127.0.0.1:1");
+    RequestTrace trace = new RequestTrace();
+    RequestTracer.of(
+            new TracingConfiguration(unused, 0),
+            new SpanExporter(unused, "a"),
+            Clock.systemUTC(),
+            new SplittableRandom(1))
+        .begin(headers, /* isTrusted= */ false, trace);
+    Response response =
+        trace.during(() -> send(API + "/toys", headers, UserInfo.of("bob"), Optional.empty()));
+    assertThat(text(response)).isEqualTo("ok");
+    assertThat(server.received)
+        .extracting(received -> received.header("traceparent"))
+        .containsExactly(trace.during(RequestTrace::outgoingHeaders).getFirst().value())
+        .doesNotContain(ofClient);
   }
 
   @Test

@@ -92,6 +92,14 @@ public interface AdmissionContext {
   /// Returns how long the client still waits; zero when the request has timed out.
   Duration remainingTime();
 
+  /// Does some work as a part of the request, on a thread that the plugin has started: webhooks
+  /// that it calls continue the request's trace, as they do from the request's own thread.
+  ///
+  /// @since 1.2
+  default <T> T withinRequest(Supplier<T> work) {
+    return work.get();
+  }
+
   /// Reports the call of a webhook for the metrics `apiserver_admission_webhook_*`.
   void recordWebhookCall(WebhookCall call);
 }
