@@ -39,6 +39,8 @@ class MonitoringTest {
       Pattern.compile(
           "\\b((?:apiserver|binnacle|etcd|jvm|process|workqueue)_[a-z_]+)(?:\\{([^}]*)\\})?");
 
+  private static final Pattern CHOSEN = Pattern.compile("(?i)=\"[^\"]*(chosen|v1\\.4711)");
+
   /// There are no samples of these before something has gone wrong, or without other members.
   private static final Set<String> ONLY_SOMETIMES =
       Set.of(
@@ -158,6 +160,41 @@ class MonitoringTest {
     } else if (row.here().startsWith("no: ")) {
       assertThat(METRICS).doesNotContainKey(name);
     }
+  }
+
+  @Test
+  void noLabelHasWhatAClientChose() throws Exception {
+    String namespace =
+        """
+        {"metadata": {"name": "chosen", "labels": {"pod-security.kubernetes.io/warn": "baseline",
+         "pod-security.kubernetes.io/warn-version": "v1.4711"}}}
+        """;
+    String pod =
+        """
+        {"metadata": {"name": "chosen"}, "spec": {"containers": [{"name": "a", "image": "a"}]}}
+        """;
+    assertThat(send("POST", "/api/v1/namespaces", namespace)).isEqualTo(201);
+    var _ = send("POST", "/api/v1/namespaces/chosen/pods?fieldManager=chosen", pod);
+    for (String path :
+        List.of(
+            "/chosen",
+            "/healthz/chosen",
+            "/openapi/v3/apis/chosen/v1",
+            "/api/chosen/pods",
+            "/api/v1/chosen",
+            "/api/v1/pods?labelSelector=chosen&dryRun=chosen",
+            "/api/v1/namespaces/chosen/pods/chosen/chosen",
+            "/apis/chosen/v1/pods")) {
+      for (String method : List.of("GET", "DELETE", "CHOSEN")) {
+        var _ = send(method, path, "{}");
+      }
+    }
+    assertThat((get("/metrics") + get("/metrics/slis")).lines())
+        .noneMatch(line -> CHOSEN.matcher(line).find());
+  }
+
+  private static int send(String method, String path, String body) throws ClientException {
+    return server.admin().send(method, path, "application/json", body).status();
   }
 
   @Test

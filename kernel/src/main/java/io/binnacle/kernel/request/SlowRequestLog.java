@@ -4,6 +4,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.trace.RequestTrace.Step;
 import java.time.Duration;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -25,7 +26,7 @@ final class SlowRequestLog {
           .addKeyValue("path", request.path())
           .addKeyValue("status", status)
           .addKeyValue("milliseconds", elapsed.toMillis())
-          .addKeyValue("steps", describe(trace, elapsed))
+          .addKeyValue("steps", describe(trace.steps(), elapsed))
           .addKeyValue("client", request.remoteAddress().getHostAddress())
           .addKeyValue("userAgent", request.headers().first("user-agent").orElse(""))
           .addKeyValue("auditId", auditId)
@@ -34,10 +35,10 @@ final class SlowRequestLog {
   }
 
   /// The steps with their milliseconds, without those that took none.
-  private static String describe(RequestTrace trace, Duration elapsed) {
+  static String describe(List<Step> steps, Duration elapsed) {
     StringJoiner text = new StringJoiner(", ");
     long before = 0;
-    for (Step step : trace.steps()) {
+    for (Step step : steps) {
       add(text, step.name(), step.end() - before);
       before = step.end();
     }

@@ -511,6 +511,22 @@ class RequestPipelineTest {
   }
 
   @Test
+  void aFullPriorityLevelTellsWhenToTryAgain() {
+    limiter =
+        new FlowControl(
+            1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, metrics.flowControl());
+    RequestPipeline pipeline = pipeline();
+    assertThat(pipeline.handle(unendingRequest("/api/v1/pods")).status()).isEqualTo(200);
+    Response refused = pipeline.handle(request("/api/v1/pods"));
+    assertThat(refused.status()).isEqualTo(429);
+    assertThat(header(refused, "Retry-After")).contains("1");
+    assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8).lines())
+        .contains(
+            "apiserver_flowcontrol_rejected_requests_total{flow_schema=\"catch-all\","
+                + "priority_level=\"catch-all\",reason=\"concurrency-limit\"} 1.0");
+  }
+
+  @Test
   void controllersAreNotRefusedWithoutFairness() {
     limiter = new MaxInFlightLimits(1, 1);
     RequestPipeline pipeline = pipeline();
