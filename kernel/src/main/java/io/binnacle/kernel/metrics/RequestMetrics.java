@@ -120,6 +120,15 @@ public final class RequestMetrics {
           "subresource",
           "verb",
           "version");
+  private final CounterFamily deprecated =
+      CounterFamily.gauge(
+          "apiserver_requested_deprecated_apis",
+          "1 for each deprecated API that was requested.",
+          "group",
+          "removed_release",
+          "resource",
+          "subresource",
+          "version");
   private final CounterFamily watchEvents =
       CounterFamily.counter(
           "apiserver_watch_events_total",
@@ -145,6 +154,7 @@ public final class RequestMetrics {
           responseSizes,
           longRunning,
           terminations,
+          deprecated,
           watchEvents,
           watchEventSizes);
 
@@ -226,6 +236,17 @@ public final class RequestMetrics {
             labels.verb(),
             labels.version())
         .increment();
+  }
+
+  /// Records that a deprecated API was requested. None that is served has a release for its
+  /// removal.
+  public void markDeprecated(RequestLabels labels) {
+    CounterFamily.Series mark =
+        deprecated.series(
+            labels.group(), "", labels.resource(), labels.subresource(), labels.version());
+    synchronized (deprecated) {
+      mark.add(1 - mark.sum());
+    }
   }
 
   private RequestSeries seriesOf(RequestLabels labels) {

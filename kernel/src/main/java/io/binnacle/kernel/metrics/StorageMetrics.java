@@ -86,6 +86,18 @@ public final class StorageMetrics {
       byResource(
           "apiserver_cache_list_returned_objects_total",
           "Number of objects returned for a LIST request from watch cache");
+  private final CounterFamily storeLists =
+      byResource("apiserver_storage_list_total", "Lists that were read from the store.");
+  private final CounterFamily fetchedObjects =
+      byResource(
+          "apiserver_storage_list_fetched_objects_total",
+          "Objects that lists have read from the store.");
+  private final CounterFamily initialEvents =
+      byResource("apiserver_init_events_total", "Events with which watches have begun.");
+  private final CounterFamily terminatedWatchers =
+      byResource(
+          "apiserver_terminated_watchers_total",
+          "Watches that were ended because their clients read too slowly.");
 
   private final List<MetricFamily<?>> families =
       List.of(
@@ -100,7 +112,11 @@ public final class StorageMetrics {
           consistentReads,
           lists,
           listedObjects,
-          returnedObjects);
+          returnedObjects,
+          storeLists,
+          fetchedObjects,
+          initialEvents,
+          terminatedWatchers);
 
   private final Map<GroupVersionResource, ResourceMeter> meters = new ConcurrentHashMap<>();
   private volatile Supplier<Collection<CacheState>> caches = List::of;
@@ -191,6 +207,26 @@ public final class StorageMetrics {
       series.lists.increment();
       series.examinedObjects.add(examined);
       series.returnedObjects.add(returned);
+    }
+
+    /// Records that a list has read its objects from the store, since the cache no longer has its
+    /// revision.
+    public void recordStoreList(int fetched, long nanos) {
+      recordRequest("list", nanos);
+      storeLists.series(group, resource).increment();
+      fetchedObjects.series(group, resource).add(fetched);
+    }
+
+    /// Counts the events with which a watch begins.
+    public void countInitialEvents(int count) {
+      if (count > 0) {
+        initialEvents.series(group, resource).add(count);
+      }
+    }
+
+    /// Counts a watch that was ended because its client reads too slowly.
+    public void countTerminatedWatcher() {
+      terminatedWatchers.series(group, resource).increment();
     }
 
     private CacheSeries cacheSeries() {

@@ -647,6 +647,7 @@ public final class ObjectStore implements AutoCloseable {
                 new ReadOptions(Consistency.LOCAL, OptionalLong.of(revision), deadline)));
     RequestTrace.spent(Latency.STORE, began);
     long read = System.nanoTime();
+    metrics.of(resource.address()).recordStoreList(page.entries().size(), read - began);
     List<ObjectVersion> stored = new ArrayList<>(page.entries().size());
     for (Entry entry : page.entries()) {
       ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));

@@ -431,7 +431,8 @@ final class ResourceCache {
     unreadable.requireAllReadable();
     Watcher[] self = new Watcher[1];
     Watcher watcher =
-        new Watcher(namespace, filter, completeRevision, timer, () -> removeWatcher(self[0]));
+        new Watcher(
+            namespace, filter, completeRevision, timer, meter, () -> removeWatcher(self[0]));
     self[0] = watcher;
     watchers.computeIfAbsent(namespace, n -> new LinkedHashSet<>()).add(watcher);
     return watcher;

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,6 +34,7 @@ public final class Watcher implements AutoCloseable {
   private final LongSupplier deliveredRevision;
 
   private final WatchTimer timer;
+  private final ResourceMeter meter;
   private final Runnable deregister;
 
   /// Everything up to this revision is in the queue or was taken from it.
@@ -55,12 +57,14 @@ public final class Watcher implements AutoCloseable {
       Predicate<ObjectVersion> filter,
       LongSupplier deliveredRevision,
       WatchTimer timer,
+      ResourceMeter meter,
       Runnable deregister) {
     this.namespace = namespace;
     this.filter = filter;
     this.deliveredRevision = deliveredRevision;
     this.timer = timer;
     this.changed = timer.readerCondition(lock);
+    this.meter = meter;
     this.deregister = deregister;
   }
 
@@ -71,6 +75,7 @@ public final class Watcher implements AutoCloseable {
   /// Adds the initial events: the existing objects, or the changes since the revision from which
   /// the watch resumes. Their number is not limited.
   void begin(long revision, List<WatchEvent> events) {
+    meter.countInitialEvents(events.size());
     lock.lock();
     try {
       queuedRevision = revision;
@@ -96,6 +101,7 @@ public final class Watcher implements AutoCloseable {
       if (newEvents >= MAX_NEW_EVENTS) {
         ended = true;
         overflowed = true;
+        meter.countTerminatedWatcher();
       } else {
         queue.addAll(events);
         newEvents += events.size();

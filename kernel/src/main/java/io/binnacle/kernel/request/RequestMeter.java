@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 /// Records the metrics of requests: when the response is ready, and for watches and other
 /// long-running requests when they end. Thread-safe.
 final class RequestMeter {
+  private static final int UNAUTHORIZED = 401;
+  private static final int FORBIDDEN = 403;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int TIMEOUT = 504;
 
@@ -29,6 +31,9 @@ final class RequestMeter {
   Response measure(
       ResolvedRequest request, Response response, RequestTrace trace, Runnable whenEnded) {
     RequestLabels requestLabels = labels.of(request, response.status());
+    if (labels.isDeprecated(request) && !isRefusedAccess(response)) {
+      metrics.markDeprecated(requestLabels);
+    }
     return switch (response) {
       case Response.Content content -> {
         record(requestLabels, trace);
@@ -66,6 +71,10 @@ final class RequestMeter {
               upgrade.headers(),
               new MeasuredTunnel(upgrade.tunnel(), begin(requestLabels, trace, whenEnded)));
     };
+  }
+
+  private static boolean isRefusedAccess(Response response) {
+    return response.status() == UNAUTHORIZED || response.status() == FORBIDDEN;
   }
 
   private void record(RequestLabels requestLabels, RequestTrace trace) {

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.request;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.metrics.RequestLabels;
@@ -74,6 +75,16 @@ record RequestMetricLabels(Supplier<ResourceCatalog> catalog) {
             dryRun);
       }
     };
+  }
+
+  /// Whether the request is for a resource in a deprecated version.
+  boolean isDeprecated(ResolvedRequest request) {
+    return request.info() instanceof ResourceInfo info
+        && catalog
+            .get()
+            .findServed(info.resource())
+            .flatMap(ServedResource::deprecationWarning)
+            .isPresent();
   }
 
   private static String dryRun(Query query) {

@@ -150,6 +150,8 @@ class ConsistentReadTest {
     assertThat(fixture.list(LATEST, "")).containsExactly("a/x=2", "a/y=2099");
     assertThat(fixture.list(new ListVersion.Exact(old), "")).containsExactly("a/x=2");
     assertThat(fixture.list(new ListVersion.Exact(old - 1), "")).containsExactly("a/x=1");
+    assertThat(fixture.counted("apiserver_storage_list_total")).isEqualTo(2);
+    assertThat(fixture.counted("apiserver_storage_list_fetched_objects_total")).isEqualTo(2);
     fixture.backend.maintenance().compact(old + 50);
     Status gone = failure(() -> fixture.list(new ListVersion.Exact(old), ""));
     assertThat(gone.code()).isEqualTo(410);

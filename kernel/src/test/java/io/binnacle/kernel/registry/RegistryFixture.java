@@ -4,6 +4,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
+import io.binnacle.kernel.metrics.StorageScrape;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -35,6 +36,7 @@ final class RegistryFixture implements AutoCloseable {
 
   final InterceptedBackend backend = new InterceptedBackend();
   final ObjectStore store;
+  private final StorageMetrics metrics = new StorageMetrics();
 
   RegistryFixture() throws Exception {
     backend.start();
@@ -56,10 +58,19 @@ final class RegistryFixture implements AutoCloseable {
             backend,
             List.of(new StoredResource(CONFIG_MAPS, StorageConversion.none())),
             new RecentChanges(1_000L * RECENT_CHANGES),
-            new StorageMetrics(),
+            metrics,
             ServerTime.system());
     made.start();
     return made;
+  }
+
+  /// Returns the value of a counter for config maps, as it is scraped.
+  long counted(String metric) {
+    String start = metric + "{group=\"\",resource=\"configmaps\"} ";
+    return StorageScrape.lines(metrics).stream()
+        .filter(line -> line.startsWith(start))
+        .mapToLong(line -> Long.parseLong(line.substring(start.length())))
+        .sum();
   }
 
   static Deadline soon() {

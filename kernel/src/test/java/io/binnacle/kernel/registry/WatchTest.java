@@ -212,6 +212,8 @@ class WatchTest {
     Watcher.Batch batch = slow.poll(10, TimeUnit.SECONDS);
     assertThat(batch.ended()).isTrue();
     assertThat(batch.failure()).isEmpty();
+    assertThat(fixture.counted("apiserver_terminated_watchers_total")).isEqualTo(1);
+    assertThat(fixture.counted("apiserver_init_events_total")).isEqualTo(2);
     // Its client goes on from what it was told, so no more may be said than that.
     assertThat(batch.events().getFirst().type()).isEqualTo(WatchEvent.Type.ADDED);
     assertThat(batch.revision()).isEqualTo(batch.events().getLast().revision()).isLessThan(last);

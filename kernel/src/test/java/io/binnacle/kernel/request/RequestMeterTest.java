@@ -64,6 +64,20 @@ class RequestMeterTest {
   }
 
   @Test
+  void aDeprecatedApiIsMarkedOnceItWasUsed() {
+    String name = "apiserver_requested_deprecated_apis";
+    var _ = measure("GET", PODS, content(200, "application/json", 2));
+    var _ = measure("GET", "/api/v1/componentstatuses", content(401, "application/json", 2));
+    var _ = measure("GET", "/api/v1/endpoints", content(200, "application/json", 2));
+    var _ = measure("GET", "/api/v1/endpoints", content(200, "application/json", 2));
+    assertThat(lines(name))
+        .containsExactly(
+            name
+                + "{group=\"\",removed_release=\"\",resource=\"endpoints\",subresource=\"\","
+                + "version=\"v1\"} 1");
+  }
+
+  @Test
   void aWatchIsActiveUntilItsEndAndCountedThen() {
     byte[] frame = new byte[1500];
     WatchBody events =
