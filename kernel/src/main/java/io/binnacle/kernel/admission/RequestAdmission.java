@@ -1,6 +1,7 @@
 package io.binnacle.kernel.admission;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
 import io.binnacle.kernel.metrics.PolicyMetrics;
@@ -174,7 +175,7 @@ final class RequestAdmission {
 
     @Override
     public <T> T withinRequest(Supplier<T> work) {
-      return trace.during(work);
+      return trace.during(() -> AuditAnnotations.during(scope.auditAnnotations(), work));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.binnacle.kernel.discovery.RemoteApis;
 import io.binnacle.kernel.metrics.AggregationMetrics;
 import io.binnacle.kernel.namespace.RemoteObjectDeleter;
 import io.binnacle.kernel.namespace.TaskScope;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.request.AggregatedApiFinder;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
@@ -36,11 +37,13 @@ public final class ApiAggregator implements AggregatedApiFinder {
   ///
   /// @param identity the certificate by which other servers recognize this one
   /// @param services finds the addresses of other servers
+  /// @param certificates is told of defects of their certificates
   public ApiAggregator(
       Supplier<ResourceCatalog> catalog,
       ControllerClient client,
       FrontProxyTls identity,
       ServiceResolver services,
+      CertificateObserver certificates,
       TaskScope threads,
       AggregationMetrics metrics,
       ServerTime time)
@@ -52,7 +55,7 @@ public final class ApiAggregator implements AggregatedApiFinder {
     this.time = time;
     this.apiServices = new ApiServiceInformer(time);
     this.remoteApis = new RemoteApiCatalog(apiServices);
-    this.connections = new ServerConnections(identity, services);
+    this.connections = new ServerConnections(identity, services, certificates);
     this.proxy =
         new AggregationProxy(apiServices, connections, group -> catalog.get().isBuiltIn(group));
     apiServices.onChange(() -> connections.retainOnly(apiServices.remote().values()));

@@ -2,7 +2,9 @@ package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.aggregation.RemoteApiService.ServicePort;
 import io.binnacle.kernel.crypto.CaBundleCheck;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.outbound.PersistentProxy;
+import io.binnacle.kernel.outbound.TlsParameters;
 import io.binnacle.kernel.tls.ClientTls;
 import io.binnacle.kernel.tls.ClientTls.Credentials;
 import io.binnacle.kernel.tls.FrontProxyTls;
@@ -21,6 +23,7 @@ import javax.net.ssl.SSLContext;
 final class ServerConnections {
   private final FrontProxyTls identity;
   private final ServiceResolver services;
+  private final CertificateObserver certificates;
   private final Map<String, Entry> byName = new ConcurrentHashMap<>();
 
   /// @param credentials the certificate that the connections present
@@ -33,9 +36,12 @@ final class ServerConnections {
 
   /// @param identity the certificate by which servers recognize this one
   /// @param services finds the address of a server
-  ServerConnections(FrontProxyTls identity, ServiceResolver services) {
+  /// @param certificates is told of defects of the servers' certificates
+  ServerConnections(
+      FrontProxyTls identity, ServiceResolver services, CertificateObserver certificates) {
     this.identity = identity;
     this.services = services;
+    this.certificates = certificates;
   }
 
   /// Returns the connections to the server of an APIService.
@@ -49,9 +55,11 @@ final class ServerConnections {
     }
     PersistentProxy connections =
         new PersistentProxy(
-            context(apiService, credentials).getSocketFactory(),
-            apiService.service().hostName(),
-            !apiService.skipsVerification());
+            new TlsParameters(
+                context(apiService, credentials).getSocketFactory(),
+                apiService.service().hostName(),
+                !apiService.skipsVerification(),
+                certificates));
     byName.put(apiService.name(), new Entry(apiService, credentials, connections));
     return connections;
   }

@@ -8,6 +8,7 @@ import io.binnacle.kernel.audit.BatchOptions.Throttle;
 import io.binnacle.kernel.audit.LogBackend.LineWriter;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.metrics.AuditMetrics;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.webhook.KubeconfigReviewClient;
 import io.binnacle.kernel.webhook.ServiceResolver;
 import io.binnacle.spi.SpiException;
@@ -27,10 +28,12 @@ import org.slf4j.LoggerFactory;
 
 /// Opens the audit log that the options describe.
 ///
+/// @param certificates is told of defects of the webhook's certificate
 /// @param standardOutput where the log file `-` is written
 public record AuditLogFactory(
     AuditMetrics metrics,
     ServiceResolver services,
+    CertificateObserver certificates,
     RandomGenerator random,
     Clock clock,
     PrintStream standardOutput) {
@@ -104,7 +107,8 @@ public record AuditLogFactory(
   private ConnectedBackend webhook(WebhookOptions options) throws SpiException {
     KubeconfigReviewClient client;
     try {
-      client = KubeconfigReviewClient.fromFile(options.kubeconfig(), services, random);
+      client =
+          KubeconfigReviewClient.fromFile(options.kubeconfig(), services, certificates, random);
     } catch (SpiException e) {
       throw SpiException.misconfigured("--audit-webhook-config-file: " + e.getMessage());
     }

@@ -34,6 +34,7 @@ final class HttpExchange {
     try {
       connection.setReadTimeout(Duration.ZERO);
       OutboundResponse response = send(request, connection);
+      connection.reportCertificate();
       succeeded = true;
       return response;
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.outbound;
 
+import io.binnacle.kernel.tls.CertificateDefect;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,9 +12,12 @@ import java.net.Socket;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
@@ -30,11 +34,16 @@ final class OutboundConnection implements AutoCloseable {
   private final InetSocketAddress address;
   private final Socket tcp;
   private final Socket socket;
+  private final CertificateObserver observer;
+  private final List<CertificateDefect> defects;
   private final InputStream in;
   private final OutputStream out;
 
-  private OutboundConnection(InetSocketAddress address, Socket tcp, Socket socket)
+  private OutboundConnection(
+      InetSocketAddress address, Socket tcp, Socket socket, CertificateObserver observer)
       throws IOException {
+    this.observer = observer;
+    this.defects = socket instanceof SSLSocket tls ? defectsOf(tls) : List.of();
     this.address = address;
     this.tcp = tcp;
     this.socket = socket;
@@ -57,12 +66,31 @@ final class OutboundConnection implements AutoCloseable {
       throws OutboundException {
     Socket tcp = dial(address.getHostString(), address.getPort(), dialTimeout);
     cancellation.accept(() -> close(tcp));
+    CertificateObserver observer =
+        tls.map(TlsParameters::observer).orElse(CertificateObserver.NONE);
     try {
-      return new OutboundConnection(
-          address, tcp, tls.isPresent() ? startTls(tcp, address.getPort(), tls.get()) : tcp);
+      Socket socket = tls.isPresent() ? startTls(tcp, address.getPort(), tls.get()) : tcp;
+      return new OutboundConnection(address, tcp, socket, observer);
     } catch (IOException e) {
       close(tcp);
-      throw GoNetworkErrors.handshakeError(e);
+      OutboundException failure = GoNetworkErrors.handshakeError(e);
+      CertificateDefect.ofError(failure.message())
+          .ifPresent(defect -> observer.found(defect, address.getHostString()));
+      throw failure;
+    }
+  }
+
+  private static List<CertificateDefect> defectsOf(SSLSocket socket) throws IOException {
+    return CertificateDefect.of(
+        Stream.of(socket.getSession().getPeerCertificates())
+            .map(X509Certificate.class::cast)
+            .toList());
+  }
+
+  /// Tells the observer of the defects of the backend's certificate.
+  void reportCertificate() {
+    for (CertificateDefect defect : defects) {
+      observer.found(defect, address.getHostString());
     }
   }
 

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLSocketFactory;
 
 /// Proxies requests to one HTTPS server, which may have several addresses. Only requests that read
 /// are sent over connections that were kept open: another request could not safely be sent again if
@@ -26,11 +25,8 @@ public final class PersistentProxy {
   private final TlsParameters tls;
   private final IdleConnections idle = new IdleConnections();
 
-  /// @param socketFactory makes the sockets and decides which CAs they trust
-  /// @param serverName the name of the server, for SNI
-  /// @param verifiesName whether the server's certificate must be for that name
-  public PersistentProxy(SSLSocketFactory socketFactory, String serverName, boolean verifiesName) {
-    this.tls = new TlsParameters(socketFactory, serverName, verifiesName);
+  public PersistentProxy(TlsParameters tls) {
+    this.tls = tls;
   }
 
   /// Passes a request on, and its response while it arrives.

@@ -8,6 +8,7 @@ import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -196,7 +197,8 @@ public final class RequestPipeline {
     RequestNotes notes = new RequestNotes(new Warnings(), audit);
     Response response;
     try (Work _ = time.beginWork()) {
-      response = trace.during(() -> process(request, auditId, handlers, authenticator, notes));
+      Supplier<Response> steps = () -> process(request, auditId, handlers, authenticator, notes);
+      response = trace.during(() -> AuditAnnotations.during(audit::annotate, steps));
     } catch (RuntimeException | Error failure) {
       response = errorResponses.of(failure, raw, auditId, audit);
     }

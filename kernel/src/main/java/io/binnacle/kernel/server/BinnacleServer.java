@@ -55,6 +55,7 @@ import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.kernel.token.IssuerDiscovery;
 import io.binnacle.kernel.ui.FiguresHandler;
 import io.binnacle.kernel.ui.PageHandler;
+import io.binnacle.kernel.webhook.CertificateDefectReporter;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Entrance;
@@ -390,6 +391,7 @@ public final class BinnacleServer implements AutoCloseable {
             client,
             serverKeys.frontProxy(),
             new EndpointServiceResolver(client, random),
+            CertificateDefectReporter.ofAggregatedApis(metrics.kubernetesMeters()),
             new VirtualThreadScope(time),
             metrics.aggregation(),
             time);
@@ -455,7 +457,12 @@ public final class BinnacleServer implements AutoCloseable {
       sinks.put(choice.name(), extensions.start(ExtensionPoint.AUDIT, choice));
     }
     return new AuditLogFactory(
-            metrics.audit(), new EndpointServiceResolver(client, random), random, clock, System.out)
+            metrics.audit(),
+            new EndpointServiceResolver(client, random),
+            CertificateDefectReporter.ofWebhooks(metrics.kubernetesMeters()),
+            random,
+            clock,
+            System.out)
         .open(options.audit(), sinks);
   }
 

@@ -6,6 +6,7 @@ import io.binnacle.kernel.file.TextFile;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.kernel.tls.PemFile;
+import io.binnacle.kernel.webhook.CertificateDefectReporter;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.kernel.webhook.KubeconfigReviewClient;
 import io.binnacle.spi.ErrorKind;
@@ -106,13 +107,20 @@ record ExtensionContext(
   @Override
   public ReviewClient reviewClient(Path kubeconfig) throws SpiException {
     return KubeconfigReviewClient.fromFile(
-        kubeconfig, new EndpointServiceResolver(client, random), random);
+        kubeconfig,
+        new EndpointServiceResolver(client, random),
+        CertificateDefectReporter.ofWebhooks(kubernetesMeters),
+        random);
   }
 
   @Override
   public ReviewClient reviewClient(Path kubeconfig, Duration firstPause) throws SpiException {
     return KubeconfigReviewClient.fromFile(
-        kubeconfig, new EndpointServiceResolver(client, random), random, firstPause);
+        kubeconfig,
+        new EndpointServiceResolver(client, random),
+        CertificateDefectReporter.ofWebhooks(kubernetesMeters),
+        random,
+        firstPause);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.policy.CompiledMatchConditions;
 import io.binnacle.kernel.webhook.AdmissionWebhookClient;
+import io.binnacle.kernel.webhook.CertificateDefectReporter;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.kernel.webhook.WebhookClient;
 import io.binnacle.kernel.webhook.WebhookUsers;
@@ -243,7 +244,8 @@ final class Extensions implements AutoCloseable {
                             new EndpointServiceResolver(client, random),
                             kubeconfig.isPresent()
                                 ? WebhookUsers.read(kubeconfig.get())
-                                : WebhookUsers.none()))),
+                                : WebhookUsers.none(),
+                            CertificateDefectReporter.ofWebhooks(metrics.kubernetesMeters())))),
         webhook -> new CompiledMatchConditions(webhook, authorization));
   }
 

@@ -32,9 +32,11 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.ServiceIpRange;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.token.TokenRequests;
+import io.binnacle.kernel.webhook.CertificateDefectReporter;
 import io.binnacle.kernel.webhook.CustomResourceConverterFactory;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.kernel.webhook.WebhookClient;
+import io.binnacle.kernel.webhook.WebhookUsers;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -149,7 +151,10 @@ final class ServerStorage implements AutoCloseable {
             store,
             new CustomResourceConverterFactory(
                 new WebhookClient(
-                    new EndpointServiceResolver(dependencies.objects(), dependencies.random()))),
+                    new EndpointServiceResolver(dependencies.objects(), dependencies.random()),
+                    WebhookUsers.none(),
+                    CertificateDefectReporter.ofWebhooks(
+                        dependencies.metrics().kubernetesMeters()))),
             dependencies.time());
     retryWhileUnavailable(
         () -> {

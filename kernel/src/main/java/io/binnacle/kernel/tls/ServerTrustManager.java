@@ -7,6 +7,7 @@ import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x500.RDN;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/// Verifies servers as the Java runtime does. When a certificate is not for the requested host, the
-/// error lists the names that it is for, in the words of Go's `crypto/x509`.
+/// Verifies servers as the Java runtime does, but like Go accepts neither a host in the Common Name
+/// nor a signature with SHA-1. Errors about these, and about a certificate that is not for the
+/// requested host, have the words of Go's `crypto/x509`.
 final class ServerTrustManager extends X509ExtendedTrustManager {
   /// The types of subject alternative names, as [X509Certificate] numbers them.
   private static final int DNS_NAME = 2;
@@ -34,6 +40,9 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
       throws CertificateException {
     // The runtime does not check the dates of a certificate that is itself trusted.
     chain[0].checkValidity();
+    if (socket instanceof SSLSocket tls) {
+      refuseDefects(chain, tls.getHandshakeSession());
+    }
     try {
       verifier.checkServerTrusted(chain, type, socket);
     } catch (CertificateException e) {
@@ -47,11 +56,78 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
     chain[0].checkValidity();
+    refuseDefects(chain, engine.getHandshakeSession());
     try {
       verifier.checkServerTrusted(chain, type, engine);
     } catch (CertificateException e) {
       throw explainMismatch(e, chain, engine.getHandshakeSession());
     }
+  }
+
+  /// Goes before the runtime's checks: Go looks at the name before it looks for the issuer.
+  private void refuseDefects(X509Certificate[] chain, SSLSession session)
+      throws CertificateException {
+    String host = session.getPeerHost();
+    boolean isAddress = host.contains(":") || IpAddress.parse(host).isPresent();
+    // Without any name of a host, the runtime would go by the Common Name.
+    if (names(chain[0], DNS_NAME).isEmpty()
+        && (!isAddress || names(chain[0], IP_ADDRESS).isEmpty())) {
+      throw new CertificateException(mismatchMessage(chain[0], host));
+    }
+    refuseSha1(List.of(chain));
+  }
+
+  /// Follows the issuers from the server's certificate to a trusted one, whose own signature does
+  /// not matter.
+  private void refuseSha1(List<X509Certificate> chain) throws CertificateException {
+    if (chain.stream().allMatch(one -> CertificateDefect.sha1Algorithm(one).isEmpty())) {
+      return;
+    }
+    List<X509Certificate> trusted = List.of(verifier.getAcceptedIssuers());
+    List<X509Certificate> candidates = new ArrayList<>(trusted);
+    candidates.addAll(chain.subList(1, chain.size()));
+    for (X509Certificate certificate = chain.getFirst(); !trusted.contains(certificate); ) {
+      X500Principal name = certificate.getIssuerX500Principal();
+      Optional<X509Certificate> issuer =
+          candidates.stream().filter(one -> one.getSubjectX500Principal().equals(name)).findFirst();
+      if (issuer.isEmpty()) {
+        return;
+      }
+      Optional<String> algorithm = CertificateDefect.sha1Algorithm(certificate);
+      if (algorithm.isPresent()) {
+        throw new CertificateException(
+            "certificate signed by unknown authority (possibly because of \"x509: "
+                + CertificateDefect.INSECURE_SHA1.refusal()
+                + " "
+                + algorithm.get()
+                + "\" while trying to verify candidate authority certificate \""
+                + commonName(issuer.get())
+                + "\")");
+      }
+      certificate = issuer.get();
+      candidates.remove(certificate);
+    }
+  }
+
+  private static String commonName(X509Certificate certificate) {
+    X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+    RDN[] names = subject.getRDNs(BCStyle.CN);
+    return names.length == 0 ? "" : names[names.length - 1].getFirst().getValue().toString();
+  }
+
+  private static boolean isCommonName(String host, X509Certificate certificate) {
+    String name = commonName(certificate);
+    return name.equalsIgnoreCase(host) || name.equalsIgnoreCase(host.replaceFirst("^[^.]+", "*"));
+  }
+
+  private static List<String> names(X509Certificate certificate, int type)
+      throws CertificateParsingException {
+    Collection<List<?>> all =
+        Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of());
+    return all.stream()
+        .filter(name -> name.getFirst().equals(type))
+        .map(name -> String.valueOf(name.get(1)))
+        .toList();
   }
 
   /// Returns the error for a certificate that is not for the requested host; the given failure if
@@ -70,13 +146,12 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
 
   private static String mismatchMessage(X509Certificate certificate, String host)
       throws CertificateParsingException {
+    if (!CertificateDefect.hasAlternativeNames(certificate) && isCommonName(host, certificate)) {
+      return CertificateDefect.MISSING_SAN.refusal() + ", use SANs instead";
+    }
     boolean address = IpAddress.parse(host).isPresent();
-    Collection<List<?>> all =
-        Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of());
     List<String> names =
-        all.stream()
-            .filter(name -> name.getFirst().equals(address ? IP_ADDRESS : DNS_NAME))
-            .map(name -> String.valueOf(name.get(1)))
+        names(certificate, address ? IP_ADDRESS : DNS_NAME).stream()
             .map(
                 name ->
                     address ? IpAddress.parse(name).map(IpAddress::toString).orElse(name) : name)

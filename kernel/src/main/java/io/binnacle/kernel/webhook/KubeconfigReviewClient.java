@@ -3,6 +3,7 @@ package io.binnacle.kernel.webhook;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.file.FileErrors;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.webhook.WebhookClient.Endpoint;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -44,15 +45,24 @@ public final class KubeconfigReviewClient implements ReviewClient {
 
   /// Reads a kubeconfig file. Opens no connection yet.
   ///
+  /// @param certificates is told of defects of the server's certificate
   /// @throws SpiException that names the file and what is wrong with it
   public static KubeconfigReviewClient fromFile(
-      Path kubeconfig, ServiceResolver services, RandomGenerator random) throws SpiException {
-    return fromFile(kubeconfig, services, random, FIRST_PAUSE);
+      Path kubeconfig,
+      ServiceResolver services,
+      CertificateObserver certificates,
+      RandomGenerator random)
+      throws SpiException {
+    return fromFile(kubeconfig, services, certificates, random, FIRST_PAUSE);
   }
 
   /// Does the same for a client that waits `firstPause` before the second attempt.
   public static KubeconfigReviewClient fromFile(
-      Path kubeconfig, ServiceResolver services, RandomGenerator random, Duration firstPause)
+      Path kubeconfig,
+      ServiceResolver services,
+      CertificateObserver certificates,
+      RandomGenerator random,
+      Duration firstPause)
       throws SpiException {
     ObjectValue content = read(kubeconfig);
     String contextName = content.text("current-context").orElse("");
@@ -78,7 +88,7 @@ public final class KubeconfigReviewClient implements ReviewClient {
     try {
       return new KubeconfigReviewClient(
           new WebhookClient(services),
-          ReviewServer.of(kubeconfig, cluster, userName).endpoint(),
+          ReviewServer.of(kubeconfig, cluster, userName).endpoint(certificates),
           random,
           firstPause);
     } catch (WebhookException e) {

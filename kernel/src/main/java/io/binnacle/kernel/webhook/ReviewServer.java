@@ -2,6 +2,7 @@ package io.binnacle.kernel.webhook;
 
 import io.binnacle.kernel.address.GoUrl;
 import io.binnacle.kernel.file.FileErrors;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.outbound.PersistentClient;
 import io.binnacle.kernel.outbound.TlsParameters;
 import io.binnacle.kernel.tls.ClientTls;
@@ -43,7 +44,7 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
 
   /// Returns the server as the endpoint of a webhook. Like kube-apiserver, sends no credentials to
   /// a server without TLS.
-  Endpoint endpoint() throws SpiException, WebhookException {
+  Endpoint endpoint(CertificateObserver certificates) throws SpiException, WebhookException {
     WebhookClientConfig config = WebhookClientConfig.of(ObjectValue.of("url", Value.of(url)));
     Server server = config.server();
     boolean isSecure = isSecure();
@@ -52,7 +53,9 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
     return new Endpoint(
         new PersistentClient(
             server.authority(),
-            isSecure ? Optional.of(tls(server.host(), credentials)) : Optional.empty(),
+            isSecure
+                ? Optional.of(tls(server.host(), credentials).withObserver(certificates))
+                : Optional.empty(),
             () -> InetSocketAddress.createUnresolved(server.host(), server.port())),
         credentials,
         config.path());

@@ -3,6 +3,7 @@ package io.binnacle.kernel.webhook;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.crypto.CaBundleCheck;
 import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.outbound.CompleteResponse;
 import io.binnacle.kernel.outbound.OutboundException;
 import io.binnacle.kernel.outbound.PersistentClient;
@@ -49,6 +50,7 @@ public final class WebhookClient {
 
   private final ServiceResolver services;
   private final WebhookUsers users;
+  private final CertificateObserver certificates;
 
   /// The clients of the most recently called servers.
   private final Map<Server, ServerClient> clients =
@@ -68,15 +70,19 @@ public final class WebhookClient {
   /// @param path the path of its URL, escaped
   record Endpoint(PersistentClient client, WebhookUser user, String path) {}
 
-  /// Creates a client that calls webhooks without credentials.
+  /// Creates a client that calls webhooks without credentials, and tells nobody of their
+  /// certificates.
   public WebhookClient(ServiceResolver services) {
-    this(services, WebhookUsers.none());
+    this(services, WebhookUsers.none(), CertificateObserver.NONE);
   }
 
   /// @param users the credentials for webhooks
-  public WebhookClient(ServiceResolver services, WebhookUsers users) {
+  /// @param certificates is told of defects of the webhooks' certificates
+  public WebhookClient(
+      ServiceResolver services, WebhookUsers users, CertificateObserver certificates) {
     this.services = services;
     this.users = users;
+    this.certificates = certificates;
   }
 
   /// Sends a review, such as a ConversionReview, and returns the review in the response.
@@ -133,12 +139,12 @@ public final class WebhookClient {
       return existing;
     }
     WebhookUser user = users.find(server.hostAndPort());
+    // A Service is reported by its name, not by the address of an endpoint.
+    TlsParameters tls =
+        TlsParameters.verifyingName(socketFactory(server.caBundle(), user), server.host())
+            .withObserver((defect, _) -> certificates.found(defect, server.host()));
     PersistentClient client =
-        new PersistentClient(
-            server.authority(),
-            Optional.of(
-                TlsParameters.verifyingName(socketFactory(server.caBundle(), user), server.host())),
-            () -> address(server));
+        new PersistentClient(server.authority(), Optional.of(tls), () -> address(server));
     ServerClient created = new ServerClient(client, user);
     clients.put(server, created);
     return created;

@@ -6,19 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.aggregation.TestApiServer.Handler;
 import io.binnacle.kernel.aggregation.TestApiServer.Received;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
+import io.binnacle.kernel.tls.TestServerTls;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.kernel.trace.SpanExporter;
 import io.binnacle.kernel.trace.TracingConfiguration;
+import io.binnacle.kernel.webhook.CertificateDefectReporter;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -33,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,7 +58,9 @@ class AggregationProxyTest {
 
   private final ApiServiceInformer apiServices = new ApiServiceInformer(ServerTime.system());
   private final ObjectReader.Observer observer = apiServices.observer();
+  private final Metrics metrics = new Metrics();
   @TempDir private Path directory;
+  private boolean skipsVerification;
   private TestApiServer server;
   private AggregationProxy proxy;
 
@@ -65,13 +72,15 @@ class AggregationProxyTest {
             apiServices,
             new ServerConnections(
                 FrontProxyTls.open(directory, Clock.systemUTC()),
-                (_, _, port) -> InetSocketAddress.createUnresolved("127.0.0.1", port)),
+                (_, _, port) -> InetSocketAddress.createUnresolved("127.0.0.1", port),
+                CertificateDefectReporter.ofAggregatedApis(metrics.kubernetesMeters())),
             group -> group.equals("apps"));
   }
 
   @AfterEach
   void stop() throws Exception {
     server.close();
+    metrics.close();
   }
 
   private void register(String name, String group, boolean isAvailable) {
@@ -83,7 +92,8 @@ class AggregationProxyTest {
                 ObjectValue.builder()
                     .put("group", group)
                     .put("version", "v1")
-                    .put("caBundle", server.caBundle())
+                    .put("caBundle", skipsVerification ? "" : server.caBundle())
+                    .put("insecureSkipTLSVerify", Value.of(skipsVerification))
                     .put(
                         "service",
                         ObjectValue.builder()
@@ -322,5 +332,32 @@ class AggregationProxyTest {
     assertThat(response.status()).isEqualTo(500);
     assertThat(text(response))
         .isEqualTo("unable to load root certificates: unable to parse bytes as PEM block\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, '', SHA256, 503, missing-san, missing_san",
+    "true, '', SHA256, 200, missing-san, missing_san",
+    "false, toys.default.svc, SHA1, 503, insecure-sha1, insecure_sha1",
+    "true, toys.default.svc, SHA1, 200, insecure-sha1, insecure_sha1"
+  })
+  void defectsOfTheCertificateAreNotedAndCounted(
+      boolean skips, String name, String hash, int status, String annotation, String counter)
+      throws Exception {
+    server.close();
+    server =
+        TestApiServer.start(
+            TestServerTls.withDefects("toys.default.svc", name, hash),
+            (_, client) -> client.write(200, "", "ok"));
+    skipsVerification = skips;
+    register(true);
+
+    Map<String, String> annotations = new HashMap<>();
+    Response response =
+        AuditAnnotations.during(annotations::put, () -> send(API + "/toys", Optional.empty()));
+    assertThat(response.status()).as(text(response)).isEqualTo(status);
+    assertThat(annotations).containsOnlyKeys(annotation + ".invalid-cert.kubernetes.io/127.0.0.1");
+    assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8))
+        .contains("\napiserver_kube_aggregator_x509_" + counter + "_total 1");
   }
 }

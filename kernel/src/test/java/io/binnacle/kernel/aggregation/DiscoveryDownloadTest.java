@@ -7,6 +7,7 @@ import io.binnacle.kernel.aggregation.RemoteApiService.ServicePort;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.discovery.ApiPriority;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -46,7 +47,8 @@ class DiscoveryDownloadTest {
     connections =
         new ServerConnections(
             FrontProxyTls.open(directory, Clock.systemUTC()),
-            (_, _, port) -> InetSocketAddress.createUnresolved("127.0.0.1", port));
+            (_, _, port) -> InetSocketAddress.createUnresolved("127.0.0.1", port),
+            CertificateObserver.NONE);
   }
 
   @AfterEach

@@ -6,6 +6,7 @@ import io.binnacle.kernel.aggregation.TestApiServer.Connection;
 import io.binnacle.kernel.aggregation.TestApiServer.Received;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.namespace.RemoteObjectDeleter.Remaining;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.spi.ObjectReader;
@@ -53,7 +54,8 @@ class NamespaceCleanerTest {
             catalog,
             new ServerConnections(
                 FrontProxyTls.open(directory, Clock.systemUTC()),
-                (_, _, port) -> InetSocketAddress.createUnresolved("127.0.0.1", port)));
+                (_, _, port) -> InetSocketAddress.createUnresolved("127.0.0.1", port),
+                CertificateObserver.NONE));
     observer.changed(
         new ObjectKey("", "v1.toys.example.com"),
         json(

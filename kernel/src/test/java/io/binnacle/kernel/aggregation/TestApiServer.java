@@ -108,7 +108,10 @@ public final class TestApiServer implements AutoCloseable {
 
   /// @param name the name in its certificate
   public static TestApiServer start(String name, Handler handler) throws Exception {
-    TestServerTls tls = TestServerTls.create(Clock.systemUTC(), List.of(name));
+    return start(TestServerTls.create(Clock.systemUTC(), List.of(name)), handler);
+  }
+
+  static TestApiServer start(TestServerTls tls, Handler handler) throws Exception {
     return new TestApiServer(
         (SSLServerSocket)
             tls.context()

@@ -16,6 +16,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.ErrorKind;
@@ -99,6 +100,7 @@ class AuditLogTest {
             (_, _, _) -> {
               throw new IllegalStateException("no Service is called");
             },
+            CertificateObserver.NONE,
             new SplittableRandom(1),
             Clock.systemUTC(),
             standardOutput)

@@ -51,9 +51,10 @@ class PersistentProxyTest {
     FrontProxyTls identity = FrontProxyTls.open(directory, Clock.systemUTC());
     proxy =
         new PersistentProxy(
-            ClientTls.unverifiedContext(Optional.of(identity.credentials())).getSocketFactory(),
-            "there",
-            false);
+            new TlsParameters(
+                ClientTls.unverifiedContext(Optional.of(identity.credentials())).getSocketFactory(),
+                "there",
+                false));
   }
 
   @AfterEach

@@ -3,6 +3,7 @@ package io.binnacle.kernel.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.kernel.tls.TestServerTls;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -10,6 +11,7 @@ import io.binnacle.spi.webhook.WebhookClient.CallFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ class KubeconfigReviewClientTest {
       ObjectValue.of("apiVersion", Value.of("authentication.k8s.io/v1"))
           .with("kind", Value.of("TokenReview"));
 
+  private final List<String> reported = new ArrayList<>();
   @TempDir private Path directory;
 
   private KubeconfigReviewClient open(String content) throws Exception {
@@ -35,6 +38,7 @@ class KubeconfigReviewClientTest {
         (namespace, name, port) -> {
           throw new AssertionError("no Service is configured");
         },
+        (defect, host) -> reported.add(defect.id() + "/" + host),
         new SplittableRandom(1));
   }
 
@@ -154,5 +158,16 @@ class KubeconfigReviewClientTest {
     assertThatThrownBy(() -> open(content))
         .isInstanceOf(SpiException.class)
         .hasMessage(directory.resolve("webhook.kubeconfig") + ": " + reason);
+  }
+
+  @Test
+  void aCertificateWithoutNamesIsReported() throws Exception {
+    TestServerTls tls = TestServerTls.withDefects("127.0.0.1", "", "SHA256");
+    try (TestWebhook webhook = TestWebhook.start(tls, TestWebhook.answering(200, "", REVIEW))) {
+      KubeconfigReviewClient client = open(kubeconfig(webhook));
+      assertThatThrownBy(() -> client.review(SENT, Duration.ofSeconds(30)))
+          .hasMessageEndingWith("use SANs instead");
+    }
+    assertThat(reported).containsExactly("missing-san/127.0.0.1");
   }
 }

@@ -17,7 +17,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -240,6 +242,49 @@ class WebhookClientTest {
                   + " certificate: x509: certificate is valid for hooks.team.svc, not"
                   + " other.team.svc");
     }
+  }
+
+  /// The errors and what is reported are those of kube-apiserver with such certificates.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          hooks.team.svc | ''             | SHA256       | true  | missing-san   | certificate relies on legacy Common Name field, use SANs instead
+          hooks.team.svc | ''             | SHA256       | false | missing-san   | certificate relies on legacy Common Name field, use SANs instead
+          other          | ''             | SHA256       | true  | ''            | certificate is not valid for any names, but wanted to match hooks.team.svc
+          hooks.team.svc | 127.0.0.1      | SHA256       | true  | ''            | certificate is not valid for any names, but wanted to match hooks.team.svc
+          w              | hooks.team.svc | SHA1         | true  | insecure-sha1 | certificate signed by unknown authority (possibly because of "x509: cannot verify signature: insecure algorithm ECDSA-SHA1" while trying to verify candidate authority certificate "webhooks")
+          w              | hooks.team.svc | trusted SHA1 | true  | insecure-sha1 | ''
+          w              | hooks.team.svc | SHA256 SHA1  | true  | insecure-sha1 | ''
+          w              | hooks.team.svc | SHA256       | true  | ''            | ''
+          """)
+  void certificatesThatGoRefusesAreRefusedAndReported(
+      String commonName, String name, String hashes, boolean isTrusted, String defect, String error)
+      throws Exception {
+    TestServerTls tls = TestServerTls.withDefects(commonName, name, hashes);
+    List<String> reported = new ArrayList<>();
+    try (TestWebhook webhook = TestWebhook.start(tls, ECHO)) {
+      WebhookClient observed =
+          new WebhookClient(
+              (_, _, _) -> InetSocketAddress.createUnresolved("127.0.0.1", webhook.port()),
+              WebhookUsers.none(),
+              (found, host) -> reported.add(found.id() + "/" + host));
+      ObjectValue config =
+          ObjectValue.of("caBundle", Value.of((isTrusted ? tls : TestWebhook.tls()).caBundle()))
+              .withAt(Value.of("team"), "service", "namespace")
+              .withAt(Value.of("hooks"), "service", "name");
+      for (int i = 0; i < 2; i++) {
+        if (error.isEmpty()) {
+          assertThat(observed.call(config, REVIEW, soon())).isEqualTo(REVIEW);
+        } else {
+          assertThatThrownBy(() -> observed.call(config, REVIEW, soon()))
+              .hasMessageEndingWith("tls: failed to verify certificate: x509: " + error);
+        }
+      }
+    }
+    assertThat(reported)
+        .isEqualTo(Collections.nCopies(defect.isEmpty() ? 0 : 2, defect + "/hooks.team.svc"));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.http.HttpServer;
 import io.binnacle.kernel.http.HttpSettings;
 import io.binnacle.kernel.http.HttpTimeouts;
+import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.storage.Deadline;
@@ -143,7 +144,8 @@ class WebhookUsersTest {
             (_, _, _) -> {
               throw new WebhookException("no service is asked for");
             },
-            users);
+            users,
+            CertificateObserver.NONE);
     return client
         .call(clientConfig, ObjectValue.empty(), Deadline.after(Duration.ofSeconds(20)))
         .text("who")

@@ -93,7 +93,8 @@ public interface AdmissionContext {
   Duration remainingTime();
 
   /// Does some work as a part of the request, on a thread that the plugin has started: webhooks
-  /// that it calls continue the request's trace, as they do from the request's own thread.
+  /// that it calls continue the request's trace, and its audit event tells of defects of their
+  /// certificates, as on the request's own thread.
   ///
   /// @since 1.2
   default <T> T withinRequest(Supplier<T> work) {
