@@ -320,6 +320,46 @@ class AuditLogTest {
     assertThat(lost("truncate")).isEqualTo(2);
   }
 
+  /// Returns the last event of a request with a patch, at the level `Request`.
+  private String lastEvent(TruncateOptions truncate, String patch, boolean panics)
+      throws Exception {
+    BatchOptions blocking = new BatchOptions(Mode.BLOCKING, 1, 1, Duration.ZERO, Throttle.NONE);
+    LogOptions file = new LogOptions("-", new Rotation(0, 0, 0, false), false, blocking, truncate);
+    Path policy = policy().orElseThrow();
+    Files.writeString(policy, Files.readString(policy).replace("Metadata", "Request"));
+    try (AuditLog log =
+        open(
+            new AuditOptions(Optional.of(policy), Optional.of(file), Optional.empty(), List.of()),
+            Map.of())) {
+      RawRequest request = RawRequest.loopback("PATCH", "/a", Query.none(), "", RequestBody.none());
+      AccessRequest access =
+          new AccessRequest.ResourceAccess(JANE, "patch", "", "v1", "pods", "", "default", "a");
+      AuditTrail trail = log.begin(request, "id", access, false, new RequestTrace());
+      assertThat(trail.authenticated(JANE)).isTrue();
+      trail.patched(patch.getBytes(StandardCharsets.UTF_8));
+      if (panics) {
+        trail.panicked();
+      }
+      trail.responded(
+          new Response.Content(panics ? 500 : 200, "", new byte[0]), ClientConnection.permanent());
+    }
+    return output.toString(StandardCharsets.UTF_8).lines().toList().getLast();
+  }
+
+  @Test
+  void aLargeEventLosesItsBodiesAndSaysSo() throws Exception {
+    String patch = "{\"a\":\"" + "x".repeat(5_000) + "\"}";
+    assertThat(lastEvent(new TruncateOptions(true, 2_000, 2_000), patch, /* panics= */ false))
+        .contains("\"audit.k8s.io/truncated\":\"true\"")
+        .doesNotContain("requestObject");
+  }
+
+  @Test
+  void anUnexpectedErrorEndsWithTheStagePanic() throws Exception {
+    assertThat(lastEvent(WHOLE, "{}", /* panics= */ true))
+        .contains("\"stage\":\"Panic\"", "\"requestObject\":{}", "\"code\":500");
+  }
+
   @Test
   void theLegacyFormatIsALineOfText() throws Exception {
     try (AuditLog log = toStandardOutput()) {

@@ -4,6 +4,7 @@ import static io.binnacle.kernel.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.kernel.audit.AuditOptions;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -65,7 +66,9 @@ class EncryptionOnNodeTest {
   }
 
   private Node start(EncryptionOptions encryption) throws Exception {
-    return new Node(store.member("a"), directory, ControllerOptions.none(), encryption).ready();
+    return new Node(
+            store.member("a"), directory, ControllerOptions.none(), encryption, AuditOptions.NONE)
+        .ready();
   }
 
   private Path file() {
@@ -292,6 +295,24 @@ class EncryptionOnNodeTest {
               Pattern.compile("(\\w+)=\"").matcher(sample).results().map(label -> label.group(1)))
           .as(metric.group(1))
           .containsExactlyInAnyOrder(metric.group(2).split(",", -1));
+    }
+  }
+
+  @Test
+  void aKmsPluginDecryptsTheKeyAfterARestart() throws Exception {
+    try (FakeKmsPlugin plugin = new FakeKmsPlugin()) {
+      var _ =
+          configure(
+              "{kms: {apiVersion: v2, name: vault, timeout: 1m, endpoint: '%s'}}"
+                  .formatted(plugin.endpoint()));
+      try (Node node = start(withFile(Optional.empty()))) {
+        assertThat(create(node, "s", "value").code()).isEqualTo(201);
+      }
+      assertThat(stored()).singleElement().asString().startsWith("k8s:enc:kms:v2:vault:");
+      try (Node node = start(withFile(Optional.empty()))) {
+        assertThat(list(node)).isEqualTo(Map.of("s", "value"));
+        assertThat(node.get("/readyz?verbose").text()).contains("[+]kms-providers ok");
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.audit.AuditOptions;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
@@ -42,19 +43,20 @@ final class Node implements AutoCloseable {
   }
 
   Node(StoreMember member, Path directory, ControllerOptions controllers) throws Exception {
-    this(member, directory, controllers, EncryptionOptions.NONE);
+    this(member, directory, controllers, EncryptionOptions.NONE, AuditOptions.NONE);
   }
 
   Node(
       StoreMember member,
       Path directory,
       ControllerOptions controllers,
-      EncryptionOptions encryption)
+      EncryptionOptions encryption,
+      AuditOptions audit)
       throws Exception {
     this.member = member;
     this.server =
         BinnacleServer.begin(
-            NodesPlugin.options(directory, member, controllers, encryption),
+            NodesPlugin.options(directory, member, controllers, encryption, audit),
             NodesPlugin.registry(directory));
     this.client =
         HttpClient.newBuilder()

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.audit.AuditOptions;
 import io.binnacle.kernel.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -9,6 +10,8 @@ import io.binnacle.kernel.token.TokenSettings;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.audit.AuditSink;
+import io.binnacle.spi.audit.AuditSinkFactory;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.AuthenticatorFactory;
@@ -17,6 +20,7 @@ import io.binnacle.spi.encryption.KeyManagementFactory;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -26,12 +30,17 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /// Offers members of shared stores to the servers of this JVM, and takes everybody who shows a
 /// token for an administrator.
 public final class NodesPlugin implements Plugin {
+  /// What the audit sink `ledger` has received.
+  static final Queue<ObjectValue> AUDIT_EVENTS = new ConcurrentLinkedQueue<>();
+
   private static final Map<Path, StorageBackend> MEMBERS = new ConcurrentHashMap<>();
 
   /// Nothing to configure.
@@ -44,14 +53,15 @@ public final class NodesPlugin implements Plugin {
 
   static ServerOptions options(
       Path directory, StorageBackend member, ControllerOptions controllers) {
-    return options(directory, member, controllers, EncryptionOptions.NONE);
+    return options(directory, member, controllers, EncryptionOptions.NONE, AuditOptions.NONE);
   }
 
   static ServerOptions options(
       Path directory,
       StorageBackend member,
       ControllerOptions controllers,
-      EncryptionOptions encryption) {
+      EncryptionOptions encryption,
+      AuditOptions audit) {
     MEMBERS.put(directory.resolve("store"), member);
     return new ServerOptions(
         directory,
@@ -75,7 +85,9 @@ public final class NodesPlugin implements Plugin {
         controllers,
         FlowControlOptions.defaults(),
         MaintenanceOptions.none(),
-        encryption);
+        encryption,
+        audit,
+        Optional.empty());
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {
@@ -103,6 +115,28 @@ public final class NodesPlugin implements Plugin {
   @Override
   public List<KeyManagementFactory<?>> keyManagement() {
     return List.of(new FakeKeyProvider.Factory());
+  }
+
+  @Override
+  public List<AuditSinkFactory<?>> auditSinks() {
+    return List.of(new Ledger());
+  }
+
+  private static final class Ledger implements AuditSinkFactory<Config> {
+    @Override
+    public String name() {
+      return "ledger";
+    }
+
+    @Override
+    public Class<Config> configType() {
+      return Config.class;
+    }
+
+    @Override
+    public AuditSink create(Config config, PluginContext context) {
+      return AUDIT_EVENTS::addAll;
+    }
   }
 
   private static final class Members implements StorageFactory<Config> {

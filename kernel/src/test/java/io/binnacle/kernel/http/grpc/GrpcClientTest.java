@@ -1,9 +1,19 @@
 package io.binnacle.kernel.http.grpc;
 
+import static io.binnacle.kernel.http.grpc.GrpcFrames.DATA;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.END_HEADERS;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.END_STREAM;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.HEADERS;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.PING;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.SETTINGS;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.STATUS_OK;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.WINDOW_UPDATE;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.frame;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.readRequest;
+import static io.binnacle.kernel.http.grpc.GrpcFrames.trailers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,17 +36,6 @@ import org.junit.jupiter.api.Timeout;
 
 /// Calls of a service that answers each with the frames that a test writes.
 class GrpcClientTest {
-  private static final int DATA = 0;
-  private static final int HEADERS = 1;
-  private static final int SETTINGS = 4;
-  private static final int PING = 6;
-  private static final int WINDOW_UPDATE = 8;
-  private static final int END_STREAM = 1;
-  private static final int END_HEADERS = 4;
-
-  /// `:status: 200` of HPACK's static table.
-  private static final byte STATUS_OK = (byte) 0x88;
-
   private Path directory = Path.of("unset");
   private ServerSocketChannel server = unopened();
 
@@ -77,51 +76,13 @@ class GrpcClientTest {
             () -> {
               try (SocketChannel client = server.accept()) {
                 DataInputStream in = new DataInputStream(Channels.newInputStream(client));
-                in.skipNBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".length());
-                boolean complete = false;
-                while (!complete) {
-                  int length = in.readUnsignedShort() << 8 | in.readUnsignedByte();
-                  int type = in.readUnsignedByte();
-                  int flags = in.readUnsignedByte();
-                  in.skipNBytes(4L + length);
-                  complete = type == DATA && (flags & END_STREAM) != 0;
-                }
+                var _ = readRequest(in);
                 answer.write(Channels.newOutputStream(client));
                 in.readAllBytes();
               } catch (IOException closed) {
                 // The client has what it needs.
               }
             });
-  }
-
-  private static void frame(OutputStream out, int type, int flags, int stream, byte[] payload)
-      throws IOException {
-    out.write(
-        new byte[] {
-          0,
-          (byte) (payload.length >> 8),
-          (byte) payload.length,
-          (byte) type,
-          (byte) flags,
-          0,
-          0,
-          0,
-          (byte) stream
-        });
-    out.write(payload);
-  }
-
-  private static byte[] trailers(String... fields) {
-    ByteArrayOutputStream block = new ByteArrayOutputStream();
-    for (int i = 0; i < fields.length; i++) {
-      if (i % 2 == 0) {
-        block.write(0);
-      }
-      byte[] text = fields[i].getBytes(StandardCharsets.US_ASCII);
-      block.write(text.length);
-      block.writeBytes(text);
-    }
-    return block.toByteArray();
   }
 
   @Test
