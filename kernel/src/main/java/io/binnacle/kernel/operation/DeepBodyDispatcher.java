@@ -5,6 +5,7 @@ import io.binnacle.kernel.codec.LargeStackThread;
 import io.binnacle.kernel.codec.NestingDepth;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.storage.Deadline;
 import java.io.InputStream;
 
@@ -23,7 +24,9 @@ final class DeepBodyDispatcher implements OperationDispatcher {
       return dispatcher.dispatch(request.withBody(new LimitedBody(request.body())));
     } catch (DeepDocumentException deep) {
       // Nothing was done yet: an operation reads the body before it reads or writes objects.
-      return LargeStackThread.run(() -> dispatcher.dispatch(request.withBody(deep::document)));
+      RequestTrace trace = RequestTrace.current();
+      return LargeStackThread.run(
+          () -> trace.during(() -> dispatcher.dispatch(request.withBody(deep::document))));
     }
   }
 
@@ -32,6 +35,7 @@ final class DeepBodyDispatcher implements OperationDispatcher {
     @Override
     public byte[] read() {
       byte[] read = body.read();
+      RequestTrace.completed("read the body");
       if (NestingDepth.mayBeDeep(read)) {
         throw new DeepDocumentException(read);
       }
