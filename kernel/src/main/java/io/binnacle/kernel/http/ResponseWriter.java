@@ -133,8 +133,10 @@ final class ResponseWriter {
       throws IOException {
     response.addHeader("Content-Encoding", "gzip");
     response.addHeader("Vary", "Accept-Encoding");
-    try (OutputStream zipped = new FastGzip(response.getOutputStream())) {
-      content.body().writeTo(new YieldingOutputStream(zipped));
+    OutputStream out = response.getOutputStream();
+    try (OutputStream zipped =
+        content.body().isRepetitiveText() ? new RepetitiveTextGzip(out) : new FastGzip(out)) {
+      YieldingOutputStream.writeBody(content.body()::writeTo, zipped);
     }
   }
 
@@ -148,7 +150,7 @@ final class ResponseWriter {
       output.sendContent(ByteBuffer.wrap(chunks.getFirst()));
       return;
     }
-    content.body().writeTo(new YieldingOutputStream(out));
+    YieldingOutputStream.writeBody(content.body()::writeTo, out);
     out.close();
   }
 

@@ -1,8 +1,10 @@
 package io.binnacle.kernel.http;
 
+import io.binnacle.kernel.exchange.BodyWriter;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -14,24 +16,43 @@ import java.util.concurrent.locks.ReentrantLock;
 /// empty, so threads that yield to each other keep out those that the network or the store has
 /// woken. Here all long responses wait in one line after each slice of time, and the first of them
 /// for a moment more. The carrier then finds none of them ready, and looks into the other queues.
+/// While there are fewer long responses than carriers, one is left for the others, and none waits.
 final class YieldingOutputStream extends FilterOutputStream {
   private static final long GAP_NANOS = 50_000;
 
+  private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
+
   /// Longer with more processors, since all of them get their slices from the one line.
-  private static final long SLICE_NANOS = 500_000L * Runtime.getRuntime().availableProcessors();
+  private static final long SLICE_NANOS = 500_000L * CARRIERS;
 
   private static final int BYTES_BETWEEN_CLOCK_READS = 64 << 10;
 
   /// One for the process, as the scheduler is.
   private static final Lock LINE = new ReentrantLock(/* fair= */ true);
 
+  /// How many responses are being written that have used up a slice.
+  private static final AtomicInteger LONG_RESPONSES = new AtomicInteger();
+
   private static volatile long lastSliceEnd = System.nanoTime();
 
   private long sliceStart = System.nanoTime();
   private int written;
+  private boolean isLong;
 
-  YieldingOutputStream(OutputStream out) {
+  private YieldingOutputStream(OutputStream out) {
     super(out);
+  }
+
+  /// Writes a body, and leaves the stream open.
+  static void writeBody(BodyWriter body, OutputStream out) throws IOException {
+    YieldingOutputStream yielding = new YieldingOutputStream(out);
+    try {
+      body.writeTo(yielding);
+    } finally {
+      if (yielding.isLong) {
+        LONG_RESPONSES.decrementAndGet();
+      }
+    }
   }
 
   @Override
@@ -46,10 +67,18 @@ final class YieldingOutputStream extends FilterOutputStream {
     if (written >= BYTES_BETWEEN_CLOCK_READS) {
       written = 0;
       if (System.nanoTime() - sliceStart >= SLICE_NANOS) {
-        awaitNextSlice();
-        sliceStart = System.nanoTime();
+        endSlice();
       }
     }
+  }
+
+  private void endSlice() {
+    int longResponses = isLong ? LONG_RESPONSES.get() : LONG_RESPONSES.incrementAndGet();
+    isLong = true;
+    if (longResponses >= CARRIERS) {
+      awaitNextSlice();
+    }
+    sliceStart = System.nanoTime();
   }
 
   private static void awaitNextSlice() {

@@ -23,7 +23,7 @@ final class CounterFamily extends MetricFamily<CounterFamily.Series> {
 
   /// One counter.
   static final class Series {
-    private final byte[] lineStart;
+    final byte[] lineStart;
     private final LongAdder count = new LongAdder();
 
     private Series(byte[] lineStart) {

@@ -6,8 +6,11 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,6 +42,9 @@ public final class FlowControlMetrics {
   private final PrometheusRegistry registry;
   private final UtilizationMetrics utilization;
   private final Map<FlowLabels, FlowMeter> meters = new ConcurrentHashMap<>();
+  private final List<BiConsumer<Collection<LevelSeats>, ScrapeOutput>> levelWriters =
+      new CopyOnWriteArrayList<>();
+  private volatile Supplier<Collection<LevelSeats>> levels = List::of;
 
   private record FlowLabels(String level, String schema) {}
 
@@ -214,58 +220,49 @@ public final class FlowControlMetrics {
   /// @param fairFraction the part of its demand that each level got at the latest adjustment
   public void registerLevels(Supplier<Collection<LevelSeats>> levels, DoubleSupplier fairFraction) {
     String nominal = "Nominal number of execution seats configured for each priority level";
-    register("nominal_limit_seats", nominal, levels, LevelSeats::nominal);
-    register("request_concurrency_limit", nominal, levels, LevelSeats::nominal);
+    register("nominal_limit_seats", nominal, LevelSeats::nominal);
+    register("request_concurrency_limit", nominal, LevelSeats::nominal);
     register(
         "lower_limit_seats",
         "Configured lower bound on number of execution seats available to each priority level",
-        levels,
         LevelSeats::lower);
     register(
         "upper_limit_seats",
         "Configured upper bound on number of execution seats available to each priority level",
-        levels,
         LevelSeats::upper);
     register(
         "current_limit_seats",
         "current derived number of execution seats available to each priority level",
-        levels,
         LevelSeats::current);
     register(
         "demand_seats_high_watermark",
         "High watermark, over last adjustment period, of demand_seats",
-        levels,
         LevelSeats::highest);
     register(
         "demand_seats_average",
         "Time-weighted average, over last adjustment period, of demand_seats",
-        levels,
         LevelSeats::average);
     register(
         "demand_seats_stdev",
         "Time-weighted standard deviation, over last adjustment period, of demand_seats",
-        levels,
         LevelSeats::deviation);
-    register("demand_seats_smoothed", "Smoothed seat demands", levels, LevelSeats::smoothed);
-    register("target_seats", "Seat allocation targets", levels, LevelSeats::target);
-    register("current_r", "R(time of last change)", levels, level -> level.turns().progress());
+    register("demand_seats_smoothed", "Smoothed seat demands", LevelSeats::smoothed);
+    register("target_seats", "Seat allocation targets", LevelSeats::target);
+    register("current_r", "R(time of last change)", level -> level.turns().progress());
     register(
         "dispatch_r",
         "The progress of the queues when a request last got seats.",
-        levels,
         level -> level.turns().latestProgress());
     register(
         "latest_s",
         "The turn of the request that got seats last.",
-        levels,
         level -> level.turns().latestTurn());
-    registerBounds(
-        "next_s_bounds", "The turns of the queues in which requests wait.", levels, Turns::next);
+    registerBounds("next_s_bounds", "The turns of the queues in which requests wait.", Turns::next);
     registerBounds(
         "next_discounted_s_bounds",
         "The turns of the queues in which requests wait, without the work under way.",
-        levels,
         Turns::nextDiscounted);
+    this.levels = levels;
     GaugeWithCallback.builder()
         .name(PREFIX + "seat_fair_frac")
         .help(
@@ -275,40 +272,33 @@ public final class FlowControlMetrics {
         .register(registry);
   }
 
-  private void register(
-      String name,
-      String help,
-      Supplier<Collection<LevelSeats>> levels,
-      ToDoubleFunction<LevelSeats> number) {
-    GaugeWithCallback.builder()
-        .name(PREFIX + name)
-        .help(help)
-        .labelNames(LEVEL)
-        .callback(
-            value ->
-                levels
-                    .get()
-                    .forEach(level -> value.call(number.applyAsDouble(level), level.name())))
-        .register(registry);
+  private void register(String name, String help, ToDoubleFunction<LevelSeats> number) {
+    StateGauges gauges = new StateGauges(PREFIX + name, help, LEVEL);
+    levelWriters.add(
+        (all, out) ->
+            gauges.write(
+                all,
+                out,
+                level -> gauges.startLine(out, level.name()).endLine(number.applyAsDouble(level))));
   }
 
-  private void registerBounds(
-      String name,
-      String help,
-      Supplier<Collection<LevelSeats>> levels,
-      Function<Turns, Bounds> part) {
-    GaugeWithCallback.builder()
-        .name(PREFIX + name)
-        .help(help)
-        .labelNames(LEVEL, "bound")
-        .callback(
-            value -> {
-              for (LevelSeats level : levels.get()) {
-                Bounds bounds = part.apply(level.turns());
-                value.call(bounds.min(), level.name(), "min");
-                value.call(bounds.max(), level.name(), "max");
-              }
-            })
-        .register(registry);
+  private void registerBounds(String name, String help, Function<Turns, Bounds> part) {
+    StateGauges gauges = new StateGauges(PREFIX + name, help, "bound", LEVEL);
+    levelWriters.add(
+        (all, out) ->
+            gauges.write(
+                all,
+                out,
+                level -> {
+                  Bounds bounds = part.apply(level.turns());
+                  gauges.startLine(out, "max", level.name()).endLine(bounds.max());
+                  gauges.startLine(out, "min", level.name()).endLine(bounds.min());
+                }));
+  }
+
+  /// Writes the gauges of the priority levels, which are not in the registry.
+  void write(ScrapeOutput out) {
+    Collection<LevelSeats> all = levels.get();
+    levelWriters.forEach(writer -> writer.accept(all, out));
   }
 }

@@ -1,7 +1,9 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.spi.value.Bytes;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.DoubleAdder;
+import org.jspecify.annotations.Nullable;
 
 /// Histograms with the same buckets. Thread-safe.
 final class HistogramFamily extends MetricFamily<HistogramFamily.Series> {
@@ -21,6 +23,9 @@ final class HistogramFamily extends MetricFamily<HistogramFamily.Series> {
     }
   }
 
+  /// The lines of a histogram, and the values that they show.
+  private record Lines(long count, double sum, Bytes text) {}
+
   /// One histogram.
   static final class Series {
     private final double[] bounds;
@@ -32,6 +37,9 @@ final class HistogramFamily extends MetricFamily<HistogramFamily.Series> {
     private final byte[] sumStart;
     private final AtomicLongArray counts;
     private final DoubleAdder sum = new DoubleAdder();
+
+    /// What was scraped last. Most histograms do not change from one scrape to the next.
+    private volatile @Nullable Lines scraped;
 
     private Series(double[] bounds, byte[] bucketStart, byte[] countStart, byte[] sumStart) {
       this.bounds = bounds;
@@ -58,6 +66,14 @@ final class HistogramFamily extends MetricFamily<HistogramFamily.Series> {
     double sum() {
       return sum.sum();
     }
+
+    private long count() {
+      long count = 0;
+      for (int i = 0; i < counts.length(); i++) {
+        count += counts.get(i);
+      }
+      return count;
+    }
   }
 
   @Override
@@ -72,12 +88,30 @@ final class HistogramFamily extends MetricFamily<HistogramFamily.Series> {
 
   @Override
   void write(Series one, ScrapeOutput out) {
-    long count = 0;
-    for (int i = 0; i < bucketEnds.length; i++) {
-      count += one.counts.get(i);
-      out.add(one.bucketStart).add(bucketEnds[i]).endLine(count);
+    Lines lines = one.scraped;
+    // Buckets only grow, so none has changed while their total has not.
+    if (lines == null || lines.count() != one.count() || lines.sum() != one.sum()) {
+      lines = lines(one);
+      one.scraped = lines;
     }
-    out.add(one.countStart).endLine(count);
-    out.add(one.sumStart).endLine(one.sum.sum());
+    out.add(lines.text().unsafeArray());
+  }
+
+  private Lines lines(Series one) {
+    ScrapeOutput out = new ScrapeOutput(3 * bucketEnds.length + 4);
+    long count = 0;
+    byte[] lineEnd = ScrapeOutput.lineEnd(count);
+    for (int i = 0; i < bucketEnds.length; i++) {
+      long inBucket = one.counts.get(i);
+      if (inBucket != 0) {
+        count += inBucket;
+        lineEnd = ScrapeOutput.lineEnd(count);
+      }
+      out.add(one.bucketStart).add(bucketEnds[i]).add(lineEnd);
+    }
+    out.add(one.countStart).add(lineEnd);
+    double sum = one.sum();
+    out.add(one.sumStart).endLine(sum);
+    return new Lines(count, sum, Bytes.wrap(out.toArray()));
   }
 }

@@ -2,7 +2,9 @@ package io.binnacle.kernel.metrics;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /// A metric with a time series for each combination of label values. Unlike those of the Prometheus
@@ -19,8 +21,8 @@ abstract class MetricFamily<S> {
   private final String[] labels;
   private final Map<String, S> series = new ConcurrentSkipListMap<>();
 
-  /// The number of series, which the map would have to count. Guarded by this object.
-  private int size;
+  /// The same series by their label values, which is faster to look up.
+  private final Map<List<String>, S> byValues = new ConcurrentHashMap<>();
 
   MetricFamily(String name, String type, String help, String... labels) {
     this.name = name;
@@ -51,20 +53,16 @@ abstract class MetricFamily<S> {
 
   /// Returns the time series of these label values, in the order of the labels' names.
   S series(String... values) {
-    String key = labelText(values);
-    S existing = series.get(key);
-    if (existing != null) {
-      return existing;
-    }
-    synchronized (this) {
-      String bounded = size < MAX_SERIES ? key : labelText(others());
-      return series.computeIfAbsent(
-          bounded,
-          text -> {
-            size++;
-            return create(text);
-          });
-    }
+    S existing = byValues.get(Arrays.asList(values));
+    return existing == null ? add(values) : existing;
+  }
+
+  private synchronized S add(String[] values) {
+    boolean hasRoom = byValues.size() < MAX_SERIES || byValues.containsKey(Arrays.asList(values));
+    String[] bounded = hasRoom ? values : others();
+    S one = series.computeIfAbsent(labelText(bounded), this::create);
+    byValues.put(List.of(bounded), one);
+    return one;
   }
 
   final Collection<S> series() {
@@ -94,10 +92,14 @@ abstract class MetricFamily<S> {
     return isPlain ? value : value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }
 
+  final void writeHead(ScrapeOutput out) {
+    out.add(head);
+  }
+
   /// Writes all time series; nothing while there are none.
   final void write(ScrapeOutput out) {
     if (!series.isEmpty()) {
-      out.add(head);
+      writeHead(out);
       series.values().forEach(one -> write(one, out));
     }
   }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.spi.Meters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -47,8 +48,8 @@ public final class Metrics implements AutoCloseable {
   private final RequestMetrics requests = new RequestMetrics();
   private final StorageMetrics storage = new StorageMetrics();
 
-  /// The length of the last scrape, by which the next one is prepared.
-  private volatile int lastLength = 64 << 10;
+  /// The size of the last scrape, by which the next one is prepared.
+  private volatile int lastPieces;
 
   private volatile Optional<CounterFamily> buildInfo = Optional.empty();
   private final Map<String, Info> infos = new ConcurrentHashMap<>();
@@ -187,17 +188,23 @@ public final class Metrics implements AutoCloseable {
 
   /// All metrics in Prometheus' text format.
   public byte[] scrape() {
-    ScrapeOutput out = new ScrapeOutput(lastLength + (lastLength >> 3));
+    return snapshot().toArray();
+  }
+
+  /// All metrics in Prometheus' text format, with the values that they have now.
+  public ContentBody snapshot() {
+    ScrapeOutput out = new ScrapeOutput(lastPieces + (lastPieces >> 3));
     registry.getPrometheusRegistry().scrape().forEach(new PrometheusTextWriter(out)::write);
     out.add(aggregation.scrapeCounters()).add(access.scrapeCounters());
     buildInfo.ifPresent(info -> info.write(out));
+    // Before the histograms of the levels: reading a level brings them up to date.
+    flowControl.write(out);
     utilization.write(out);
     requests.write(out);
     storage.write(out);
     workQueues.write(out);
-    byte[] text = out.toArray();
-    lastLength = text.length;
-    return text;
+    lastPieces = out.pieces();
+    return out.toBody();
   }
 
   /// Creates metrics for an extension.

@@ -75,7 +75,7 @@ final class PrometheusTextWriter {
       byte[] end =
           bucketEnds.computeIfAbsent(
               buckets.getUpperBound(i),
-              bound -> ScrapeOutput.encode("le=\"" + text(bound) + "\"} "));
+              bound -> ScrapeOutput.encode("le=\"" + ScrapeOutput.text(bound) + "\"} "));
       out.add(start).add(end).endLine(count);
     }
     totals(name, labels, histogram);
@@ -91,7 +91,7 @@ final class PrometheusTextWriter {
   }
 
   private void line(String name, String labels, double value) {
-    start(name, labels).add(text(value) + "\n");
+    start(name, labels).endLine(value);
   }
 
   private ScrapeOutput start(String name, String labels) {
@@ -106,12 +106,5 @@ final class PrometheusTextWriter {
       text.append(MetricFamily.escape(labels.getValue(i))).append('"');
     }
     return text.toString();
-  }
-
-  private static String text(double value) {
-    if (Double.isInfinite(value)) {
-      return value > 0 ? "+Inf" : "-Inf";
-    }
-    return Double.toString(value);
   }
 }

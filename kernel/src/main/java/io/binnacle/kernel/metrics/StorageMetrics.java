@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The metrics of the watch cache and of requests to the store, with kube-apiserver's names, labels
@@ -98,6 +99,17 @@ public final class StorageMetrics {
       byResource(
           "apiserver_terminated_watchers_total",
           "Watches that were ended because their clients read too slowly.");
+  private final StateGauges storedObjects =
+      new StateGauges("apiserver_storage_objects", "Number of stored objects.", "resource");
+  private final StateGauges objects =
+      new StateGauges(
+          "apiserver_resource_objects", "Number of stored objects.", "group", "resource");
+  private final StateGauges revisions =
+      new StateGauges(
+          "apiserver_watch_cache_resource_version",
+          "Current resource version of watch cache broken by resource type.",
+          "group",
+          "resource");
 
   private final List<MetricFamily<?>> families =
       List.of(
@@ -265,31 +277,28 @@ public final class StorageMetrics {
   void write(ScrapeOutput out) {
     families.forEach(family -> family.write(out));
     Collection<CacheState> states = caches.get();
-    if (!states.isEmpty()) {
-      writeStates(states, out);
-    }
+    storedObjects.write(
+        states,
+        out,
+        state ->
+            storedObjects
+                .startLine(out, state.resource().qualifiedResource())
+                .endLine(state.objects()));
+    writeStates(objects, states, CacheState::objects, out);
+    writeStates(revisions, states, CacheState::revision, out);
   }
 
-  private static void writeStates(Collection<CacheState> states, ScrapeOutput out) {
-    CounterFamily stored =
-        CounterFamily.gauge("apiserver_storage_objects", "Number of stored objects.", "resource");
-    CounterFamily objects =
-        CounterFamily.gauge(
-            "apiserver_resource_objects", "Number of stored objects.", "group", "resource");
-    CounterFamily revisions =
-        CounterFamily.gauge(
-            "apiserver_watch_cache_resource_version",
-            "Current resource version of watch cache broken by resource type.",
-            "group",
-            "resource");
-    for (CacheState state : states) {
-      GroupVersionResource resource = state.resource();
-      stored.series(resource.qualifiedResource()).add(state.objects());
-      objects.series(resource.group(), resource.resource()).add(state.objects());
-      revisions.series(resource.group(), resource.resource()).add(state.revision());
-    }
-    stored.write(out);
-    objects.write(out);
-    revisions.write(out);
+  private static void writeStates(
+      StateGauges gauges,
+      Collection<CacheState> states,
+      ToLongFunction<CacheState> value,
+      ScrapeOutput out) {
+    gauges.write(
+        states,
+        out,
+        state ->
+            gauges
+                .startLine(out, state.resource().group(), state.resource().resource())
+                .endLine(value.applyAsLong(state)));
   }
 }

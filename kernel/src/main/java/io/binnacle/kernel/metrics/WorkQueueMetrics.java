@@ -5,8 +5,10 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -18,7 +20,7 @@ public final class WorkQueueMetrics {
     1e-8, 1e-7, 1e-6, 1e-5, 1e-4, 1e-3, 1e-2, 0.1, 1, 10, 100, 1000
   };
 
-  private final Map<String, Supplier<QueueState>> queues = new ConcurrentHashMap<>();
+  private final Map<String, Supplier<QueueState>> queues = new ConcurrentSkipListMap<>();
   private final Map<String, Boolean> leases = new ConcurrentHashMap<>();
   private final Counter additions;
   private final Counter retries;
@@ -33,6 +35,19 @@ public final class WorkQueueMetrics {
           "workqueue_work_duration_seconds",
           "How long in seconds processing an item from workqueue takes.",
           BUCKETS,
+          "name");
+  private final StateGauges depths =
+      new StateGauges("workqueue_depth", "Current depth of workqueue", "name");
+  private final StateGauges unfinished =
+      new StateGauges(
+          "workqueue_unfinished_work_seconds",
+          "How many seconds of work has done that is in progress and hasn't been observed by"
+              + " work_duration. Large values indicate stuck threads.",
+          "name");
+  private final StateGauges longest =
+      new StateGauges(
+          "workqueue_longest_running_processor_seconds",
+          "How many seconds has the longest running processor for workqueue been running.",
           "name");
 
   /// The state of a queue.
@@ -81,18 +96,6 @@ public final class WorkQueueMetrics {
     retries =
         counter(
             registry, "workqueue_retries_total", "Total number of retries handled by workqueue");
-    gauge(registry, "workqueue_depth", "Current depth of workqueue", QueueState::depth);
-    gauge(
-        registry,
-        "workqueue_unfinished_work_seconds",
-        "How many seconds of work has done that is in progress and hasn't been observed by"
-            + " work_duration. Large values indicate stuck threads.",
-        QueueState::unfinishedSeconds);
-    gauge(
-        registry,
-        "workqueue_longest_running_processor_seconds",
-        "How many seconds has the longest running processor for workqueue been running.",
-        QueueState::longestSeconds);
     GaugeWithCallback.builder()
         .name("leader_election_master_status")
         .help(
@@ -109,19 +112,6 @@ public final class WorkQueueMetrics {
         .help(help)
         .labelNames("name")
         .withoutExemplars()
-        .register(registry);
-  }
-
-  private void gauge(
-      PrometheusRegistry registry, String name, String help, ToDoubleFunction<QueueState> value) {
-    GaugeWithCallback.builder()
-        .name(name)
-        .help(help)
-        .labelNames("name")
-        .callback(
-            gauge ->
-                queues.forEach(
-                    (queue, state) -> gauge.call(value.applyAsDouble(state.get()), queue)))
         .register(registry);
   }
 
@@ -146,9 +136,26 @@ public final class WorkQueueMetrics {
     leases.put(lease, isHeld);
   }
 
-  /// Writes the histograms, which are not in the registry.
+  /// Writes the metrics that are not in the registry.
   void write(ScrapeOutput out) {
     waits.write(out);
     work.write(out);
+    Map<String, QueueState> states = new LinkedHashMap<>();
+    queues.forEach((name, state) -> states.put(name, state.get()));
+    writeStates(depths, states, QueueState::depth, out);
+    writeStates(unfinished, states, QueueState::unfinishedSeconds, out);
+    writeStates(longest, states, QueueState::longestSeconds, out);
+  }
+
+  private static void writeStates(
+      StateGauges gauges,
+      Map<String, QueueState> states,
+      ToDoubleFunction<QueueState> value,
+      ScrapeOutput out) {
+    gauges.write(
+        states.entrySet(),
+        out,
+        queue ->
+            gauges.startLine(out, queue.getKey()).endLine(value.applyAsDouble(queue.getValue())));
   }
 }

@@ -4,8 +4,10 @@ import static io.binnacle.kernel.http.ServedFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.SpiException;
@@ -172,6 +174,30 @@ class HttpServerTest {
         assertThat(answer.headers().firstValue("content-encoding")).isEmpty();
         assertThat(answer.body()).isEqualTo(plain[0].equals("/large") ? large : half);
       }
+    }
+  }
+
+  @Test
+  void metricsAreTheSameWithGzip() throws Exception {
+    ContentBody text;
+    try (Metrics metrics = new Metrics()) {
+      for (int i = 0; i < 100; i++) {
+        var _ = metrics.workQueues().recorder("controller-" + i);
+      }
+      text = metrics.snapshot();
+    }
+    try (ServedFixture served =
+        serve(_ -> new Response.Content(200, "text/plain", List.of(), text))) {
+      HttpClient client = served.client(Version.HTTP_2);
+      byte[] zipped =
+          client
+              .send(
+                  served.request("/").header("Accept-Encoding", "gzip").build(),
+                  BodyHandlers.ofByteArray())
+              .body();
+      assertThat(new GZIPInputStream(new ByteArrayInputStream(zipped)).readAllBytes())
+          .isEqualTo(client.send(served.request("/").build(), BodyHandlers.ofByteArray()).body())
+          .isEqualTo(text.toArray());
     }
   }
 

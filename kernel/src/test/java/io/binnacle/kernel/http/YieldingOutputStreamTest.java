@@ -39,13 +39,17 @@ class YieldingOutputStreamTest {
 
   private static void writeUntil(AtomicBoolean stop, CountDownLatch underWay) {
     byte[] chunk = new byte[64 << 10];
-    try (OutputStream out = new YieldingOutputStream(OutputStream.nullOutputStream())) {
-      for (long chunks = 0; !stop.get(); chunks++) {
-        out.write(chunk);
-        if (chunks == 1000) {
-          underWay.countDown();
-        }
-      }
+    try {
+      YieldingOutputStream.writeBody(
+          out -> {
+            for (long chunks = 0; !stop.get(); chunks++) {
+              out.write(chunk);
+              if (chunks == 1000) {
+                underWay.countDown();
+              }
+            }
+          },
+          OutputStream.nullOutputStream());
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
