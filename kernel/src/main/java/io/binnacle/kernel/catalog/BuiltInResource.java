@@ -5,6 +5,7 @@ import io.binnacle.kernel.conversion.Conversion;
 import io.binnacle.kernel.defaults.BuiltInDefaults;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.lazy.Lazy;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
@@ -34,7 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A built-in resource in one of its versions. Its strategy, defaults, validation and so on come
-/// from the tables in the packages `strategy`, `defaults`, `validation` and others.
+/// from the tables in the packages `strategy`, `defaults`, `validation` and others. The parts that
+/// go through its schema are made on first use, since a start writes few resources.
 final class BuiltInResource implements ServedResource {
   /// The warnings for deprecated resources.
   private static final Map<String, String> DEPRECATIONS =
@@ -52,10 +54,10 @@ final class BuiltInResource implements ServedResource {
 
   private final Strategy strategy;
   private final BuiltInDefaults defaults;
-  private final StorageRoundTrip storageRoundTrip;
-  private final SemanticEquality equality;
+  private final Lazy<StorageRoundTrip> storageRoundTrip;
+  private final Lazy<SemanticEquality> equality;
   private final Optional<Conversion> conversion;
-  private final FieldManagers fieldManagers;
+  private final Lazy<FieldManagers> fieldManagers;
   private final TablePrinter tablePrinter;
   private final TablePrinter scalePrinter;
   private final StorageConversion storageConversion;
@@ -80,8 +82,9 @@ final class BuiltInResource implements ServedResource {
     this.name = definition.address().qualifiedResource();
     this.strategy = tables.strategies().of(name);
     this.defaults = tables.defaults();
-    this.storageRoundTrip = new StorageRoundTrip(definition.address().group(), schema);
-    this.equality = new SemanticEquality(schema);
+    this.storageRoundTrip =
+        new Lazy<>(() -> new StorageRoundTrip(definition.address().group(), schema));
+    this.equality = new Lazy<>(() -> new SemanticEquality(schema));
     this.conversion = BuiltInConversions.of(definition.address());
     this.tablePrinter = tables.printers().printer(name);
     this.scalePrinter = tables.printers().printer("scale");
@@ -92,11 +95,13 @@ final class BuiltInResource implements ServedResource {
                     new BuiltInStorageConversion(known, schema, tables.schemaOf(known.storage())))
             .orElse(StorageConversion.none());
     this.fieldManagers =
-        new FieldManagers(
-            new BuiltInVersionConverter(this, tables.byKind()),
-            definition.kind(),
-            FieldManagers.zero(definition.kind(), schema),
-            subresource -> BuiltInResetFields.of(name, subresource, strategy.traits()));
+        new Lazy<>(
+            () ->
+                new FieldManagers(
+                    new BuiltInVersionConverter(this, tables.byKind()),
+                    definition.kind(),
+                    FieldManagers.zero(definition.kind(), schema),
+                    subresource -> BuiltInResetFields.of(name, subresource, strategy.traits())));
   }
 
   @Override
@@ -174,17 +179,17 @@ final class BuiltInResource implements ServedResource {
 
   @Override
   public ObjectValue afterStorage(ObjectValue object) {
-    return storageRoundTrip.of(object);
+    return storageRoundTrip.get().of(object);
   }
 
   @Override
   public ObjectValue alignNotation(ObjectValue stored, ObjectValue updated) {
-    return equality.alignNotation(stored, updated);
+    return equality.get().alignNotation(stored, updated);
   }
 
   @Override
   public boolean hasOneNotation() {
-    return equality.isPlainEquality();
+    return equality.get().isPlainEquality();
   }
 
   @Override
@@ -250,7 +255,7 @@ final class BuiltInResource implements ServedResource {
 
   @Override
   public FieldManagers fieldManagers() {
-    return fieldManagers;
+    return fieldManagers.get();
   }
 
   @Override

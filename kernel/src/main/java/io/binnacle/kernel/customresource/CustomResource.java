@@ -8,6 +8,7 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.catalog.StoredDefinition;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.lazy.Lazy;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.resource.ResourceDefinition;

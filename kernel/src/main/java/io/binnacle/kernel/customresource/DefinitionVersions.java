@@ -1,10 +1,12 @@
 package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.catalog.StoredDefinition;
+import io.binnacle.kernel.lazy.Lazy;
 import io.binnacle.kernel.name.ApiVersionOrder;
 import io.binnacle.kernel.resource.BuiltInResourceDefinitions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
+import io.binnacle.kernel.schema.Field;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.structural.StructuralSchema;
 import io.binnacle.kernel.webhook.CustomResourceConverter;
@@ -70,14 +72,14 @@ final class DefinitionVersions {
   }
 
   private static StructSchema anyObject() {
-    StructSchema schema =
-        new StructSchema(
-            "io.k8s.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata", /* atomic= */ false);
-    schema.define(
+    List<Field> fields =
         BuiltInResourceDefinitions.schemas().get("io.k8s.api.core.v1.Namespace").fields().stream()
             .filter(field -> List.of("apiVersion", "kind", "metadata").contains(field.name()))
-            .toList());
-    return schema;
+            .toList();
+    return new StructSchema(
+        "io.k8s.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata",
+        /* atomic= */ false,
+        () -> fields);
   }
 
   StoredDefinition customResourceDefinition() {

@@ -47,7 +47,7 @@ final class StoredAllocations implements AllocationLookup {
           List.of(),
           List.of(),
           List.of(),
-          new StructSchema("io.binnacle.NodePortClaim", /* atomic= */ false),
+          new StructSchema("io.binnacle.NodePortClaim", /* atomic= */ false, List::of),
           "nodeports");
 
   private static final GroupVersionResource IP_ADDRESSES =

@@ -15,7 +15,8 @@ import java.util.function.IntFunction;
 public final class OmittedEmptyFields {
   private static final String SELECTOR = ".meta.v1.LabelSelector";
   private static final OmittedEmptyFields NONE =
-      new OmittedEmptyFields(ObjectValue.empty(), new StructSchema("", /* atomic= */ false));
+      new OmittedEmptyFields(
+          ObjectValue.empty(), new StructSchema("", /* atomic= */ false, List::of));
 
   /// A tree of the sent object's fields whose leaves are the empty values; items of lists are named
   /// by index.

@@ -26,32 +26,28 @@ public final class SchemaFile {
 
   private SchemaFile() {}
 
+  /// Finds the structs. The lines of their fields are read when these are first needed.
   public static SchemaSet parse(String text) {
     SchemaFile file = new SchemaFile();
-    List<String> lines = text.lines().toList();
-    for (String line : lines) {
-      if (line.startsWith("T ")) {
-        String[] parts = line.split(" ", -1);
-        file.structs.put(parts[1], new StructSchema(parts[1], parts.length > 2));
-      }
-    }
-    List<Field> fields = new ArrayList<>();
-    StructSchema current = null;
-    for (String line : lines) {
-      if (line.startsWith("T ")) {
-        if (current != null) {
-          current.define(fields);
-          fields = new ArrayList<>();
-        }
-        current = file.struct(line.split(" ", -1)[1]);
-      } else if (!line.isEmpty()) {
-        fields.add(file.field(line));
-      }
-    }
-    if (current != null) {
-      current.define(fields);
+    int start = 0;
+    while (start < text.length()) {
+      int next = text.indexOf("\nT ", start);
+      int end = next < 0 ? text.length() : next + 1;
+      file.addStruct(text.substring(start, end));
+      start = end;
     }
     return new SchemaSet(file.structs);
+  }
+
+  /// @param lines the line that begins the struct, and those of its fields
+  private void addStruct(String lines) {
+    int newline = lines.indexOf('\n');
+    String[] head = (newline < 0 ? lines : lines.substring(0, newline)).strip().split(" ", -1);
+    structs.put(head[1], new StructSchema(head[1], head.length > 2, () -> fields(lines)));
+  }
+
+  private List<Field> fields(String lines) {
+    return lines.lines().skip(1).filter(line -> !line.isEmpty()).map(this::field).toList();
   }
 
   private StructSchema struct(String name) {
@@ -123,7 +119,7 @@ public final class SchemaFile {
     }
 
     Optional<String> find(String prefix) {
-      // No stream: this runs thousands of times at each start, before the JVM has compiled it.
+      // No stream: this runs hundreds of times at each start, before the JVM has compiled it.
       for (String word : words) {
         if (word.startsWith(prefix)) {
           return Optional.of(word.substring(prefix.length()));

@@ -1,53 +1,57 @@
 package io.binnacle.kernel.schema;
 
+import io.binnacle.kernel.lazy.Lazy;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// A struct, an object with known fields. Compared by identity, since schemas can contain
-/// themselves. The fields are set once, when its [SchemaSet] is loaded.
+/// themselves. Thread-safe.
 public final class StructSchema implements Schema {
   private final String name;
   private final boolean atomic;
-  private List<Field> fields = List.of();
-  private Map<String, Field> byName = Map.of();
-  private Map<String, Integer> positions = Map.of();
-  private int[] writtenWhenUnset = {};
-  private ProtobufFieldNumbers numbers = ProtobufFieldNumbers.of(List.of());
+  private final Lazy<Layout> layout;
 
-  /// Makes a struct whose fields are set later.
-  ///
   /// @param name the OpenAPI name, e.g. `io.k8s.api.core.v1.Pod`
   /// @param atomic whether server-side apply replaces it as a whole (`x-kubernetes-map-type:
   ///   atomic`)
-  public StructSchema(String name, boolean atomic) {
+  /// @param fields called when the fields are first needed, so they may refer to this struct. A
+  ///   server starts with a small part of the built-in structs
+  public StructSchema(String name, boolean atomic, Supplier<List<Field>> fields) {
     this.name = name;
     this.atomic = atomic;
+    this.layout = new Lazy<>(() -> new Layout(fields.get()));
   }
 
-  /// Sets the fields. Called once, before the struct is shared.
-  public void define(List<Field> newFields) {
-    if (!fields.isEmpty()) {
-      throw new IllegalStateException(name + " is defined already");
+  /// The fields, and the tables by which they are found.
+  private static final class Layout {
+    final List<Field> fields;
+    final Map<String, Field> byName;
+    final Map<String, Integer> positions;
+    final int[] writtenWhenUnset;
+    final ProtobufFieldNumbers numbers;
+
+    Layout(List<Field> declared) {
+      Map<String, Field> named = HashMap.newHashMap(declared.size());
+      Map<String, Integer> numbered = HashMap.newHashMap(declared.size());
+      for (Field field : declared) {
+        numbered.put(field.name(), numbered.size());
+        named.put(field.name(), field);
+      }
+      fields = List.copyOf(declared);
+      byName = Map.copyOf(named);
+      positions = Map.copyOf(numbered);
+      writtenWhenUnset =
+          IntStream.range(0, declared.size())
+              .filter(position -> declared.get(position).presence().isWrittenWhenUnset())
+              .toArray();
+      numbers = ProtobufFieldNumbers.of(declared);
     }
-    Map<String, Field> named = HashMap.newHashMap(newFields.size());
-    Map<String, Integer> numbered = HashMap.newHashMap(newFields.size());
-    for (Field field : newFields) {
-      numbered.put(field.name(), numbered.size());
-      named.put(field.name(), field);
-    }
-    fields = List.copyOf(newFields);
-    byName = Map.copyOf(named);
-    positions = Map.copyOf(numbered);
-    writtenWhenUnset =
-        IntStream.range(0, newFields.size())
-            .filter(position -> newFields.get(position).presence().isWrittenWhenUnset())
-            .toArray();
-    numbers = ProtobufFieldNumbers.of(newFields);
   }
 
   public String name() {
@@ -71,11 +75,11 @@ public final class StructSchema implements Schema {
 
   /// Returns the fields in the order of the Go type.
   public List<Field> fields() {
-    return fields;
+    return layout.get().fields;
   }
 
   public Optional<Field> field(String jsonName) {
-    return Optional.ofNullable(byName.get(jsonName));
+    return Optional.ofNullable(layout.get().byName.get(jsonName));
   }
 
   /// Returns the members of an object that are fields of this struct, in the order of the fields.
@@ -84,6 +88,7 @@ public final class StructSchema implements Schema {
   /// @return the position of the field in the upper half of each number, that of the member in the
   ///   lower half
   long[] membersInOrder(ObjectValue object) {
+    Map<String, Integer> positions = layout.get().positions;
     long[] members = new long[object.size()];
     int count = 0;
     boolean ordered = true;
@@ -103,12 +108,12 @@ public final class StructSchema implements Schema {
 
   /// Returns the positions of the fields that are written to JSON even if they are unset.
   int[] writtenWhenUnset() {
-    return writtenWhenUnset;
+    return layout.get().writtenWhenUnset;
   }
 
   /// Returns the fields by protobuf number.
   public ProtobufFieldNumbers numbers() {
-    return numbers;
+    return layout.get().numbers;
   }
 
   /// Shows the name only: schemas are recursive.

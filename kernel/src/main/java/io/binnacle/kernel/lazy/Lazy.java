@@ -1,15 +1,15 @@
-package io.binnacle.kernel.customresource;
+package io.binnacle.kernel.lazy;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A value that is computed when it is first needed. Thread-safe. Threads that need the value at
 /// the same time may each compute it, so the computation must have no side effect.
-final class Lazy<T> implements Supplier<T> {
+public final class Lazy<T> implements Supplier<T> {
   private final Supplier<T> computation;
   private volatile @Nullable T value;
 
-  Lazy(Supplier<T> computation) {
+  public Lazy(Supplier<T> computation) {
     this.computation = computation;
   }
 
