@@ -94,9 +94,18 @@ public final class ObjectReconciler {
   /// store writes them to disk together.
   private void reconcileInParallel(List<ObjectValue> objects, BootstrapObjects source)
       throws SpiException, InterruptedException {
+    // In a new cluster none exists, and asking for each would double the requests of the start.
+    boolean areNew =
+        objects.size() > 1
+            && send("GET", path(objects.getFirst()), RequestBody.none()).status() == 404;
     List<Step> steps = new ArrayList<>();
     for (ObjectValue object : objects) {
-      steps.add(() -> reconcile(object, source));
+      steps.add(
+          () -> {
+            if (!areNew || create(object).status() / 100 != 2) {
+              reconcile(object, source);
+            }
+          });
     }
     parallel.run(steps);
   }
@@ -198,15 +207,7 @@ public final class ObjectReconciler {
     String path = path(desired);
     Response found = send("GET", path, RequestBody.none());
     if (found.status() == 404) {
-      Response created =
-          send(
-              "POST",
-              collectionPath(desired),
-              () -> JsonWriter.write(desired),
-              creatorQuery(desired));
-      return created.status() / 100 == 2 && !desired.items("status", "conditions").isEmpty()
-          ? reportStatus(desired, object(created), path)
-          : created;
+      return create(desired);
     }
     if (found.status() / 100 != 2) {
       return found;
@@ -216,6 +217,19 @@ public final class ObjectReconciler {
     return reconciled.equals(existing)
         ? found
         : send("PUT", path, () -> JsonWriter.write(reconciled), creatorQuery(desired));
+  }
+
+  /// Creates an object with its status.
+  private Response create(ObjectValue desired) throws SpiException {
+    Response created =
+        send(
+            "POST",
+            collectionPath(desired),
+            () -> JsonWriter.write(desired),
+            creatorQuery(desired));
+    return created.status() / 100 == 2 && !desired.items("status", "conditions").isEmpty()
+        ? reportStatus(desired, object(created), path(desired))
+        : created;
   }
 
   /// Returns the field manager of kube-apiserver's component that creates the object, as a query.

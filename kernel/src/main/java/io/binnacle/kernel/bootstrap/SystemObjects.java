@@ -34,8 +34,17 @@ public record SystemObjects(String serviceAddress, int securePort) implements Bo
         : existing;
   }
 
+  /// Read on first use: all servers in a process share the objects.
+  private static final class Parsed {
+    static final List<ObjectValue> OBJECTS = List.copyOf(readObjects());
+  }
+
   /// The objects of `objects.yaml`.
   static List<ObjectValue> ofFile() {
+    return Parsed.OBJECTS;
+  }
+
+  private static List<ObjectValue> readObjects() {
     List<ObjectValue> objects = new ArrayList<>();
     if (readFile() instanceof ListValue list) {
       for (Value item : list) {
