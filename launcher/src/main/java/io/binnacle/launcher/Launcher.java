@@ -84,7 +84,7 @@ public final class Launcher {
       File javaHome = java.getCanonicalFile().getParentFile().getParentFile();
       long heapBytes = Runtime.getRuntime().maxMemory();
       Optional<File> cache = jvm.cache(jar, javaHome, heapBytes, arguments);
-      command.addAll(jvm.options(cache, arguments));
+      command.addAll(jvm.options(cache, heapBytes, arguments));
       command.add(ServerJvm.cacheProperty(cache));
     }
     command.addAll(userOptions);

@@ -11,6 +11,8 @@ import java.util.Optional;
 /**
  * Chooses options for the JVM that runs a server, so that it starts quickly. The user's own options
  * override them.
+ *
+ * <p>This class runs in a JVM without a cache, where each lambda would cost milliseconds.
  */
 public final class ServerJvm {
   /**
@@ -61,6 +63,12 @@ public final class ServerJvm {
   private static final List<String> CACHEABLE_COLLECTORS =
       Arrays.asList("-XX:+UseG1GC", "-XX:+UseSerialGC", "-XX:+UseParallelGC");
 
+  /**
+   * The maximum heap above which the JVM would begin with a young generation of more than 64 MB. It
+   * derives both sizes from the machine's memory.
+   */
+  private static final long HEAP_OF_LARGE_MACHINE = 3L << 30;
+
   private final List<String> userOptions;
   private final Map<String, String> environment;
 
@@ -98,10 +106,8 @@ public final class ServerJvm {
       return false;
     }
     for (String option : userOptions) {
-      for (String prefix : DISABLING_OPTIONS) {
-        if (option.startsWith(prefix)) {
-          return false;
-        }
+      if (startsWithAny(option, DISABLING_OPTIONS)) {
+        return false;
       }
     }
     return true;
@@ -116,7 +122,7 @@ public final class ServerJvm {
   public Optional<File> cache(File jar, File javaHome, long heapBytes, String... arguments) {
     for (String option : userOptions) {
       if ((isCollector(option) && !CACHEABLE_COLLECTORS.contains(option))
-          || UNCACHEABLE_OPTIONS.stream().anyMatch(option::startsWith)) {
+          || startsWithAny(option, UNCACHEABLE_OPTIONS)) {
         return Optional.empty();
       }
     }
@@ -132,17 +138,25 @@ public final class ServerJvm {
   /**
    * Returns the options to add; none if the defaults of the JVM are as good.
    *
+   * @param heapBytes the maximum size of the heap
    * @param arguments the arguments of the program
    */
-  public List<String> options(Optional<File> cache, String... arguments) {
+  public List<String> options(Optional<File> cache, long heapBytes, String... arguments) {
     List<String> options = new ArrayList<>();
     if (isShortLived(arguments)) {
-      if (userOptions.stream().noneMatch(option -> option.contains("Tiered"))) {
+      if (!hasUserOption("Tiered")) {
         // The optimizing compiler would cost a short-lived server more time than it saves.
         options.add("-XX:TieredStopAtLevel=1");
       }
-      if (userOptions.stream().noneMatch(ServerJvm::isCollector)) {
+      if (!hasUserCollector()) {
         options.add("-XX:+UseSerialGC");
+      }
+      // Sizes that the user has chosen could conflict with these.
+      if (heapBytes > HEAP_OF_LARGE_MACHINE && !hasUserOption("-X")) {
+        // Garbage fills all of the young generation, which then stays in memory.
+        options.add("-XX:NewSize=64m");
+        // Loading the classes would cause a full collection, which also enlarges that generation.
+        options.add("-XX:MetaspaceSize=128m");
       }
     }
     if (cache.isPresent() && cache.get().isFile()) {
@@ -156,7 +170,7 @@ public final class ServerJvm {
 
   /** Returns the option that sets {@link #CACHE_PROPERTY}. */
   public static String cacheProperty(Optional<File> cache) {
-    return "-D" + CACHE_PROPERTY + "=" + cache.map(File::getPath).orElse("");
+    return "-D" + CACHE_PROPERTY + "=" + (cache.isPresent() ? cache.get().getPath() : "");
   }
 
   /** Returns whether the arguments start a server that keeps no data, as tests do. */
@@ -166,6 +180,29 @@ public final class ServerJvm {
         || argumentList.contains("--ephemeral=true")
         || ("true".equalsIgnoreCase(environment.get("BINNACLE_EPHEMERAL"))
             && !argumentList.contains("--ephemeral=false"));
+  }
+
+  /** Returns whether an option of the user contains this text. */
+  private boolean hasUserOption(String text) {
+    return String.join(" ", userOptions).contains(text);
+  }
+
+  private boolean hasUserCollector() {
+    for (String option : userOptions) {
+      if (isCollector(option)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean startsWithAny(String option, List<String> prefixes) {
+    for (String prefix : prefixes) {
+      if (option.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isCollector(String option) {

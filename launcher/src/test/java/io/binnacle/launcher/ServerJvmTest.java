@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerJvmTest {
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
   private static final String SERIAL = "-XX:+UseSerialGC";
+  private static final long HEAP = 8L << 30;
 
   @TempDir Path folder;
 
@@ -71,9 +72,9 @@ class ServerJvmTest {
   @Test
   void shortAndLongLivesGetDifferentOptions() {
     ServerJvm jvm = new ServerJvm(List.of("-Xmx1g"), Map.of());
-    assertThat(jvm.options(Optional.empty(), "dev", "--ephemeral"))
+    assertThat(jvm.options(Optional.empty(), HEAP, "dev", "--ephemeral"))
         .startsWith(QUICK_COMPILER, SERIAL);
-    assertThat(jvm.options(Optional.empty(), "dev")).isEmpty();
+    assertThat(jvm.options(Optional.empty(), HEAP, "dev")).isEmpty();
   }
 
   @Test
@@ -87,23 +88,40 @@ class ServerJvmTest {
   void whatTheUserChoseIsNotChosenAgain() {
     assertThat(
             new ServerJvm(List.of("-XX:+UseParallelGC"), Map.of())
-                .options(Optional.empty(), "--ephemeral"))
+                .options(Optional.empty(), HEAP, "--ephemeral"))
         .contains(QUICK_COMPILER)
         .doesNotContain(SERIAL);
     assertThat(
             new ServerJvm(List.of(), Map.of("JDK_JAVA_OPTIONS", "-Xss1m -XX:-TieredCompilation"))
-                .options(Optional.empty(), "--ephemeral"))
+                .options(Optional.empty(), HEAP, "--ephemeral"))
         .contains(SERIAL)
         .doesNotContain(QUICK_COMPILER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'',8,--ephemeral,true",
+    "-Dname=value,8,--ephemeral,true",
+    "'',8,dev,false",
+    "'',2,--ephemeral,false",
+    "-Xms16m,8,--ephemeral,false",
+    "-XX:+UseG1GC,8,--ephemeral,false"
+  })
+  void theYoungGenerationIsLimitedOnLargeMachinesUnlessTheUserTunes(
+      String userOptions, long gibibytes, String argument, boolean isLimited) {
+    List<String> options =
+        new ServerJvm(words(userOptions), Map.of())
+            .options(Optional.empty(), gibibytes << 30, argument);
+    assertThat(options.contains("-XX:NewSize=64m")).isEqualTo(isLimited);
   }
 
   @Test
   void aCacheIsUsedOnceItExists() throws Exception {
     ServerJvm jvm = new ServerJvm(List.of(), Map.of());
     File cache = folder.resolve("binnacle.aot").toFile();
-    assertThat(jvm.options(Optional.of(cache), "dev")).isEmpty();
+    assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).isEmpty();
     Files.writeString(cache.toPath(), "classes");
-    assertThat(jvm.options(Optional.of(cache), "dev")).contains("-XX:AOTCache=" + cache);
+    assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).contains("-XX:AOTCache=" + cache);
   }
 
   @ParameterizedTest

@@ -47,27 +47,26 @@ public final class JvmReplacement {
         // Another program calls `main` in its own JVM, which must not be replaced.
         return;
       }
-      ServerJvm jvm =
-          new ServerJvm(
-              command.subList(1, program).stream()
-                  .map(option -> new String(option, StandardCharsets.UTF_8))
-                  .toList(),
-              System.getenv());
+      List<String> userOptions = new ArrayList<>();
+      for (byte[] option : command.subList(1, program)) {
+        userOptions.add(new String(option, StandardCharsets.UTF_8));
+      }
+      ServerJvm jvm = new ServerJvm(userOptions, System.getenv());
       if (!jvm.mayAddOptions()) {
         return;
       }
       File javaHome = new File(System.getProperty("java.home", ""));
-      Optional<File> cache =
-          jvm.cache(
-              JarLocation.file().toFile(), javaHome, Runtime.getRuntime().maxMemory(), arguments);
-      List<String> chosen = jvm.options(cache, arguments);
+      long heapBytes = Runtime.getRuntime().maxMemory();
+      Optional<File> cache = jvm.cache(JarLocation.file().toFile(), javaHome, heapBytes, arguments);
+      List<String> chosen = jvm.options(cache, heapBytes, arguments);
       if (chosen.isEmpty()) {
         System.setProperty(ServerJvm.CACHE_PROPERTY, cache.map(File::getPath).orElse(""));
         return;
       }
       command.add(1, ServerJvm.cacheProperty(cache).getBytes(StandardCharsets.UTF_8));
-      command.addAll(
-          1, chosen.stream().map(option -> option.getBytes(StandardCharsets.UTF_8)).toList());
+      for (int i = 0; i < chosen.size(); i++) {
+        command.add(1 + i, chosen.get(i).getBytes(StandardCharsets.UTF_8));
+      }
       execute(new File(javaHome, "bin/java").getPath(), command);
     } catch (IOException | RuntimeException | LinkageError e) {
       // The server runs in this JVM instead; it only starts more slowly.
