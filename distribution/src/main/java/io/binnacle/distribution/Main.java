@@ -5,8 +5,8 @@ import io.binnacle.distribution.command.CommandLineInterface;
 import io.binnacle.distribution.command.ExitStatus;
 import io.binnacle.distribution.command.KernelServer;
 import io.binnacle.distribution.jvm.CacheTraining;
-import io.binnacle.distribution.jvm.CryptoPreload;
 import io.binnacle.distribution.jvm.JvmReplacement;
+import io.binnacle.distribution.jvm.ServerPreload;
 import io.binnacle.distribution.logging.ErrorStreamLogging;
 import io.binnacle.distribution.process.HeapMonitor;
 import io.binnacle.distribution.process.JarLocation;
@@ -16,6 +16,7 @@ import io.binnacle.launcher.ServerJvm;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.util.Optional;
 
 /// Runs the command line. The jar's main class is the launcher, which starts this class on Java 25.
 public final class Main {
@@ -23,9 +24,8 @@ public final class Main {
 
   public static void main(String[] arguments) {
     JvmReplacement.replaceIfUseful(arguments);
-    if (ServerJvm.isServer(arguments)) {
-      CryptoPreload.start();
-    }
+    Optional<ServerPreload> preload =
+        ServerJvm.isServer(arguments) ? Optional.of(ServerPreload.start()) : Optional.empty();
     HeapMonitor heap = HeapMonitor.start();
     UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
     Thread.setDefaultUncaughtExceptionHandler(errorHandler);
@@ -40,6 +40,7 @@ public final class Main {
         new CommandLineInterface(
             environment,
             (options, plugins) -> {
+              preload.ifPresent(ServerPreload::await);
               BinnacleServer server = BinnacleServer.begin(options, plugins);
               heap.includeDataSize(server::dataBytes);
               server.refuseDataWhen(heap::isFullOfLiveObjects);

@@ -2,8 +2,7 @@ package io.binnacle.distribution.envtest;
 
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.distribution.jvm.CacheTraining;
-import io.binnacle.distribution.jvm.CryptoPreload;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.distribution.jvm.ServerPreload;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,15 +28,14 @@ public final class Etcd {
       EtcdFlags flags = EtcdFlags.parse(List.of(arguments));
       ServerOutput output = new ServerOutput(err);
       System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
-      CryptoPreload.start();
       ParentProcessMonitor.start();
       Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
       try (ApiServerListener socket = ApiServerListener.open(flags.dataDirectory());
           HealthPort port = HealthPort.open(flags.clientUrls(), socket.path())) {
         Runtime.getRuntime().addShutdownHook(new Thread(socket::close, "shutdown"));
         port.start();
-        // Loads the tables that every server needs, while the test has not started one yet.
-        Thread.ofPlatform().daemon().name("preload").start(ResourceCatalog::builtIn);
+        // A process `kube-apiserver` that connects meanwhile waits in the socket's queue.
+        ServerPreload.start().await();
         CacheTraining.startIfNeeded(Clock.systemUTC(), Setting.EPHEMERAL.flag());
         socket.serve(output, jar.resolveSibling(""));
       }

@@ -198,7 +198,7 @@ public final class HttpServer implements AutoCloseable {
         .log("request aborted by an internal error");
   }
 
-  private static ThreadPool threadPool() {
+  static ThreadPool threadPool() {
     VirtualThreadPool threads = new VirtualThreadPool();
     threads.setMaxConcurrentTasks(UNLIMITED);
     threads.setVirtualThreadsExecutor(
@@ -260,7 +260,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /// Turns off everything that Javalin would do to requests and responses.
-  private static void disableJavalinFeatures(JavalinConfig config) {
+  static void disableJavalinFeatures(JavalinConfig config) {
     config.startup.showJavalinBanner = false;
     config.startup.showOldJavalinVersionWarning = false;
     config.startup.startupWatcherEnabled = false;
