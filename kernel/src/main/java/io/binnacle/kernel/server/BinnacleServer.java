@@ -48,8 +48,6 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.servicecidr.DefaultServiceCidr;
 import io.binnacle.kernel.strategy.ServiceIpRange;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.tls.CertificateExpiry;
-import io.binnacle.kernel.tls.CertificateRenewal;
 import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.kernel.token.IssuerDiscovery;
@@ -443,7 +441,7 @@ public final class BinnacleServer implements AutoCloseable {
     if (origin.isEmpty()) {
       ServerCertificates.reloadOnChange(
           serverKeys.outboundTls(), serverKeys.frontProxy(), peers, fileWatcher);
-      runningParts.add(startCertificateRenewal(pkiDirectory));
+      runningParts.add(CertificateRenewalTask.start(options, metrics.meters("certificate")));
     }
     hooks.markFinished(PostStartHook.FRONT_PROXY_CERTIFICATE);
     components.complete(
@@ -616,17 +614,6 @@ public final class BinnacleServer implements AutoCloseable {
           ErrorKind.CALLER,
           "--join: the store \"" + options.storage().name() + "\" is not replicated");
     }
-  }
-
-  private CertificateRenewalTask startCertificateRenewal(Path pkiDirectory) {
-    List<Path> configuredFiles = new ArrayList<>(options.certificates().certificateFiles());
-    options.kubelets().certificateFiles().forEach(configuredFiles::add);
-    // Clients verify the server's certificates by their own time, even if this server's is ahead.
-    Clock system = ServerTime.system().clock();
-    CertificateExpiry expiry =
-        new CertificateExpiry(pkiDirectory, configuredFiles, system, metrics.meters("certificate"));
-    return new CertificateRenewalTask(
-        new CertificateRenewal(options.dataDirectory(), system, expiry));
   }
 
   static List<ServiceIpRange> serviceRanges(ServerOptions options) throws SpiException {

@@ -41,13 +41,22 @@ public final class CertificateExpiry {
     this.meters = meters;
   }
 
+  /// Reads the certificates for the metrics alone, since they may be about to be renewed.
+  public void updateMetrics() {
+    read(clock.instant(), /* warn= */ false);
+  }
+
   /// Reads the certificates and logs those that expire soon.
   public void check() {
     Instant now = clock.instant();
-    boolean warn = !now.isBefore(warnAgainAt);
+    read(now, /* warn= */ !now.isBefore(warnAgainAt));
+  }
+
+  private void read(Instant now, boolean warn) {
     for (Path file : files) {
-      if (!Files.exists(file)) {
-        continue; // The server uses none, or has logged that the file is missing.
+      if (!Files.isRegularFile(file)) {
+        // The server uses none, has logged that it is missing, or has read it from a pipe.
+        continue;
       }
       try {
         X509Certificate earliest =
