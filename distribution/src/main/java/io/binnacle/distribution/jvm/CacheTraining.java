@@ -45,6 +45,7 @@ public final class CacheTraining {
   /// its heap.
   private static final long NEEDED_MEMORY = 3L << 29;
 
+  private static final int FEW_PROCESSORS = 2;
   private static final int KEPT_CACHES = 4;
   private static final Duration RETRY_AFTER = Duration.ofHours(1);
   private static final long BUSY_SECONDS = 10;
@@ -160,6 +161,19 @@ public final class CacheTraining {
     }
   }
 
+  /// Returns the options of the JVM that makes the cache for short-lived servers.
+  static List<String> shortLivedOptions(int processors) {
+    List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    if (processors <= FEW_PROCESSORS) {
+      // A JVM compiles the methods that its cache records while it starts, which delays the start
+      // unless a processor is free for that. A later Java may lack this diagnostic option.
+      options.add("-XX:+IgnoreUnrecognizedVMOptions");
+      options.add("-XX:+UnlockDiagnosticVMOptions");
+      options.add("-XX:-AOTRecordTraining");
+    }
+    return options;
+  }
+
   private void train(Path work) throws IOException {
     String jar = System.getProperty("java.class.path", "");
     List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, cache.toString()));
@@ -171,7 +185,7 @@ public final class CacheTraining {
     // The heap size decides whether pointers are compressed, which must be the same as in this JVM.
     command.add("-Xmx" + Runtime.getRuntime().maxMemory());
     if (isShortLived) {
-      command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+      command.addAll(shortLivedOptions(Runtime.getRuntime().availableProcessors()));
     }
     command.addAll(List.of("-cp", Path.of(jar).toAbsolutePath().toString()));
     command.addAll(List.of(TrainingRun.class.getName(), work.resolve("data").toString()));
