@@ -1,21 +1,19 @@
 package io.binnacle.kernel.registry;
 
+import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
+
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
-import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
+import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.storage.Change;
-import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
-import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
@@ -29,7 +27,6 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -48,15 +45,9 @@ public final class ObjectStore implements AutoCloseable {
 
   private static final int INTERNAL_ERROR = 500;
 
-  /// The revision that a commit expects of an object that must not exist.
-  private static final long ABSENT = 0;
-
-  private static final long NO_LEASE = 0;
-
   private final Store store;
   private final Maintenance maintenance;
-  private final SharedStoreLeases leases;
-  private final PendingWrites pending = new PendingWrites();
+  private final ObjectCommitter committer;
   private final RepresentationCache representationCache;
   private final WatchCache cache;
   private final StorageMetrics metrics;
@@ -86,7 +77,7 @@ public final class ObjectStore implements AutoCloseable {
       ServerTime time) {
     this.store = backend.store();
     this.maintenance = backend.maintenance();
-    this.leases = new SharedStoreLeases(backend.leases(), time);
+    PendingWrites pending = new PendingWrites();
     WatchTimer timer = new WatchTimer(time);
     this.representationCache = new RepresentationCache(timer);
     this.metrics = metrics;
@@ -99,6 +90,14 @@ public final class ObjectStore implements AutoCloseable {
             representationCache,
             recentChanges,
             metrics);
+    this.committer =
+        new ObjectCommitter(
+            store,
+            new SharedStoreLeases(backend.leases(), time),
+            pending,
+            representationCache,
+            metrics,
+            this::conversion);
     metrics.showCaches(cache::states);
     time.follow(cache);
   }
@@ -189,11 +188,7 @@ public final class ObjectStore implements AutoCloseable {
   /// @param revision the expected revision of the stored object; 0 when there must be none
   /// @param object the object to store; empty to delete the stored one
   public record RelatedWrite(
-      ResourceDefinition resource, ObjectKey key, long revision, Optional<ObjectValue> object) {
-    private Condition condition() {
-      return new Condition(StorageKeys.key(resource, key), revision);
-    }
-  }
+      ResourceDefinition resource, ObjectKey key, long revision, Optional<ObjectValue> object) {}
 
   /// Creates an object.
   ///
@@ -215,8 +210,8 @@ public final class ObjectStore implements AutoCloseable {
       ObjectValue object,
       List<RelatedWrite> related,
       Deadline deadline) {
-    EncodedWrite encoded = encode(resource, key, object, related);
-    return switch (commit(encoded, ABSENT, deadline)) {
+    EncodedWrite encoded = committer.encode(resource, key, object, related);
+    return switch (committer.commit(encoded, ABSENT, deadline)) {
       case CommitResult.Committed committed -> {
         listener.written(resource.address(), committed.revision());
         StorageConversion current;
@@ -225,7 +220,8 @@ public final class ObjectStore implements AutoCloseable {
         } catch (ApiException gone) {
           // The CustomResourceDefinition has been deleted meanwhile, together with the objects that
           // existed then. Nothing else would ever delete this one.
-          var _ = commitDeletion(resource, key, committed.revision(), List.of(), deadline);
+          var _ =
+              committer.commitDeletion(resource, key, committed.revision(), List.of(), deadline);
           throw gone;
         }
         yield Optional.of(encoded.write().version(committed.revision()).toServed(current));
@@ -401,8 +397,8 @@ public final class ObjectStore implements AutoCloseable {
     return switch (action) {
       case UpdateAction.None _ -> new UpdateOutcome.Done(current);
       case UpdateAction.Put(ObjectValue object, List<RelatedWrite> related) -> {
-        EncodedWrite encoded = encode(resource, key, object, related);
-        yield switch (commit(encoded, expected, deadline)) {
+        EncodedWrite encoded = committer.encode(resource, key, object, related);
+        yield switch (committer.commit(encoded, expected, deadline)) {
           case CommitResult.Committed committed -> {
             listener.written(resource.address(), committed.revision());
             yield new UpdateOutcome.Done(
@@ -414,12 +410,13 @@ public final class ObjectStore implements AutoCloseable {
         };
       }
       case UpdateAction.Delete(ObjectValue last, List<RelatedWrite> related) ->
-          switch (commitDeletion(resource, key, expected, related, deadline)) {
+          switch (committer.commitDeletion(resource, key, expected, related, deadline)) {
             case CommitResult.Committed committed -> {
               listener.written(resource.address(), committed.revision());
               yield new UpdateOutcome.Done(
                   Optional.of(
-                      newWrite(key, ObjectVersion.withoutResourceVersion(last))
+                      committer
+                          .newWrite(key, ObjectVersion.withoutResourceVersion(last))
                           .version(committed.revision())));
             }
             case CommitResult.Conflict conflict ->
@@ -470,131 +467,6 @@ public final class ObjectStore implements AutoCloseable {
       return result.entry().map(entry -> decode(resource, key, entry));
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
-    }
-  }
-
-  /// A write of an object, encoded for the store.
-  private record EncodedWrite(
-      ResourceDefinition resource,
-      Bytes storageKey,
-      PendingWrites.Write write,
-      List<RelatedWrite> related) {}
-
-  private EncodedWrite encode(
-      ResourceDefinition resource, ObjectKey key, ObjectValue object, List<RelatedWrite> related) {
-    ObjectValue stored =
-        conversion(resource).toStorage(ObjectVersion.withoutResourceVersion(object));
-    return new EncodedWrite(
-        resource, StorageKeys.key(resource, key), newWrite(key, stored), related);
-  }
-
-  private PendingWrites.Write newWrite(ObjectKey key, ObjectValue stored) {
-    return new PendingWrites.Write(
-        key, stored, Bytes.wrap(JsonWriter.write(stored)), representationCache);
-  }
-
-  private CommitResult commit(EncodedWrite encoded, long expected, Deadline requestDeadline) {
-    Bytes key = encoded.storageKey();
-    Deadline deadline = StoreTimeouts.forCommit(requestDeadline);
-    pending.begin(key, encoded.write());
-    try {
-      Duration ttl = StorageKeys.timeToLive(encoded.resource());
-      if (ttl.isZero()) {
-        return put(encoded, expected, NO_LEASE, deadline);
-      }
-      long lease = leases.lease(ttl, deadline);
-      try {
-        return put(encoded, expected, lease, deadline);
-      } catch (StorageException e) {
-        if (e.reason() != StorageException.Code.LEASE_NOT_FOUND) {
-          throw e;
-        }
-        leases.forget(lease);
-        return put(encoded, expected, leases.lease(ttl, deadline), deadline);
-      }
-    } catch (StorageException e) {
-      throw StorageErrors.translateCommit(e);
-    } finally {
-      pending.end(key, encoded.write());
-    }
-  }
-
-  private CommitResult put(EncodedWrite encoded, long expected, long lease, Deadline deadline)
-      throws StorageException {
-    Bytes key = encoded.storageKey();
-    return commit(
-        encoded.resource(),
-        expected == ABSENT ? "create" : "update",
-        newCommit(
-            new Condition(key, expected),
-            new Change.Put(key, encoded.write().stored(), lease),
-            encoded.related(),
-            deadline));
-  }
-
-  /// Commits a change, measured as the given operation.
-  private CommitResult commit(ResourceDefinition resource, String operation, Commit commit)
-      throws StorageException {
-    ResourceMeter meter = metrics.of(resource.address());
-    long began = System.nanoTime();
-    try {
-      return store.commit(commit);
-    } catch (StorageException e) {
-      meter.countRequestError(operation);
-      throw e;
-    } finally {
-      meter.recordRequest(operation, System.nanoTime() - began);
-      RequestTrace.spent(Latency.STORE, began);
-      RequestTrace.completed("commit to the store");
-    }
-  }
-
-  /// Returns the commit of a change together with its related writes. The condition on the object
-  /// itself comes first.
-  private Commit newCommit(
-      Condition condition, Change change, List<RelatedWrite> related, Deadline deadline) {
-    if (related.isEmpty()) {
-      return new Commit(List.of(condition), List.of(change), deadline);
-    }
-    List<Condition> conditions = new ArrayList<>(List.of(condition));
-    List<Change> changes = new ArrayList<>(List.of(change));
-    for (RelatedWrite write : related) {
-      conditions.add(write.condition());
-      changes.add(change(write));
-    }
-    return new Commit(conditions, changes, deadline);
-  }
-
-  private Change change(RelatedWrite write) {
-    Bytes key = write.condition().key();
-    return write
-        .object()
-        .map(
-            object ->
-                conversion(write.resource())
-                    .toStorage(ObjectVersion.withoutResourceVersion(object)))
-        .<Change>map(stored -> new Change.Put(key, Bytes.wrap(JsonWriter.write(stored)), NO_LEASE))
-        .orElseGet(() -> new Change.Delete(key));
-  }
-
-  private CommitResult commitDeletion(
-      ResourceDefinition resource,
-      ObjectKey key,
-      long expected,
-      List<RelatedWrite> related,
-      Deadline deadline) {
-    Bytes storageKey = StorageKeys.key(resource, key);
-    try {
-      return commit(
-          resource,
-          "delete",
-          newCommit(
-              new Condition(storageKey, expected),
-              new Change.Delete(storageKey),
-              related,
-              StoreTimeouts.forCommit(deadline)));
-    } catch (StorageException e) {
-      throw StorageErrors.translateCommit(e);
     }
   }
 

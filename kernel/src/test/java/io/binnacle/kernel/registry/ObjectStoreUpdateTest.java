@@ -17,6 +17,8 @@ import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,23 @@ class ObjectStoreUpdateTest {
   private static UpdateAction append(Optional<ObjectVersion> current, String more) {
     return new UpdateAction.Put(
         configMap("a/x", true, current.map(RegistryFixture::text).orElse("") + more));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Update, 1000000, 1", "Update, 1600000, 0", "Apply, 1600000, 1"})
+  void managersAreDroppedWhenTheObjectCouldNotBeSentBackWithThem(
+      String operation, int length, int keptManagers) {
+    String text = "x".repeat(length);
+    ObjectValue manager =
+        ObjectValue.builder()
+            .put("operation", operation)
+            .put("fieldsV1", ObjectValue.of("f:" + text, ObjectValue.empty()))
+            .build();
+    ObjectValue object =
+        configMap("a/x", true, text).withAt(ListValue.of(manager), "metadata", "managedFields");
+    ObjectVersion written = update(_ -> new UpdateAction.Put(object)).orElseThrow();
+    assertThat(written.value().items("metadata", "managedFields").size()).isEqualTo(keptManagers);
+    assertThat(stored().length()).isEqualTo(length);
   }
 
   /// Creates the object and waits until the cache has it.
