@@ -21,7 +21,7 @@ import java.util.Arrays;
 /// - `load`: how much processor time the server in `binnacle.jar` needs for a request
 /// - `compare`: how fast the replicated store is, compared with etcd
 /// - `restart`: how long a server takes to start with a full store
-/// - `failover`: how long writes fail after the leader of a cluster was killed
+/// - `failover`: how long writes fail after a cluster has lost its leader or its quorum
 /// - `capacity`: whether a cluster with small heaps holds much data through the loss of a node
 /// - `definitions`: how much processor time CustomResourceDefinitions and their objects take
 /// - `admission`: how much processor time admission webhooks and policies add to a request

@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.compare;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +15,7 @@ import java.util.Set;
 /// @param directory the directory for the data of all stores, on the disk to measure
 /// @param only the rows to measure, such as `put-1` for puts by one client; empty for all
 /// @param rounds the number of measured rounds, of which the median is reported
-/// @param warmUpMillis how long each store works before anything is measured
+/// @param warmUpMillis how long Binnacle's store does the work of a row before that is measured
 /// @param roundMillis how long a round of one store lasts
 /// @param jvmFlags flags for the JVMs of the store's members
 record CompareOptions(
@@ -38,57 +38,33 @@ record CompareOptions(
       """;
 
   CompareOptions {
+    if (members > 1 && !store.equals("raft-mapdb")) {
+      throw new IllegalArgumentException("the store " + store + " supports only one member");
+    }
     only = Set.copyOf(only);
     jvmFlags = List.copyOf(jvmFlags);
   }
 
   static CompareOptions parse(String... arguments) {
-    List<Path> etcd = new ArrayList<>();
-    String store = "raft-mapdb";
-    int members = 1;
-    boolean leaderOnly = false;
-    Path directory = Path.of(System.getProperty("java.io.tmpdir"));
-    Set<String> only = Set.of();
-    int rounds = 5;
-    long warmUp = 60_000;
-    long round = 2_000;
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--etcd" -> etcd.add(Path.of(value));
-        case "--store" -> store = value;
-        case "--members" -> members = parsePositive(value);
-        case "--clients" -> leaderOnly = isLeaderOnly(value);
-        case "--directory" -> directory = Path.of(value);
-        case "--only" -> only = Set.of(value.split(",", -1));
-        case "--rounds" -> rounds = parsePositive(value);
-        case "--warm-up" -> warmUp = parsePositive(value);
-        case "--round" -> round = parsePositive(value);
-        case "--store-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    if (etcd.size() != 1) {
-      throw new IllegalArgumentException("--etcd needs the program built from benchmarks/go/etcd");
-    }
-    if (members > 1 && !store.equals("raft-mapdb")) {
-      throw new IllegalArgumentException("the store " + store + " supports only one member");
-    }
-    return new CompareOptions(
-        etcd.getFirst(),
-        store,
-        members,
-        leaderOnly,
-        directory,
-        only,
-        rounds,
-        warmUp,
-        round,
-        jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new CompareOptions(
+                flags
+                    .path("--etcd")
+                    .orElseThrow(
+                        () ->
+                            new IllegalArgumentException(
+                                "--etcd needs the program built from benchmarks/go/etcd")),
+                flags.store(),
+                flags.positive("--members", 1),
+                isLeaderOnly(flags.text("--clients").orElse("spread")),
+                flags.directory(),
+                flags.only(),
+                flags.positive("--rounds", 5),
+                flags.positive("--warm-up", 60_000),
+                flags.positive("--round", 2_000),
+                flags.all("--store-flag")));
   }
 
   boolean includes(String operation, int clients) {
@@ -101,13 +77,5 @@ record CompareOptions(
       case "spread" -> false;
       default -> throw new IllegalArgumentException("--clients is spread or leader");
     };
-  }
-
-  private static int parsePositive(String text) {
-    int number = Integer.parseInt(text);
-    if (number < 1) {
-      throw new IllegalArgumentException(text + " is not a positive number");
-    }
-    return number;
   }
 }

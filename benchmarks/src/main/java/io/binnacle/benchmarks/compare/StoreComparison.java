@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.compare;
 
+import io.binnacle.benchmarks.Flags;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -17,11 +18,16 @@ import java.util.Map;
 ///
 /// Each side is a store whose members run in processes of their own. The processes keep running,
 /// but work only on request. In a round all sides do the same work for the same time, one after the
-/// other. Each row of the table begins with an unmeasured round: with a single client the JVM takes
-/// long to compile the code, and until then the compiler competes for the cores.
+/// other. Each row of the table begins with an unmeasured round, a long one for Binnacle's store:
+/// with a single client the JVMs take long to compile the code, and until then their compilers
+/// compete for the cores.
 public final class StoreComparison {
   private static final int[] CLIENTS = {1, 64, 512};
-  private static final int WARM_UP_CLIENTS = 64;
+
+  /// The first puts, whose keys the gets read.
+  private static final int FILLING_CLIENTS = 64;
+
+  private static final int FILLING_MILLIS = 5_000;
 
   private StoreComparison() {}
 
@@ -31,15 +37,8 @@ public final class StoreComparison {
       BenchmarkMember.main(Arrays.copyOfRange(arguments, 1, arguments.length));
       return;
     }
-    CompareOptions options;
-    try {
-      options = CompareOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println(e.getMessage());
-      System.err.print(CompareOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    CompareOptions options =
+        Flags.parseOrExit(arguments, CompareOptions::parse, CompareOptions.USAGE);
     Path folder =
         Files.createTempDirectory(Files.createDirectories(options.directory()), "compare-");
     try {
@@ -59,8 +58,7 @@ public final class StoreComparison {
       sides.add(launcher.startEtcd("calls"));
       sides.add(launcher.startBinnacleStore());
       for (BenchmarkedStore side : sides) {
-        side.measure("put", WARM_UP_CLIENTS, options.warmUpMillis() / 2);
-        side.measure("get", WARM_UP_CLIENTS, options.warmUpMillis() / 2);
+        side.measure("put", FILLING_CLIENTS, FILLING_MILLIS);
       }
       printTable(options, sides);
     } finally {
@@ -98,7 +96,8 @@ public final class StoreComparison {
       throws IOException {
     Map<BenchmarkedStore, List<Measurement>> rounds = new LinkedHashMap<>();
     for (BenchmarkedStore side : sides) {
-      side.measure(operation, clients, Math.max(options.roundMillis(), options.warmUpMillis() / 2));
+      boolean runsOnJvm = side == sides.getLast();
+      side.measure(operation, clients, runsOnJvm ? options.warmUpMillis() : options.roundMillis());
       rounds.put(side, new ArrayList<>());
     }
     for (int round = 0; round < options.rounds(); round++) {

@@ -1,6 +1,7 @@
 package io.binnacle.benchmarks.embedded;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.binnacle.benchmarks.Flags;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.test.ControlPlane;
@@ -28,15 +29,8 @@ public final class EmbeddedBenchmark {
   private EmbeddedBenchmark() {}
 
   public static void main(String[] arguments) throws Exception {
-    EmbeddedOptions options;
-    try {
-      options = EmbeddedOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("embedded: " + e.getMessage());
-      System.err.print(EmbeddedOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    EmbeddedOptions options =
+        Flags.parseOrExit(arguments, EmbeddedOptions::parse, EmbeddedOptions.USAGE);
     System.setProperty("binnacle.jar", options.jar().toString());
     System.out.println("| work | aim | measured |\n|---|---|---|");
     run(options);

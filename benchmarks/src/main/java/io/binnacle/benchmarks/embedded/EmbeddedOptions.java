@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.embedded;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
 
 /// The options of `embedded`.
@@ -11,28 +12,10 @@ record EmbeddedOptions(Path jar, int rounds, int atOnce) {
   static final String USAGE = "embedded [--jar FILE] [--rounds N] [--at-once N]\n";
 
   static EmbeddedOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    int rounds = 400;
-    int atOnce = 100;
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--rounds" -> rounds = parsePositive(value);
-        case "--at-once" -> atOnce = parsePositive(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new EmbeddedOptions(jar, rounds, atOnce);
-  }
-
-  private static int parsePositive(String value) {
-    if (!value.matches("[1-9]\\d{0,6}")) {
-      throw new IllegalArgumentException("\"" + value + "\" is not a number from 1");
-    }
-    return Integer.parseInt(value);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new EmbeddedOptions(
+                flags.jar(), flags.positive("--rounds", 400), flags.positive("--at-once", 100)));
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.failover;
 
+import io.binnacle.benchmarks.Flags;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -44,15 +45,8 @@ public final class CapacityBenchmark {
   }
 
   public static void main(String... arguments) throws Exception {
-    CapacityOptions options;
-    try {
-      options = CapacityOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("capacity: " + e.getMessage());
-      System.err.print(CapacityOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    CapacityOptions options =
+        Flags.parseOrExit(arguments, CapacityOptions::parse, CapacityOptions.USAGE);
     Path folder =
         Files.createTempDirectory(Files.createDirectories(options.directory()), "capacity-");
     ClusterNode.Program program =

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -158,7 +159,7 @@ final class ClusterNode implements AutoCloseable {
   }
 
   /// @param status 0 when no answer came
-  record Answer(int status, String body) {}
+  record Answer(int status, String body, OptionalLong retryAfterSeconds) {}
 
   Answer send(String method, String path, String body) throws InterruptedException {
     Connection server = connection();
@@ -172,9 +173,10 @@ final class ClusterNode implements AutoCloseable {
     try {
       HttpResponse<String> answer =
           server.http().send(request, HttpResponse.BodyHandlers.ofString());
-      return new Answer(answer.statusCode(), answer.body());
+      return new Answer(
+          answer.statusCode(), answer.body(), answer.headers().firstValueAsLong("Retry-After"));
     } catch (IOException e) {
-      return new Answer(0, String.valueOf(e));
+      return new Answer(0, String.valueOf(e), OptionalLong.empty());
     }
   }
 
@@ -204,6 +206,14 @@ final class ClusterNode implements AutoCloseable {
       throw new IOException(name + " has ended; see " + directory);
     }
     return process;
+  }
+
+  /// Sends a signal that Java cannot send, such as `STOP`.
+  void signal(String signal) throws IOException, InterruptedException {
+    String pid = Long.toString(running().pid());
+    if (new ProcessBuilder("kill", "-" + signal, pid).inheritIO().start().waitFor() != 0) {
+      throw new IOException("cannot send SIG" + signal + " to " + name);
+    }
   }
 
   /// Sends SIGTERM, and waits for the end of the process.

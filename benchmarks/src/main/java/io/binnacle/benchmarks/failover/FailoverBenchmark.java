@@ -1,5 +1,7 @@
 package io.binnacle.benchmarks.failover;
 
+import io.binnacle.benchmarks.Flags;
+import io.binnacle.benchmarks.failover.FailoverOptions.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,28 +16,23 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// Kills the leader of a cluster of three nodes repeatedly, and measures how long it takes until a
-/// write through one of the survivors is acknowledged, and until writes through both are.
+/// Kills or freezes the leader of a cluster of three nodes repeatedly, and measures how long it
+/// takes until a write through one of the survivors is acknowledged, and until writes through both
+/// are. Or kills two nodes, and measures how long a client of the third waits for its refusal.
 ///
-/// From the moment of the kill two clients write without a pause, each through one of the
-/// survivors. The killed node is started again before the next round.
+/// From the moment of the fault the clients write without a pause, each through one of the
+/// survivors. All nodes run again before the next round.
 public final class FailoverBenchmark {
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
   private static final long SETTLE_MILLIS = 2000;
+  private static final int CLIENT_GO_RETRIES = 10;
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
   private FailoverBenchmark() {}
 
   public static void main(String... arguments) throws Exception {
-    FailoverOptions options;
-    try {
-      options = FailoverOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println(e.getMessage());
-      System.err.print(FailoverOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    FailoverOptions options =
+        Flags.parseOrExit(arguments, FailoverOptions::parse, FailoverOptions.USAGE);
     Path folder =
         Files.createTempDirectory(Files.createDirectories(options.directory()), "failover-");
     ClusterNode.Program program =
@@ -43,49 +40,100 @@ public final class FailoverBenchmark {
     try (Cluster cluster = new Cluster(folder, program);
         ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.start();
-      List<Long> throughOne = new ArrayList<>();
-      List<Long> throughBoth = new ArrayList<>();
+      boolean losesQuorum = options.fault() == Fault.QUORUM;
+      String first = losesQuorum ? "first refusal" : "through one";
+      String last = losesQuorum ? "last refusal" : "through both";
+      List<Long> firstTimes = new ArrayList<>();
+      List<Long> lastTimes = new ArrayList<>();
       for (int round = 1; round <= options.rounds(); round++) {
-        List<Long> nanos = runRound(cluster, round, clients);
-        throughOne.add(nanos.getFirst());
-        throughBoth.add(nanos.getLast());
+        settle(cluster, round);
+        List<Long> nanos =
+            losesQuorum
+                ? loseQuorum(cluster, round)
+                : loseLeader(cluster, options.fault(), round, clients);
+        firstTimes.add(nanos.getFirst());
+        lastTimes.add(nanos.getLast());
         System.out.printf(
             Locale.ROOT,
-            "round %d: %d ms, through both %d ms%n",
+            "round %d: %s %d ms, %s %d ms%n",
             round,
+            first,
             nanos.getFirst() / 1_000_000,
+            last,
             nanos.getLast() / 1_000_000);
       }
-      System.out.println(summary("through one", throughOne));
-      System.out.println(summary("through both", throughBoth));
+      System.out.println(summary(first, firstTimes));
+      System.out.println(summary(last, lastTimes));
     }
   }
 
-  /// @return nanoseconds from the kill to the first write through each survivor, ascending
-  private static List<Long> runRound(Cluster cluster, int round, ExecutorService clients)
-      throws IOException, InterruptedException, ExecutionException, GeneralSecurityException {
-    List<ClusterNode> nodes = cluster.nodes();
-    for (ClusterNode node : nodes) {
+  private static void settle(Cluster cluster, int round) throws IOException, InterruptedException {
+    for (ClusterNode node : cluster.nodes()) {
       write(node, "before-" + round + "-" + node.name(), System.nanoTime());
     }
     // After this time the followers know the commit index, and no message is in flight.
     TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
-    ClusterNode leader = cluster.leader();
-    List<ClusterNode> survivors = nodes.stream().filter(node -> node != leader).toList();
+  }
+
+  /// Writes through the node that is left, and repeats the write as client-go does: as long as the
+  /// response has `Retry-After`.
+  ///
+  /// @return nanoseconds from the fault to each refusal
+  private static List<Long> loseQuorum(Cluster cluster, int round)
+      throws IOException, InterruptedException, GeneralSecurityException {
+    ClusterNode survivor = cluster.nodes().get(round % cluster.nodes().size());
+    List<ClusterNode> lost = cluster.nodes().stream().filter(node -> node != survivor).toList();
+    for (ClusterNode node : lost) {
+      node.kill();
+      node.awaitEnd();
+    }
     long killed = System.nanoTime();
-    leader.kill();
+    List<Long> nanos = new ArrayList<>();
+    while (true) {
+      ClusterNode.Answer answer = survivor.send("POST", MAPS, configMap("alone-" + round));
+      if (answer.status() < 500) {
+        throw new IOException("no refusal by " + survivor.name() + " alone: " + answer);
+      }
+      nanos.add(System.nanoTime() - killed);
+      if (answer.retryAfterSeconds().isEmpty() || nanos.size() > CLIENT_GO_RETRIES) {
+        break;
+      }
+      TimeUnit.SECONDS.sleep(answer.retryAfterSeconds().getAsLong());
+    }
+    for (ClusterNode node : lost) {
+      node.start();
+    }
+    return nanos;
+  }
+
+  /// @return nanoseconds from the fault to the first write through each survivor, ascending
+  private static List<Long> loseLeader(
+      Cluster cluster, Fault fault, int round, ExecutorService clients)
+      throws IOException, InterruptedException, ExecutionException, GeneralSecurityException {
+    ClusterNode leader = cluster.leader();
+    List<ClusterNode> survivors = cluster.nodes().stream().filter(node -> node != leader).toList();
+    long lost = System.nanoTime();
+    if (fault == Fault.FREEZE) {
+      leader.signal("STOP");
+    } else {
+      leader.kill();
+    }
     List<Future<Long>> writes = new ArrayList<>();
     for (ClusterNode node : survivors) {
       String name = "after-" + round + "-" + node.name();
-      writes.add(clients.submit(() -> write(node, name, killed)));
+      writes.add(clients.submit(() -> write(node, name, lost)));
     }
     List<Long> nanos = new ArrayList<>();
     for (Future<Long> write : writes) {
       nanos.add(write.get());
     }
     nanos.sort(null);
-    leader.awaitEnd();
-    leader.start();
+    if (fault == Fault.FREEZE) {
+      leader.signal("CONT");
+    } else {
+      leader.awaitEnd();
+      leader.start();
+    }
     return nanos;
   }
 
@@ -94,9 +142,7 @@ public final class FailoverBenchmark {
   /// @return the nanoseconds since `began`
   private static long write(ClusterNode node, String name, long began)
       throws IOException, InterruptedException {
-    String map =
-        "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"%s\"}}"
-            .formatted(name);
+    String map = configMap(name);
     ClusterNode.Answer answer = node.send("POST", MAPS, map);
     // 409: an earlier attempt, whose response was lost, has succeeded.
     while (answer.status() != 201 && answer.status() != 409) {
@@ -106,6 +152,10 @@ public final class FailoverBenchmark {
       answer = node.send("POST", MAPS, map);
     }
     return System.nanoTime() - began;
+  }
+
+  private static String configMap(String name) {
+    return "{\"metadata\":{\"name\":\"%s\"}}".formatted(name);
   }
 
   private static String summary(String what, List<Long> nanos) {

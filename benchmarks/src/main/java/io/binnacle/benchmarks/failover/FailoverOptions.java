@@ -1,34 +1,46 @@
 package io.binnacle.benchmarks.failover;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
 
 /// The options of `failover`.
 ///
 /// @param jar the server's jar
 /// @param directory where the nodes keep their data
-/// @param rounds how often the leader is killed
-record FailoverOptions(Path jar, Path directory, int rounds) {
-  static final String USAGE = "failover [--jar FILE] [--directory DIR] [--rounds N]\n";
+/// @param rounds how often the fault happens
+record FailoverOptions(Path jar, Path directory, int rounds, Fault fault) {
+  static final String USAGE =
+      "failover [--jar FILE] [--directory DIR] [--rounds N] [--fault kill|freeze|quorum]\n";
+
+  /// What happens in each round.
+  enum Fault {
+    /// The leader is killed: the others notice at once that its connections are closed.
+    KILL,
+
+    /// The leader is stopped by SIGSTOP: as when a machine fails, the others only notice silence.
+    FREEZE,
+
+    /// Two of the three nodes are killed.
+    QUORUM;
+
+    static Fault named(String name) {
+      return switch (name) {
+        case "kill" -> KILL;
+        case "freeze" -> FREEZE;
+        case "quorum" -> QUORUM;
+        default -> throw new IllegalArgumentException("--fault is kill, freeze or quorum");
+      };
+    }
+  }
 
   static FailoverOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    Path directory = Path.of(System.getProperty("java.io.tmpdir"));
-    int rounds = 50;
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--directory" -> directory = Path.of(value);
-        case "--rounds" -> rounds = Integer.parseInt(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    if (rounds < 1) {
-      throw new IllegalArgumentException("--rounds must be at least 1");
-    }
-    return new FailoverOptions(jar.toAbsolutePath(), directory, rounds);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new FailoverOptions(
+                flags.jar(),
+                flags.directory(),
+                flags.positive("--rounds", 50),
+                Fault.named(flags.text("--fault").orElse("kill"))));
   }
 }

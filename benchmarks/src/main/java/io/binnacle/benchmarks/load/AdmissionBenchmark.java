@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.load.AdmissionLoad.Configuration;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,15 +30,8 @@ public final class AdmissionBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
-    AdmissionOptions options;
-    try {
-      options = AdmissionOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("admission: " + e.getMessage());
-      System.err.print(AdmissionOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    AdmissionOptions options =
+        Flags.parseOrExit(arguments, AdmissionOptions::parse, AdmissionOptions.USAGE);
     System.out.print(run(options));
   }
 

@@ -1,8 +1,8 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.load.AdmissionLoad.Configuration;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,46 +40,28 @@ record AdmissionOptions(
   }
 
   static AdmissionOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    String store = "raft-mapdb";
-    int stored = 200;
-    int warmUp = 90;
-    int slice = 2;
-    int slices = 7;
-    Optional<Path> kubeApiServer = Optional.empty();
-    List<Configuration> configurations = List.of(Configuration.values());
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--store" -> store = value;
-        case "--stored" -> stored = LoadOptions.parsePositive(value);
-        case "--warm-up" -> warmUp = LoadOptions.parsePositive(value);
-        case "--slice" -> slice = LoadOptions.parsePositive(value);
-        case "--slices" -> slices = LoadOptions.parsePositive(value);
-        case "--kube-apiserver" -> kubeApiServer = Optional.of(Path.of(value).toAbsolutePath());
-        case "--only" -> configurations = configurationsOf(value);
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new AdmissionOptions(
-        jar,
-        store,
-        stored,
-        new ClosedLoop.Timing(warmUp, slice, slices),
-        kubeApiServer,
-        configurations,
-        jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new AdmissionOptions(
+                flags.jar(),
+                flags.store(),
+                flags.positive("--stored", 200),
+                new ClosedLoop.Timing(
+                    flags.positive("--warm-up", 90),
+                    flags.positive("--slice", 2),
+                    flags.positive("--slices", 7)),
+                flags.path("--kube-apiserver"),
+                configurationsOf(flags.only()),
+                flags.jvmFlags()));
   }
 
-  private static List<Configuration> configurationsOf(String names) {
+  private static List<Configuration> configurationsOf(Set<String> names) {
+    if (names.isEmpty()) {
+      return List.of(Configuration.values());
+    }
     Set<Configuration> chosen = EnumSet.of(Configuration.NONE);
-    for (String name : names.split(",", -1)) {
+    for (String name : names) {
       chosen.add(
           switch (name) {
             case "stored" -> Configuration.OTHER_RESOURCES;

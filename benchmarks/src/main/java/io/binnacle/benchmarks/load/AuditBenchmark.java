@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,15 +29,7 @@ public final class AuditBenchmark {
   private AuditBenchmark() {}
 
   public static void main(String[] arguments) throws Exception {
-    AuditOptions options;
-    try {
-      options = AuditOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("audit: " + e.getMessage());
-      System.err.print(AuditOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    AuditOptions options = Flags.parseOrExit(arguments, AuditOptions::parse, AuditOptions.USAGE);
     System.out.print(run(options));
   }
 

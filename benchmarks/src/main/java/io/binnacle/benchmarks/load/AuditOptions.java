@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The options of `audit`.
@@ -25,30 +25,17 @@ record AuditOptions(
   }
 
   static AuditOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    String store = "raft-mapdb";
-    String provider = "aesgcm";
-    int warmUp = 50;
-    int slice = 2;
-    int slices = 9;
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--store" -> store = value;
-        case "--provider" -> provider = value;
-        case "--warm-up" -> warmUp = LoadOptions.parsePositive(value);
-        case "--slice" -> slice = LoadOptions.parsePositive(value);
-        case "--slices" -> slices = LoadOptions.parsePositive(value);
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new AuditOptions(
-        jar, store, provider, new ClosedLoop.Timing(warmUp, slice, slices), jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new AuditOptions(
+                flags.jar(),
+                flags.store(),
+                flags.text("--provider").orElse("aesgcm"),
+                new ClosedLoop.Timing(
+                    flags.positive("--warm-up", 50),
+                    flags.positive("--slice", 2),
+                    flags.positive("--slices", 9)),
+                flags.jvmFlags()));
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,15 +40,8 @@ public final class ControllersBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
-    ControllersOptions options;
-    try {
-      options = ControllersOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("controllers: " + e.getMessage());
-      System.err.print(ControllersOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    ControllersOptions options =
+        Flags.parseOrExit(arguments, ControllersOptions::parse, ControllersOptions.USAGE);
     System.out.print(run(options));
   }
 

@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,35 +42,19 @@ record ControllersOptions(
   }
 
   static ControllersOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    String store = "raft-mapdb";
-    Set<String> only = Set.of();
-    int nodes = 1000;
-    int pods = 3000;
-    int idlePods = 20_000;
-    int rounds = 5;
-    Optional<Path> upstream = Optional.empty();
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--store" -> store = value;
-        case "--only" -> only = Set.of(value.split(",", -1));
-        case "--nodes" -> nodes = LoadOptions.parsePositive(value);
-        case "--pods" -> pods = LoadOptions.parsePositive(value);
-        case "--idle-pods" -> idlePods = LoadOptions.parsePositive(value);
-        case "--rounds" -> rounds = LoadOptions.parsePositive(value);
-        case "--upstream" -> upstream = Optional.of(Path.of(value).toAbsolutePath());
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new ControllersOptions(
-        jar, store, only, nodes, pods, idlePods, rounds, upstream, jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new ControllersOptions(
+                flags.jar(),
+                flags.store(),
+                flags.only(),
+                flags.positive("--nodes", 1_000),
+                flags.positive("--pods", 3_000),
+                flags.positive("--idle-pods", 20_000),
+                flags.positive("--rounds", 5),
+                flags.path("--upstream"),
+                flags.jvmFlags()));
   }
 
   boolean includes(String measurement) {

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -44,15 +45,8 @@ public final class DefinitionsBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
-    DefinitionsOptions options;
-    try {
-      options = DefinitionsOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("definitions: " + e.getMessage());
-      System.err.print(DefinitionsOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    DefinitionsOptions options =
+        Flags.parseOrExit(arguments, DefinitionsOptions::parse, DefinitionsOptions.USAGE);
     System.out.print(run(options));
   }
 

@@ -1,10 +1,10 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /// The options of `definitions`.
 ///
@@ -27,7 +27,7 @@ record DefinitionsOptions(
     int starts,
     ClosedLoop.Timing timing,
     Optional<Path> kubeApiServer,
-    List<String> only,
+    Set<String> only,
     List<String> jvmFlags) {
 
   static final String USAGE =
@@ -38,55 +38,28 @@ record DefinitionsOptions(
       """;
 
   DefinitionsOptions {
-    only = List.copyOf(only);
+    only = Set.copyOf(only);
     jvmFlags = List.copyOf(jvmFlags);
   }
 
   static DefinitionsOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    String store = "raft-mapdb";
-    int definitions = 1_000;
-    int clients = 8;
-    int stored = 300;
-    int starts = 5;
-    int warmUp = 12;
-    int slice = 2;
-    int slices = 5;
-    Optional<Path> kubeApiServer = Optional.empty();
-    List<String> only = new ArrayList<>();
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--store" -> store = value;
-        case "--definitions" -> definitions = LoadOptions.parsePositive(value);
-        case "--clients" -> clients = LoadOptions.parsePositive(value);
-        case "--stored" -> stored = LoadOptions.parsePositive(value);
-        case "--starts" -> starts = LoadOptions.parsePositive(value);
-        case "--warm-up" -> warmUp = LoadOptions.parsePositive(value);
-        case "--slice" -> slice = LoadOptions.parsePositive(value);
-        case "--slices" -> slices = LoadOptions.parsePositive(value);
-        case "--kube-apiserver" -> kubeApiServer = Optional.of(Path.of(value).toAbsolutePath());
-        case "--only" -> only.addAll(List.of(value.toLowerCase(Locale.ROOT).split(",", -1)));
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new DefinitionsOptions(
-        jar,
-        store,
-        definitions,
-        clients,
-        stored,
-        starts,
-        new ClosedLoop.Timing(warmUp, slice, slices),
-        kubeApiServer,
-        only,
-        jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new DefinitionsOptions(
+                flags.jar(),
+                flags.store(),
+                flags.positive("--definitions", 1_000),
+                flags.positive("--clients", 8),
+                flags.positive("--stored", 300),
+                flags.positive("--starts", 5),
+                new ClosedLoop.Timing(
+                    flags.positive("--warm-up", 12),
+                    flags.positive("--slice", 2),
+                    flags.positive("--slices", 5)),
+                flags.path("--kube-apiserver"),
+                flags.only(),
+                flags.jvmFlags()));
   }
 
   boolean includes(String part) {

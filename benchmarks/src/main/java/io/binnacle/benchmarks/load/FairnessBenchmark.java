@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -56,15 +57,8 @@ public final class FairnessBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
-    FairnessOptions options;
-    try {
-      options = FairnessOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("fairness: " + e.getMessage());
-      System.err.print(FairnessOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    FairnessOptions options =
+        Flags.parseOrExit(arguments, FairnessOptions::parse, FairnessOptions.USAGE);
     System.out.print(run(options));
   }
 

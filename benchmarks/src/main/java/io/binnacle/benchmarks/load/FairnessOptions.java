@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The options of `fairness`.
@@ -34,29 +34,16 @@ record FairnessOptions(
   }
 
   static FairnessOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    String store = "raft-mapdb";
-    int pods = 1_000;
-    int lists = 500;
-    int seconds = 30;
-    List<String> serverArguments = new ArrayList<>();
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--store" -> store = value;
-        case "--pods" -> pods = LoadOptions.parsePositive(value);
-        case "--lists" -> lists = LoadOptions.parsePositive(value);
-        case "--seconds" -> seconds = LoadOptions.parsePositive(value);
-        case "--server-argument" -> serverArguments.add(value);
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new FairnessOptions(jar, store, pods, lists, seconds, serverArguments, jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new FairnessOptions(
+                flags.jar(),
+                flags.store(),
+                flags.positive("--pods", 1_000),
+                flags.positive("--lists", 500),
+                flags.positive("--seconds", 30),
+                flags.all("--server-argument"),
+                flags.jvmFlags()));
   }
 }

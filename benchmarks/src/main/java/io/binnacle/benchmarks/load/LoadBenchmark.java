@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -47,15 +48,7 @@ public final class LoadBenchmark {
 
   public static void main(String[] arguments)
       throws IOException, GeneralSecurityException, InterruptedException {
-    LoadOptions options;
-    try {
-      options = LoadOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("load: " + e.getMessage());
-      System.err.print(LoadOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    LoadOptions options = Flags.parseOrExit(arguments, LoadOptions::parse, LoadOptions.USAGE);
     System.out.print(run(options));
   }
 

@@ -1,9 +1,9 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 
 /// The options of `load`.
 ///
@@ -28,7 +28,7 @@ record LoadOptions(
     int sliceSeconds,
     int slices,
     int updatesPerSecond,
-    List<String> only,
+    Set<String> only,
     List<String> jvmFlags) {
 
   static final String USAGE =
@@ -42,52 +42,26 @@ record LoadOptions(
       """;
 
   LoadOptions {
-    only = List.copyOf(only);
+    only = Set.copyOf(only);
     jvmFlags = List.copyOf(jvmFlags);
   }
 
   static LoadOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    String store = "raft-mapdb";
-    int pods = 5_000;
-    int watchers = 1_000;
-    int connections = 10;
-    int warmUp = 12;
-    int slice = 2;
-    int slices = 5;
-    int updates = 10;
-    List<String> only = new ArrayList<>();
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--store" -> store = value;
-        case "--pods" -> pods = parsePositive(value);
-        case "--watchers" -> watchers = parsePositive(value);
-        case "--connections" -> connections = parsePositive(value);
-        case "--warm-up" -> warmUp = parsePositive(value);
-        case "--slice" -> slice = parsePositive(value);
-        case "--slices" -> slices = parsePositive(value);
-        case "--updates" -> updates = parsePositive(value);
-        case "--only" -> only.addAll(List.of(value.toLowerCase(Locale.ROOT).split(",", -1)));
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new LoadOptions(
-        jar, store, pods, watchers, connections, warmUp, slice, slices, updates, only, jvmFlags);
-  }
-
-  static int parsePositive(String text) {
-    int number = Integer.parseInt(text);
-    if (number < 1) {
-      throw new IllegalArgumentException(text + " is not a positive number");
-    }
-    return number;
+    return Flags.parse(
+        arguments,
+        flags ->
+            new LoadOptions(
+                flags.jar(),
+                flags.store(),
+                flags.positive("--pods", 5_000),
+                flags.positive("--watchers", 1_000),
+                flags.positive("--connections", 10),
+                flags.positive("--warm-up", 12),
+                flags.positive("--slice", 2),
+                flags.positive("--slices", 5),
+                flags.positive("--updates", 10),
+                flags.only(),
+                flags.jvmFlags()));
   }
 
   ClosedLoop.Timing timing() {

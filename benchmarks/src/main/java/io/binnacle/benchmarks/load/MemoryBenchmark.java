@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -42,15 +43,7 @@ public final class MemoryBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
-    MemoryOptions options;
-    try {
-      options = MemoryOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("memory: " + e.getMessage());
-      System.err.print(MemoryOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    MemoryOptions options = Flags.parseOrExit(arguments, MemoryOptions::parse, MemoryOptions.USAGE);
     System.out.print(run(options));
   }
 

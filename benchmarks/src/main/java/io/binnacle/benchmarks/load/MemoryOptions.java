@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,35 +41,19 @@ record MemoryOptions(
   }
 
   static MemoryOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    String store = "raft-mapdb";
-    Set<String> only = Set.of();
-    int objects = 50_000;
-    int largeObjects = 200;
-    int updates = 100;
-    String controllers = "-*";
-    Optional<Path> kubeApiServer = Optional.empty();
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--store" -> store = value;
-        case "--only" -> only = Set.of(value.split(",", -1));
-        case "--objects" -> objects = LoadOptions.parsePositive(value);
-        case "--large-objects" -> largeObjects = LoadOptions.parsePositive(value);
-        case "--updates" -> updates = LoadOptions.parsePositive(value);
-        case "--controllers" -> controllers = value;
-        case "--kube-apiserver" -> kubeApiServer = Optional.of(Path.of(value).toAbsolutePath());
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new MemoryOptions(
-        jar, store, only, objects, largeObjects, updates, controllers, kubeApiServer, jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new MemoryOptions(
+                flags.jar(),
+                flags.store(),
+                flags.only(),
+                flags.positive("--objects", 50_000),
+                flags.positive("--large-objects", 200),
+                flags.positive("--updates", 100),
+                flags.text("--controllers").orElse("-*"),
+                flags.path("--kube-apiserver"),
+                flags.jvmFlags()));
   }
 
   boolean includes(String measurement) {

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -33,15 +34,7 @@ public final class StartBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
-    StartOptions options;
-    try {
-      options = StartOptions.parse(arguments);
-    } catch (IllegalArgumentException e) {
-      System.err.println("start: " + e.getMessage());
-      System.err.print(StartOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    StartOptions options = Flags.parseOrExit(arguments, StartOptions::parse, StartOptions.USAGE);
     System.out.print(run(options));
   }
 

@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The options of `start`.
@@ -26,27 +26,15 @@ record StartOptions(
   }
 
   static StartOptions parse(String... arguments) {
-    Path jar = Path.of("distribution", "target", "binnacle.jar");
-    int starts = 7;
-    int creates = 1_000;
-    int warmCreates = 30_000;
-    int rest = 5;
-    List<String> jvmFlags = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i += 2) {
-      if (i + 1 == arguments.length) {
-        throw new IllegalArgumentException(arguments[i] + " needs a value");
-      }
-      String value = arguments[i + 1];
-      switch (arguments[i]) {
-        case "--jar" -> jar = Path.of(value);
-        case "--starts" -> starts = LoadOptions.parsePositive(value);
-        case "--creates" -> creates = LoadOptions.parsePositive(value);
-        case "--warm-creates" -> warmCreates = LoadOptions.parsePositive(value);
-        case "--rest" -> rest = LoadOptions.parsePositive(value);
-        case "--server-flag" -> jvmFlags.add(value);
-        default -> throw new IllegalArgumentException("unknown flag " + arguments[i]);
-      }
-    }
-    return new StartOptions(jar, starts, creates, warmCreates, rest, jvmFlags);
+    return Flags.parse(
+        arguments,
+        flags ->
+            new StartOptions(
+                flags.jar(),
+                flags.positive("--starts", 7),
+                flags.positive("--creates", 1_000),
+                flags.positive("--warm-creates", 30_000),
+                flags.positive("--rest", 5),
+                flags.jvmFlags()));
   }
 }
