@@ -2,6 +2,7 @@ package io.binnacle.distribution.process;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -9,7 +10,7 @@ import java.util.function.LongSupplier;
 /// Ends the process when its heap is exhausted, even if OutOfMemoryErrors are caught somewhere, or
 /// if none is thrown because each collection frees a little.
 ///
-/// Thread-safe. After the first sample its thread allocates nothing but the test array.
+/// Thread-safe. Its thread survives when it cannot allocate.
 public final class HeapMonitor {
   private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long MEASURE_SECONDS = 5;
@@ -78,7 +79,7 @@ public final class HeapMonitor {
     HeapExhaustionDetector detector = new HeapExhaustionDetector(System.nanoTime(), 0);
     GarbageCollectorMXBean[] collectors = {};
     LiveHeapGauge gauge = LiveHeapGauge.none();
-    IdleGarbageCollection idle = IdleGarbageCollection.none();
+    Optional<IdleGarbageCollection> idle = Optional.empty();
     long collecting = 0;
     while (true) {
       // The MXBeans are loaded only after this wait, since a short command does not need them.
@@ -93,7 +94,9 @@ public final class HeapMonitor {
           detector = new HeapExhaustionDetector(System.nanoTime(), collectingNanos(collectors));
         }
         isFullOfLiveObjects = gauge.sample();
-        idle.sample();
+        if (idle.isPresent() && !trySample(idle.get())) {
+          idle = Optional.empty();
+        }
         collecting = collectingNanos(collectors);
         room = !HeapExhaustionDetector.isNearlyAllInUse(inUse) || hasRoom();
       } catch (OutOfMemoryError e) {
@@ -102,6 +105,17 @@ public final class HeapMonitor {
       if (detector.sample(System.nanoTime(), collecting, inUse, room)) {
         endProcess();
       }
+    }
+  }
+
+  /// Returns false after a failure that would repeat: a class that could not be loaded in a full
+  /// heap stays unusable, and that must not end the monitoring.
+  private static boolean trySample(IdleGarbageCollection idle) {
+    try {
+      idle.sample();
+      return true;
+    } catch (LinkageError | InternalError e) {
+      return false;
     }
   }
 
