@@ -201,6 +201,44 @@ class ClusterTest {
         .hasMessageContaining("last voter");
   }
 
+  /// Writers once stood still for seconds. Here heartbeats and elections are ten minutes away, so a
+  /// write that had to wait for one would fail.
+  @Test
+  void writesGoOnWhileADeadMemberIsRemoved() throws Exception {
+    try (Cluster quiet =
+            new Cluster(
+                directory.resolve("quiet"),
+                LogLimits.DEFAULT,
+                Duration.ZERO,
+                Duration.ofMinutes(20));
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      quiet.begin("a");
+      for (String name : List.of("b", "c", "d")) {
+        quiet.join(name, false);
+      }
+      quiet.stop("d");
+      Membership membership = quiet.member("b").membership().orElseThrow();
+      Future<?> removal =
+          threads.submit(
+              () -> {
+                membership.remove("d");
+                return "d";
+              });
+      do {
+        putAtOnce(quiet.member("a"), 2);
+        putAtOnce(quiet.member("c"), 2);
+      } while (!removal.isDone());
+      removal.get();
+      put(quiet.member("c"), "/key", "1");
+      assertThat(membership.members())
+          .extracting(Member::id, Member::role)
+          .containsExactlyInAnyOrder(
+              tuple("a", Member.Role.LEADER),
+              tuple("b", Member.Role.FOLLOWER),
+              tuple("c", Member.Role.FOLLOWER));
+    }
+  }
+
   @Test
   void allThreeComeBackTogether() throws Exception {
     try (ClusterFixture fixture = new ClusterFixture(directory.resolve("again"))) {

@@ -11,6 +11,12 @@ public interface PeerConnections extends AutoCloseable {
   /// [java.io.IOException] when it may have arrived.
   CompletableFuture<byte[]> call(String member, ConnectionType type, byte kind, byte[] body);
 
+  /// The same, but never opens a connection: without one the future fails at once.
+  default CompletableFuture<byte[]> callIfConnected(
+      String member, ConnectionType type, byte kind, byte[] body) {
+    return call(member, type, kind, body);
+  }
+
   @Override
   void close();
 }

@@ -67,6 +67,16 @@ public final class TlsPeerConnections implements PeerConnections {
     }
   }
 
+  @Override
+  public CompletableFuture<byte[]> callIfConnected(
+      String member, ConnectionType type, byte kind, byte[] body) {
+    Link link = links.get(new Target(member, type));
+    Connection connection = link == null ? null : link.current;
+    return connection == null
+        ? CompletableFuture.failedFuture(new ConnectException("no connection to " + member))
+        : connection.call(kind, body);
+  }
+
   /// The connection of one type to one member. It is opened under the lock, when it is needed.
   private final class Link {
     private final Target target;

@@ -23,6 +23,7 @@ record PeerCallHandler(
     RaftCallHandler raft,
     SnapshotReceiver snapshots,
     ProposalBatcher batcher,
+    WaitingFollowers waitingFollowers,
     ReadIndex readIndex,
     LeaseManager leases,
     MembershipCoordinator coordinator,
@@ -59,12 +60,16 @@ record PeerCallHandler(
       case START_ELECTION -> raft.startElection(body, answer);
       case FORWARD_PROPOSAL ->
           answerLater(
-              batcher
-                  .proposeForwarded(LogEntryCodec.decode(body))
+              waitingFollowers
+                  .track(from, batcher.proposeForwarded(LogEntryCodec.decode(body)))
                   .thenApply(result -> new byte[] {result.code()}),
               answer);
       case READ_INDEX ->
-          answerLater(readIndex.findAsLeader().thenApply(PeerCallHandler::encodeLong), answer);
+          answerLater(
+              waitingFollowers
+                  .track(from, readIndex.findAsLeader())
+                  .thenApply(PeerCallHandler::encodeLong),
+              answer);
       case CONFIRM_TERM ->
           answer.send(new byte[] {(byte) (readIndex.confirmTerm(decodeLong(body)) ? 1 : 0)});
       case LEASE_TIME_TO_LIVE ->

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -28,20 +29,39 @@ import org.slf4j.LoggerFactory;
 /// calls.
 ///
 /// All calls use one connection, and the follower handles them in order, so each call may assume
-/// that the follower has the entries of the calls before it. Only the appender's own thread moves
-/// the index of the next entry to send. After a failure, or when the follower reports that an entry
-/// is missing, everything that is not acknowledged is sent again. Thread-safe.
+/// that the follower has the entries of the calls before it. After a failure, or when the follower
+/// reports that an entry is missing, everything that is not acknowledged is sent again.
+///
+/// The appender has a thread of its own for all that may block. A small call to a follower that has
+/// acknowledged everything is sent by the thread that causes it, which is quicker than waking
+/// another. Thread-safe.
 final class PipelinedLogAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(PipelinedLogAppender.class);
   private static final int MAX_CALLS = 32;
   private static final long MAX_BYTES = 4 << 20;
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /// So many calls of at most so many bytes fit into the buffer of a socket, so that writing them
+  /// cannot block.
+  private static final int MAX_DIRECT_CALLS = 4;
+
+  private static final int MAX_DIRECT_BYTES = 12 << 10;
+
   private final RatisTransport transport;
   private final SnapshotSender snapshots;
   private final SnapshotTransferState transfers;
   private final WorkSignal signal;
   private final AtomicReference<@Nullable Failure> lastFailure = new AtomicReference<>();
+  private final CommitIndexNotifier commitNotifier =
+      new CommitIndexNotifier(new NotifiedFollower());
+
+  /// Held to move the index of the next entry to send, and to send. Only the appender's own thread
+  /// waits for it.
+  private final ReentrantLock sendLock = new ReentrantLock();
+
+  /// Calls without an answer, including heartbeats.
+  private final AtomicInteger openCalls = new AtomicInteger();
+
   private volatile Pipeline pipeline;
 
   PipelinedLogAppender(
@@ -106,6 +126,66 @@ final class PipelinedLogAppender extends LogAppenderBase {
       @Nullable AppendEntriesReplyProto reply,
       @Nullable Throwable cause) {}
 
+  private final class NotifiedFollower implements CommitIndexNotifier.Follower {
+    @Override
+    public long commitIndex() {
+      return getRaftLog().getLastCommittedIndex();
+    }
+
+    @Override
+    public boolean needsHeartbeatFor(long commitIndex) {
+      return getFollower().getCommitIndex() < commitIndex
+          && getFollower().getMatchIndex() >= commitIndex
+          && isRunning()
+          && !hasAppendEntries();
+    }
+
+    @Override
+    public void triggerHeartbeat() {
+      PipelinedLogAppender.this.triggerHeartbeat();
+    }
+  }
+
+  CommitIndexNotifier commitNotifier() {
+    return commitNotifier;
+  }
+
+  /// Called by Ratis when there is a new entry or a new commit index.
+  @Override
+  public void notifyLogAppender() {
+    if (hasWork()) {
+      sendDirectly();
+    }
+    commitNotifier.notifyIfDue();
+    signal.signal();
+  }
+
+  /// Sends one call on the caller's thread, unless that could block.
+  private void sendDirectly() {
+    if (sendLock.isHeldByCurrentThread() || !sendLock.tryLock()) {
+      return;
+    }
+    try {
+      long next = getFollower().getNextIndex();
+      if (isRunning()
+          && hasWork()
+          && lastFailure.get() == null
+          && openCalls.get() < MAX_DIRECT_CALLS
+          && getFollower().getMatchIndex() == next - 1
+          && next >= getRaftLog().getNextIndex() - 1) {
+        AppendEntriesRequestProto request = nextRequest();
+        if (request != null && request.getSerializedSize() <= MAX_DIRECT_BYTES) {
+          send(request, /* mayConnect= */ false);
+        }
+      }
+    } catch (RaftLogIOException | RuntimeException e) {
+      // The appender's own thread meets the same failure, and handles it.
+      LOG.atDebug().setCause(e).log("failed to read the log");
+    } finally {
+      sendLock.unlock();
+    }
+  }
+
   @Override
   public long getCallId() {
     return CallId.get();
@@ -138,23 +218,11 @@ final class PipelinedLogAppender extends LogAppenderBase {
 
   private void sendAll() throws InterruptedException, IOException {
     while (isRunning()) {
-      snapshots.releaseLogWhenCaughtUp();
-      Failure failure = lastFailure.getAndSet(null);
-      if (failure != null && failure.pipeline() == pipeline) {
-        recover(failure);
-      } else if (pipeline.isStalled()) {
-        restartAt(firstUnacknowledged(pipeline));
-      }
-      if (getHeartbeatWaitTimeMs() <= 0 || (hasAppendEntries() && !pipeline.isFull())) {
-        SnapshotInfo snapshot = shouldInstallSnapshot();
-        if (snapshot == null) {
-          send();
-        } else if (pipeline.calls.get() == 0) {
-          sendSnapshot(snapshot);
-        } else {
-          // The snapshot has to wait for the answers to the calls with entries.
-          getServer().properties().rpcSleepTime().sleep();
-        }
+      sendLock.lockInterruptibly();
+      try {
+        sendWhatIsDue();
+      } finally {
+        sendLock.unlock();
       }
       if (isRunning() && !hasWork()) {
         signal.await(Math.max(1, getHeartbeatWaitTimeMs()), TimeUnit.MILLISECONDS);
@@ -163,33 +231,69 @@ final class PipelinedLogAppender extends LogAppenderBase {
     }
   }
 
-  // The result of the call, including a failure, is handled by `handleAnswer`.
-  @SuppressWarnings("FutureReturnValueIgnored")
-  private void send() throws RaftLogIOException {
+  private void sendWhatIsDue() throws InterruptedException, IOException {
+    snapshots.releaseLogWhenCaughtUp();
+    Failure failure = lastFailure.getAndSet(null);
+    if (failure != null && failure.pipeline() == pipeline) {
+      recover(failure);
+      commitNotifier.notifyAgain();
+    } else if (pipeline.isStalled()) {
+      restartAt(firstUnacknowledged(pipeline));
+    }
+    if (getHeartbeatWaitTimeMs() <= 0 || (hasAppendEntries() && !pipeline.isFull())) {
+      SnapshotInfo snapshot = shouldInstallSnapshot();
+      if (snapshot == null) {
+        AppendEntriesRequestProto request = nextRequest();
+        if (request != null) {
+          send(request, /* mayConnect= */ true);
+        }
+      } else if (pipeline.calls.get() == 0) {
+        sendSnapshot(snapshot);
+      } else {
+        // The snapshot has to wait for the answers to the calls with entries.
+        getServer().properties().rpcSleepTime().sleep();
+      }
+    }
+  }
+
+  /// Returns a heartbeat if one is due, or else the next entries; null if there are none.
+  private @Nullable AppendEntriesRequestProto nextRequest() throws RaftLogIOException {
     boolean onlyHeartbeat = getHeartbeatWaitTimeMs() <= 0;
     // Must come before the request gets the commit index: a heartbeat that is triggered later is
     // for a newer commit index.
     resetHeartbeatTrigger();
-    AppendEntriesRequestProto request =
-        newAppendEntriesRequest(CallId.getAndIncrement(), onlyHeartbeat);
-    if (request == null) {
-      return;
-    }
+    return newAppendEntriesRequest(CallId.getAndIncrement(), onlyHeartbeat);
+  }
+
+  // The result of the call, including a failure, is handled by `handleAnswer`.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private void send(AppendEntriesRequestProto request, boolean mayConnect) {
     int entries = request.getEntriesCount();
     int size = request.getSerializedSize();
     Timestamp sendTime = Timestamp.currentTime();
     getFollower().updateLastRpcSendTime(entries == 0);
     Pipeline current = pipeline;
+    // The answer to a heartbeat repeats the leader's commit index, even if the follower could
+    // commit
+    // only the part that was on its disk.
+    long surelyOnDisk = entries > 0 ? Long.MAX_VALUE : getFollower().getMatchIndex();
     if (entries > 0) {
       current.addCall(size);
       getFollower().increaseNextIndex(request.getEntries(entries - 1).getIndex() + 1);
     }
+    openCalls.incrementAndGet();
     transport
-        .append(request)
+        .append(request, mayConnect)
         .whenComplete(
             (reply, failure) -> {
+              openCalls.decrementAndGet();
               if (entries > 0) {
                 current.removeCall(size);
+              }
+              if (reply != null) {
+                getLeaderState()
+                    .onFollowerCommitIndex(
+                        getFollower(), Math.min(reply.getFollowerCommit(), surelyOnDisk));
               }
               handleAnswer(current, request, sendTime, reply, failure);
               signal.signal();
@@ -208,7 +312,6 @@ final class PipelinedLogAppender extends LogAppenderBase {
     }
     getFollower().updateLastRpcResponseTime();
     getFollower().updateLastRespondedAppendEntriesSendTime(sendTime);
-    getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
     if (reply.getResult() != AppendResult.SUCCESS) {
       lastFailure.set(new Failure(current, request, reply, null));
     } else if (request.getEntriesCount() > 0) {
@@ -216,21 +319,9 @@ final class PipelinedLogAppender extends LogAppenderBase {
         transfers.countProgress(getFollowerId().toString());
         getLeaderState().onFollowerSuccessAppendEntries(getFollower());
       }
-      sendCommitIndex(reply.getFollowerCommit());
+      commitNotifier.notifyIfDue();
     }
     getLeaderState().onAppendEntriesReply(this, reply);
-  }
-
-  /// Sends the commit index again if the follower does not know it yet and no entry follows. The
-  /// follower ignores a commit index until the entries are on its own disk, so it may have been
-  /// sent too early.
-  private void sendCommitIndex(long followerCommitIndex) {
-    long committed = getRaftLog().getLastCommittedIndex();
-    if (followerCommitIndex < committed
-        && getFollower().getMatchIndex() >= committed
-        && !hasAppendEntries()) {
-      triggerHeartbeat();
-    }
   }
 
   /// Begins a new pipeline after a failure.

@@ -112,7 +112,7 @@ public final class RaftMember {
                         meters.traffic(),
                         failure::reportRemoved))
             .orElseGet(NoPeerConnections::new);
-    CommitIndexNotifier commitNotifier = new CommitIndexNotifier();
+    WaitingFollowers waitingFollowers = new WaitingFollowers();
     LogSyncReporter.install(
         RaftGroupMemberId.valueOf(RaftPeerId.valueOf(identity.member()), identity.groupId()),
         meters::recordLogSync);
@@ -125,7 +125,7 @@ public final class RaftMember {
             electionTimeout,
             machine,
             RatisTransportType.parameters(
-                connections, commitNotifier, machine.transfers(), logDirectory));
+                connections, waitingFollowers, machine.transfers(), logDirectory));
     RaftServer.Division division = server.getDivision(identity.groupId());
 
     status = new RaftStatus(division);
@@ -163,7 +163,15 @@ public final class RaftMember {
         new MembershipClient(status, coordinator, connections, barrier, failure::reason, catchUp);
     PeerCallHandler calls =
         new PeerCallHandler(
-            raft, snapshots, batcher, readIndex, leases, coordinator, membership, corruption);
+            raft,
+            snapshots,
+            batcher,
+            waitingFollowers,
+            readIndex,
+            leases,
+            coordinator,
+            membership,
+            corruption);
     peers =
         network.isEmpty()
             ? Optional.empty()
@@ -178,7 +186,6 @@ public final class RaftMember {
             applied,
             lag,
             leaderCalls,
-            commitNotifier,
             network.isPresent(),
             peers
                 .<Consumer<String>>map(communication -> communication::disconnect)

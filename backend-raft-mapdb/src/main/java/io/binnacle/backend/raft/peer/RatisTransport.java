@@ -71,19 +71,23 @@ record RatisTransport(RpcType type, PeerConnections connections, LogDirectory lo
 
   /// Sends entries without waiting for the answer. The calls of one thread arrive in order, as long
   /// as none fails.
-  CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
+  ///
+  /// @param mayConnect whether the thread may wait until a connection is open
+  CompletableFuture<AppendEntriesReplyProto> append(
+      AppendEntriesRequestProto request, boolean mayConnect) {
     try {
       logDirectory.forceTerm(request.getLeaderTerm());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
-    return connections
-        .call(
-            request.getServerRequest().getReplyId().toStringUtf8(),
-            ConnectionType.RAFT,
-            CallKind.APPEND.code(),
-            request.toByteArray())
-        .thenApply(RatisTransport::decodeAppendReply);
+    String member = request.getServerRequest().getReplyId().toStringUtf8();
+    byte kind = CallKind.APPEND.code();
+    byte[] body = request.toByteArray();
+    CompletableFuture<byte[]> answer =
+        mayConnect
+            ? connections.call(member, ConnectionType.RAFT, kind, body)
+            : connections.callIfConnected(member, ConnectionType.RAFT, kind, body);
+    return answer.thenApply(RatisTransport::decodeAppendReply);
   }
 
   private static AppendEntriesReplyProto decodeAppendReply(byte[] body) {

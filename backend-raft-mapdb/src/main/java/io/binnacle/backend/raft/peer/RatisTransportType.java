@@ -15,18 +15,18 @@ import org.apache.ratis.server.leader.LogAppender;
 /// creates an instance by the name of this class, and passes it the objects that [#parameters]
 /// collects.
 final class RatisTransportType implements RpcType {
-  private static final String COMMIT_NOTIFIER = "binnacle.commit-notifier";
+  private static final String WAITING_FOLLOWERS = "binnacle.waiting-followers";
   private static final String CONNECTIONS = "binnacle.connections";
   private static final String TRANSFERS = "binnacle.snapshot-transfers";
   private static final String LOG_DIRECTORY = "binnacle.log-directory";
 
   static Parameters parameters(
       PeerConnections connections,
-      CommitIndexNotifier commitNotifier,
+      WaitingFollowers waitingFollowers,
       SnapshotTransferState transfers,
       LogDirectory logDirectory) {
     Parameters parameters = new Parameters();
-    parameters.put(COMMIT_NOTIFIER, commitNotifier, CommitIndexNotifier.class);
+    parameters.put(WAITING_FOLLOWERS, waitingFollowers, WaitingFollowers.class);
     parameters.put(CONNECTIONS, connections, PeerConnections.class);
     parameters.put(TRANSFERS, transfers, SnapshotTransferState.class);
     parameters.put(LOG_DIRECTORY, logDirectory, LogDirectory.class);
@@ -45,12 +45,12 @@ final class RatisTransportType implements RpcType {
             this,
             parameters.getNonNull(CONNECTIONS, PeerConnections.class),
             parameters.getNonNull(LOG_DIRECTORY, LogDirectory.class)),
-        parameters.getNonNull(COMMIT_NOTIFIER, CommitIndexNotifier.class),
+        parameters.getNonNull(WAITING_FOLLOWERS, WaitingFollowers.class),
         parameters.getNonNull(TRANSFERS, SnapshotTransferState.class));
   }
 
   private record Factory(
-      RatisTransport transport, CommitIndexNotifier commitNotifier, SnapshotTransferState transfers)
+      RatisTransport transport, WaitingFollowers waitingFollowers, SnapshotTransferState transfers)
       implements ServerFactory {
     @Override
     public RpcType getRpcType() {
@@ -60,9 +60,9 @@ final class RatisTransportType implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      LogAppender appender =
+      PipelinedLogAppender appender =
           new PipelinedLogAppender(server, state, follower, transport, transfers);
-      commitNotifier.register(appender);
+      waitingFollowers.register(follower.getId().toString(), appender.commitNotifier());
       return appender;
     }
 

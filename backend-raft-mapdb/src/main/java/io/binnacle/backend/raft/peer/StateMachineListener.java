@@ -21,7 +21,6 @@ final class StateMachineListener implements RatisStateMachine.Listener {
   private final AppliedIndex applied;
   private final ReplicationLag lag;
   private final LeaderCalls leaderCalls;
-  private final CommitIndexNotifier commitNotifier;
   private final boolean hasNetwork;
   private final Consumer<String> whenRemoved;
   private final CountDownLatch leaderReady = new CountDownLatch(1);
@@ -35,7 +34,6 @@ final class StateMachineListener implements RatisStateMachine.Listener {
       AppliedIndex applied,
       ReplicationLag lag,
       LeaderCalls leaderCalls,
-      CommitIndexNotifier commitNotifier,
       boolean hasNetwork,
       Consumer<String> whenRemoved) {
     this.batcher = batcher;
@@ -44,7 +42,6 @@ final class StateMachineListener implements RatisStateMachine.Listener {
     this.applied = applied;
     this.lag = lag;
     this.leaderCalls = leaderCalls;
-    this.commitNotifier = commitNotifier;
     this.hasNetwork = hasNetwork;
     this.whenRemoved = whenRemoved;
   }
@@ -76,7 +73,6 @@ final class StateMachineListener implements RatisStateMachine.Listener {
   @Override
   public void onAppliedUpTo(long index) {
     applied.advance(index);
-    commitNotifier.notifyFollowers(index);
     lag.update();
   }
 

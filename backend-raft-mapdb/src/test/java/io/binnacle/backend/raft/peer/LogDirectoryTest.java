@@ -107,7 +107,7 @@ class LogDirectoryTest {
         .setProperties(RatisSettings.of(directory, LogLimits.DEFAULT, false))
         .setParameters(
             RatisTransportType.parameters(
-                connections, new CommitIndexNotifier(), new SnapshotTransferState(), log))
+                connections, new WaitingFollowers(), new SnapshotTransferState(), log))
         .setOption(RaftStorage.StartupOption.FORMAT)
         .build();
   }

@@ -153,7 +153,7 @@ class PowerFailureTest {
             .setParameters(
                 RatisTransportType.parameters(
                     new NoPeerConnections(),
-                    new CommitIndexNotifier(),
+                    new WaitingFollowers(),
                     new SnapshotTransferState(),
                     log))
             .setOption(option)
