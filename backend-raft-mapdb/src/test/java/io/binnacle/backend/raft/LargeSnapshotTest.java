@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +58,7 @@ class LargeSnapshotTest {
       for (int i = 0; i < busy; i++) {
         Thread.ofPlatform().daemon().name("busy-" + i).start(() -> work(over));
       }
-      TransferLimits limits = TransferLimits.measure(directory);
+      TransferLimits limits = TransferLimits.measure(directory, size);
       StorageBackend second;
       try (ServingClient client = new ServingClient(first.store())) {
         long began = System.nanoTime();
@@ -146,7 +147,7 @@ class LargeSnapshotTest {
 
   private static Bytes value(long i) {
     byte[] value = new byte[VALUE_BYTES];
-    new Random(i).nextBytes(value);
+    new SplittableRandom(i).nextBytes(value);
     return Bytes.wrap(value);
   }
 

@@ -21,28 +21,36 @@ record TransferLimits(long disk, long core) {
   private static final int MEGABYTES = 256;
   private static final int RECORD_BYTES = 16 << 10;
 
-  static TransferLimits measure(Path directory) throws IOException, GeneralSecurityException {
+  /// Leaves a file in the directory.
+  ///
+  /// @param snapshotBytes the size of the file: a smaller one than the snapshot may fit into caches
+  ///   that the snapshot does not fit into
+  static TransferLimits measure(Path directory, long snapshotBytes)
+      throws IOException, GeneralSecurityException {
     byte[] megabyte = new byte[1 << 20];
     new Random(1).nextBytes(megabyte);
-    return new TransferLimits(writeSpeed(directory, megabyte), cryptoSpeed(megabyte));
+    // The first run is mostly the JVM's warm-up, and would make the limit look low.
+    var _ = cryptoSpeed(megabyte);
+    return new TransferLimits(
+        writeSpeed(directory, megabyte, snapshotBytes >> 20), cryptoSpeed(megabyte));
   }
 
   long lowest() {
     return Math.min(disk, core);
   }
 
-  private static long writeSpeed(Path directory, byte[] megabyte) throws IOException {
+  private static long writeSpeed(Path directory, byte[] megabyte, long megabytes)
+      throws IOException {
     Path file = Files.createTempFile(directory, "speed", "");
     long began = System.nanoTime();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      for (int i = 0; i < MEGABYTES; i++) {
+      for (int i = 0; i < megabytes; i++) {
         channel.write(ByteBuffer.wrap(megabyte));
       }
       channel.force(true);
     }
-    long speed = speed(began);
-    Files.delete(file);
-    return speed;
+    // The file stays, or else the transfer would find the memory and the blocks that it has freed.
+    return speed(megabytes, began);
   }
 
   private static long cryptoSpeed(byte[] megabyte) throws GeneralSecurityException {
@@ -60,10 +68,10 @@ record TransferLimits(long disk, long core) {
         cipher.doFinal(megabyte, at, RECORD_BYTES, encrypted);
       }
     }
-    return speed(began);
+    return speed(MEGABYTES, began);
   }
 
-  private static long speed(long began) {
-    return Math.round(MEGABYTES * 1e9 / (System.nanoTime() - began));
+  private static long speed(long megabytes, long began) {
+    return Math.round(megabytes * 1e9 / (System.nanoTime() - began));
   }
 }

@@ -4,7 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -14,7 +17,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChu
 import org.apache.ratis.server.storage.FileChunkReader;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.jspecify.annotations.Nullable;
 
 /// Reads a snapshot's file in the chunks that a receiver's Ratis expects. Replaces the reader of
 /// Ratis, which reads the whole file again for each chunk.
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// open, so it can be read to its end even when newer snapshots have replaced it in the directory.
 /// Used by one thread.
 final class SnapshotChunks implements Closeable {
-  private static final int CHUNK_BYTES = 4 << 20;
+  private static final int CHUNK_BYTES = 2 << 20;
 
   private static final Executor VIRTUAL_THREADS =
       task -> Thread.ofVirtual().name("raft-snapshot-read").start(task);
@@ -36,9 +38,11 @@ final class SnapshotChunks implements Closeable {
   private final FileInfo file;
   private final FileChunkReader reader;
   private long bytesTaken;
-  private @Nullable SnapshotChunkProto current;
 
-  /// The chunk after the current one. Only one is read at a time.
+  /// The chunks that were returned and not received yet: two at most.
+  private final Deque<SnapshotChunkProto> unanswered = new ArrayDeque<>();
+
+  /// The chunk after these. Only one is read at a time.
   private CompletableFuture<SnapshotChunkProto> upcoming;
 
   private boolean reachedEnd;
@@ -66,32 +70,44 @@ final class SnapshotChunks implements Closeable {
     return file.getFileSize();
   }
 
-  /// Returns the number of bytes in the chunks that [#next] has returned.
+  /// Returns the number of bytes in the chunks that were returned.
   long bytesTaken() {
     return bytesTaken;
   }
 
   boolean hasNext() {
-    return current != null || !reachedEnd;
+    return !unanswered.isEmpty() || !reachedEnd;
   }
 
   /// Returns the next chunk to send: the same one until [#advance] is called.
   SnapshotChunkProto next() throws IOException {
-    SnapshotChunkProto unsent = current;
-    if (unsent != null) {
-      return unsent;
-    }
-    if (reachedEnd) {
+    if (unanswered.isEmpty() && !takeUpcoming()) {
       throw new NoSuchElementException("the snapshot has no more chunks");
     }
+    return unanswered.getFirst();
+  }
+
+  /// Returns the chunk after that of [#next]; empty if that is the last.
+  Optional<SnapshotChunkProto> afterNext() throws IOException {
+    var _ = next();
+    return unanswered.size() > 1 || takeUpcoming()
+        ? Optional.of(unanswered.getLast())
+        : Optional.empty();
+  }
+
+  /// @return false at the end of the file
+  private boolean takeUpcoming() throws IOException {
+    if (reachedEnd) {
+      return false;
+    }
     SnapshotChunkProto chunk = take(upcoming);
-    current = chunk;
+    unanswered.addLast(chunk);
     bytesTaken += chunk.getFileChunks(0).getData().size();
     reachedEnd = chunk.getDone();
     if (!reachedEnd) {
       upcoming = readAhead(chunk.getRequestIndex() + 1);
     }
-    return chunk;
+    return true;
   }
 
   private static SnapshotChunkProto take(CompletableFuture<SnapshotChunkProto> read)
@@ -105,7 +121,7 @@ final class SnapshotChunks implements Closeable {
 
   /// Moves to the next chunk, after the current one was received.
   void advance() {
-    current = null;
+    unanswered.removeFirst();
   }
 
   private CompletableFuture<SnapshotChunkProto> readAhead(int index) {

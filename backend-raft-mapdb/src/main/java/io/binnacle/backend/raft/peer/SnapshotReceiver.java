@@ -14,7 +14,9 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
 final class SnapshotReceiver {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
   private static final long LOG_SECONDS = 10;
+  private static final String MISSING_CHUNKS = "this member does not have the previous chunks";
 
   /// The time without progress after which a transfer is abandoned. A leader tries to resume it for
   /// a shorter time.
@@ -111,7 +114,10 @@ final class SnapshotReceiver {
   void receive(String from, byte[] body, Answer answer) {
     InstallSnapshotRequestProto request;
     try {
-      request = InstallSnapshotRequestProto.parseFrom(body);
+      // The chunk's data stays in the body instead of being copied.
+      CodedInputStream in = UnsafeByteOperations.unsafeWrap(body).newCodedInput();
+      in.enableAliasing(true);
+      request = InstallSnapshotRequestProto.parser().parseFrom(in);
     } catch (InvalidProtocolBufferException e) {
       answer.fail("the chunk of a snapshot cannot be read: " + e.getMessage());
       return;
@@ -122,12 +128,16 @@ final class SnapshotReceiver {
       Transfer transfer = current;
       if (transfer == null || !transfer.id.equals(chunk.getRequestId())) {
         if (chunk.getRequestIndex() > 0) {
-          answer.fail("this member does not have the previous chunks");
+          answer.fail(MISSING_CHUNKS);
           return;
         }
         transfer = beginTransfer(from, chunk);
-      } else if (chunk.getRequestIndex() == transfer.lastChunk) {
+      } else if (chunk.getRequestIndex() <= transfer.lastChunk) {
         answer.send(transfer.lastAnswer);
+        return;
+      } else if (chunk.getRequestIndex() > transfer.lastChunk + 1) {
+        // The chunk before it was lost with a connection. The leader sends both again.
+        answer.fail(MISSING_CHUNKS);
         return;
       }
       install(transfer, request, answer);
@@ -158,17 +168,23 @@ final class SnapshotReceiver {
     }
   }
 
-  /// Records the result of a chunk before the answer is sent.
+  /// Records the result of a chunk before the answer is sent. The chunk of a deposed leader does
+  /// not count, since that sends it again if it is elected again.
   private Answer recordingAnswer(Transfer transfer, SnapshotChunkProto chunk, Answer answer) {
     return new Answer() {
       @Override
       public void send(byte[] body) {
-        transfer.lastChunk = chunk.getRequestIndex();
-        transfer.lastAnswer = body;
-        transfer.receivedBytes =
-            chunk.getFileChunks(0).getOffset() + chunk.getFileChunks(0).getData().size();
-        transfer.lastProgressAt = System.nanoTime();
-        transfer.isComplete = chunk.getDone() || !expectsMoreChunks(body);
+        InstallSnapshotResult result = resultOf(body);
+        if (result != InstallSnapshotResult.NOT_LEADER) {
+          transfer.lastChunk = chunk.getRequestIndex();
+          transfer.lastAnswer = body;
+          transfer.receivedBytes =
+              chunk.getFileChunks(0).getOffset() + chunk.getFileChunks(0).getData().size();
+          transfer.lastProgressAt = System.nanoTime();
+          transfer.isComplete = chunk.getDone() || result != InstallSnapshotResult.SUCCESS;
+        } else if (transfer.lastChunk < 0) {
+          current = null;
+        }
         answer.send(body);
       }
 
@@ -180,14 +196,11 @@ final class SnapshotReceiver {
     };
   }
 
-  /// Returns whether this member expects more chunks after an answer. It expects none if the sender
-  /// is no longer the leader, or if this member already has the entries of the snapshot.
-  private static boolean expectsMoreChunks(byte[] answer) {
+  private static InstallSnapshotResult resultOf(byte[] answer) {
     try {
-      return InstallSnapshotReplyProto.parseFrom(answer).getResult()
-          == InstallSnapshotResult.SUCCESS;
+      return InstallSnapshotReplyProto.parseFrom(answer).getResult();
     } catch (InvalidProtocolBufferException e) {
-      return false;
+      return InstallSnapshotResult.UNRECOGNIZED;
     }
   }
 

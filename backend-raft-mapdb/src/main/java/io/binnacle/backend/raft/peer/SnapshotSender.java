@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
 /// Sends snapshots to one follower, and keeps the log entries that the follower needs after a
 /// snapshot.
 ///
-/// A transfer has no time limit while the follower makes progress. It is resumed when the
-/// connection breaks, or when the leader steps down and is elected again. Used by one thread.
+/// A chunk is on its way while the follower hashes and writes the one before it. A transfer has no
+/// time limit while the follower makes progress. It is resumed when the connection breaks, or when
+/// the leader steps down and is elected again. Used by one thread.
 final class SnapshotSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
   private static final long POLL_MILLIS = 500;
@@ -49,6 +50,12 @@ final class SnapshotSender implements AutoCloseable {
   private final SnapshotTransferState transfers;
   private final String member;
   private Optional<KeptLog> keptLog = Optional.empty();
+
+  /// The call with the next chunk, if that was sent before the previous one was answered.
+  private Optional<ChunkCall> sentAhead = Optional.empty();
+
+  /// @param written completes when the chunk is written to the connection, or cannot be
+  private record ChunkCall(CompletableFuture<?> written, CompletableFuture<byte[]> answer) {}
 
   /// The log entries after a snapshot. They are kept until the follower has received them, or makes
   /// no more progress.
@@ -120,9 +127,9 @@ final class SnapshotSender implements AutoCloseable {
       throws IOException, InterruptedException {
     logProgress("sending a snapshot to a member", chunks);
     long loggedAt = System.nanoTime();
+    sentAhead = Optional.empty();
     while (true) {
-      InstallSnapshotReplyProto reply =
-          sendChunk(chunks.id(), request(chunks.next()).toByteArray());
+      InstallSnapshotReplyProto reply = sendChunk(chunks);
       follower.updateLastRpcResponseTime();
       transfers.countProgress(member);
       // Not before there is an answer: otherwise the log would grow while the member is down.
@@ -172,16 +179,25 @@ final class SnapshotSender implements AutoCloseable {
         .log(message);
   }
 
-  private InstallSnapshotReplyProto sendChunk(String transfer, byte[] chunk)
+  /// Returns the answer to the next chunk, and sends the one after it meanwhile.
+  private InstallSnapshotReplyProto sendChunk(SnapshotChunks chunks)
       throws IOException, InterruptedException {
-    boolean isHeartbeat = false;
+    String transfer = chunks.id();
     while (true) {
+      SnapshotChunkProto chunk = chunks.next();
+      ChunkCall call =
+          sentAhead.orElseGet(() -> call(chunk, CompletableFuture.completedFuture(chunk)));
+      // The answer to the first chunk tells whether the follower needs the snapshot at all.
+      sentAhead =
+          chunk.getRequestIndex() == 0
+              ? Optional.empty()
+              : chunks.afterNext().map(following -> call(following, call.written()));
       try {
-        follower.updateLastRpcSendTime(isHeartbeat);
-        return InstallSnapshotReplyProto.parseFrom(awaitAnswer(transfer, call(chunk)));
+        return InstallSnapshotReplyProto.parseFrom(awaitAnswer(transfer, call.answer()));
       } catch (CallFailedException | TimeoutIOException e) {
         throw e;
       } catch (IOException e) {
+        sentAhead = Optional.empty();
         // The chunk may have arrived. It can be sent again if the member still knows the transfer,
         // since it then installs each chunk only once.
         Optional<Boolean> known = knowsTransfer(transfer);
@@ -201,13 +217,26 @@ final class SnapshotSender implements AutoCloseable {
 
   /// Sends a chunk on a separate thread. This may take long on a slow network, and meanwhile this
   /// thread must tell Ratis that the follower is alive.
-  private CompletableFuture<byte[]> call(byte[] chunk) {
-    return CompletableFuture.completedFuture(chunk)
-        .thenComposeAsync(
-            body ->
-                connections.call(
-                    member, ConnectionType.RAFT, CallKind.INSTALL_SNAPSHOT.code(), body),
-            VIRTUAL_THREADS);
+  ///
+  /// @param previous completes when the chunk before it is written
+  private ChunkCall call(SnapshotChunkProto chunk, CompletableFuture<?> previous) {
+    InstallSnapshotRequestProto request = request(chunk);
+    follower.updateLastRpcSendTime(/* isHeartbeat= */ false);
+    CompletableFuture<SnapshotChunkProto> written = new CompletableFuture<>();
+    CompletableFuture<byte[]> answer =
+        CompletableFuture.supplyAsync(request::toByteArray, VIRTUAL_THREADS)
+            .thenCombine(previous, (body, _) -> body)
+            .thenComposeAsync(
+                body -> {
+                  try {
+                    return connections.call(
+                        member, ConnectionType.RAFT, CallKind.INSTALL_SNAPSHOT.code(), body);
+                  } finally {
+                    written.complete(chunk);
+                  }
+                },
+                VIRTUAL_THREADS);
+    return new ChunkCall(written, answer);
   }
 
   /// Waits for an answer as long as the follower makes progress. Meanwhile tells Ratis that the

@@ -31,6 +31,7 @@ class SnapshotReceiverTest {
 
   private final List<Integer> taken = new ArrayList<>();
   private boolean full;
+  private boolean deposed;
 
   @SuppressWarnings("NullAway.Init")
   private SnapshotReceiver receiver;
@@ -48,6 +49,29 @@ class SnapshotReceiverTest {
     assertThat(send("first", 1)).isEqualTo("taken");
     assertThat(send("first", 2)).isEqualTo("taken");
     assertThat(taken).containsExactly(0, 1, 2);
+  }
+
+  @Test
+  void twoPiecesThatWereUnderWayWhenTheConnectionBrokeAreTakenOnceAndInOrder() {
+    open();
+    send("first", 0);
+    assertThat(send("first", 2)).contains("does not have the previous chunks");
+    assertThat(send("first", 1)).isEqualTo("taken");
+    assertThat(send("first", 2)).isEqualTo("taken");
+    assertThat(send("first", 1)).isEqualTo("taken");
+    assertThat(send("first", 2)).isEqualTo("taken");
+    assertThat(taken).containsExactly(0, 1, 2);
+  }
+
+  @Test
+  void aLeaderThatWasDeposedGoesOnWhenItIsElectedAgain() {
+    open();
+    send("first", 0);
+    deposed = true;
+    assertThat(send("first", 1)).isEqualTo("something else");
+    deposed = false;
+    assertThat(send("first", 1)).isEqualTo("taken");
+    assertThat(taken).containsExactly(0, 1);
   }
 
   @Test
@@ -87,6 +111,14 @@ class SnapshotReceiverTest {
       SnapshotChunkProto piece = request.getSnapshotChunk();
       if (full) {
         answer.fail("No space left on device");
+        return;
+      }
+      if (deposed) {
+        answer.send(
+            InstallSnapshotReplyProto.newBuilder()
+                .setResult(InstallSnapshotResult.NOT_LEADER)
+                .build()
+                .toByteArray());
         return;
       }
       Path directory = group.resolve("tmp").resolve("snapshot-" + piece.getRequestId());
