@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer;
 import io.binnacle.backend.raft.snapshot.SnapshotVerifier;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -64,11 +68,26 @@ final class RaftLogVerifier {
   /// not decode the snapshots.
   static RaftLogVerifier verifyBeforeStart(Path group) throws IOException {
     RaftLogVerifier verifier = new RaftLogVerifier(group);
+    // Both may be gigabytes, so they are read at the same time.
+    FutureTask<List<SnapshotVerifier.CheckedSnapshot>> snapshots =
+        new FutureTask<>(() -> SnapshotVerifier.verifyChecksums(verifier.snapshotDirectory));
+    Thread.ofVirtual().name("raft-snapshot-verify").start(snapshots);
     verifier.verifyLog();
-    verifier.verifySnapshots(SnapshotVerifier.verifyChecksums(verifier.snapshotDirectory));
+    verifier.verifySnapshots(await(snapshots));
     verifier.verifyMetadata();
     verifier.verifyLastIndex(group);
     return verifier;
+  }
+
+  private static <T> T await(Future<T> result) throws IOException {
+    try {
+      return result.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the verification of the snapshots was interrupted");
+    }
   }
 
   List<FileCorruption> findings() {

@@ -1,14 +1,12 @@
 package io.binnacle.backend.raft.snapshot;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Verifies the snapshots in a directory without changing anything.
 public final class SnapshotVerifier {
@@ -24,18 +22,30 @@ public final class SnapshotVerifier {
 
   /// Reads every row of every snapshot.
   public static List<CheckedSnapshot> verifyRows(Path directory) throws IOException {
-    return check(
-        files(directory).stream(),
-        file -> SnapshotStore.load(file, SnapshotThrottle.none(), EntryPlacement.NO_VALUES));
+    Check rows =
+        file -> SnapshotStore.load(file, SnapshotThrottle.none(), EntryPlacement.NO_VALUES);
+    List<CheckedSnapshot> checked = new ArrayList<>();
+    for (SnapshotFile file : files(directory)) {
+      checked.add(new CheckedSnapshot(file, findDamage(file, rows)));
+    }
+    return checked;
   }
 
-  /// Compares every snapshot with its checksum. Files are large, so they are read in parallel.
+  /// Compares snapshots with their checksums, from the newest to the first one that is undamaged. A
+  /// start loads that one, and does not need the older ones.
   public static List<CheckedSnapshot> verifyChecksums(Path directory) throws IOException {
-    return check(
-        files(directory).parallelStream(),
-        file -> SnapshotFooter.check(file.path(), SnapshotThrottle.none()));
+    Check checksum = file -> SnapshotFooter.check(file.path(), SnapshotThrottle.none());
+    List<CheckedSnapshot> checked = new ArrayList<>();
+    for (SnapshotFile file : files(directory).reversed()) {
+      checked.add(new CheckedSnapshot(file, findDamage(file, checksum)));
+      if (checked.getLast().damage().isEmpty()) {
+        break;
+      }
+    }
+    return checked;
   }
 
+  /// Returns the snapshots, the newest last.
   private static List<SnapshotFile> files(Path directory) throws IOException {
     List<SnapshotFile> files = new ArrayList<>();
     if (Files.isDirectory(directory)) {
@@ -45,24 +55,8 @@ public final class SnapshotVerifier {
         }
       }
     }
+    files.sort(null);
     return files;
-  }
-
-  private static List<CheckedSnapshot> check(Stream<SnapshotFile> files, Check check)
-      throws IOException {
-    try {
-      return files.map(file -> check(file, check)).toList();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-  }
-
-  private static CheckedSnapshot check(SnapshotFile file, Check check) {
-    try {
-      return new CheckedSnapshot(file, findDamage(file, check));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static Optional<String> findDamage(SnapshotFile file, Check check) throws IOException {
