@@ -138,6 +138,20 @@ class FaultsIT {
   }
 
   @Test
+  void nobodyWaitsForTheDelayedEventsOfAClosedInformer() {
+    try (FaultHandle fault =
+        controlPlane.when("watch", "configmaps").delayEvents(Duration.ofHours(1))) {
+      try (SharedIndexInformer<ConfigMap> informer = inform()) {
+        create("never");
+        controlPlane.advance(Duration.ofMinutes(1));
+        assertThat(informer.getStore().list()).isEmpty();
+      }
+      controlPlane.awaitQuiescence();
+      assertThat(fault.matched()).isPositive();
+    }
+  }
+
+  @Test
   void anObjectIsThereAlthoughItsCreationFailed() {
     try (SharedIndexInformer<ConfigMap> informer = inform();
         FaultHandle fault =

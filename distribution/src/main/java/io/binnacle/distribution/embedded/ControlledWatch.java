@@ -6,11 +6,11 @@ import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.kernel.time.ControlledTime.WorkSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// The body of a watch, with the fault that the program may have injected. While events are not
 /// written to the connection yet, [ControlledTime] counts them as unfinished work. Thread-safe as
@@ -28,7 +28,7 @@ final class ControlledWatch implements WatchBody {
   private final Optional<Effect> effect;
 
   /// The events that are delivered later.
-  private final Queue<Delayed> delayed = new ArrayDeque<>();
+  private final Queue<Delayed> delayed = new ConcurrentLinkedQueue<>();
 
   private volatile Runnable listener = () -> {};
   private volatile boolean closed;
@@ -37,7 +37,7 @@ final class ControlledWatch implements WatchBody {
   /// How many events were delivered.
   private int events;
 
-  private record Delayed(List<byte[]> frames, long due) {}
+  private record Delayed(List<byte[]> frames, long due, Runnable endDelay) {}
 
   /// @param countsAsWork whether events that are not written yet count as unfinished work
   ControlledWatch(
@@ -119,8 +119,11 @@ final class ControlledWatch implements WatchBody {
     if (!hasEnded) {
       Batch batch = body.take();
       if (!batch.frames().isEmpty()) {
-        delayed.add(new Delayed(batch.frames(), time.nanoTime() + delay.toNanos()));
-        time.callAfter(delay, listener);
+        long due = time.nanoTime() + delay.toNanos();
+        delayed.add(new Delayed(batch.frames(), due, time.callAfter(delay, listener)));
+        if (closed) {
+          endDelays();
+        }
       }
       hasEnded = batch.next() == Next.END;
       if (batch.next() == Next.MORE) {
@@ -140,6 +143,12 @@ final class ControlledWatch implements WatchBody {
   public void close() {
     closed = true;
     body.close();
+    endDelays();
     workSource.ifPresent(WorkSource::end);
+  }
+
+  /// Nobody gets the events of a closed watch, so nobody should wait for them.
+  private void endDelays() {
+    delayed.forEach(events -> events.endDelay().run());
   }
 }

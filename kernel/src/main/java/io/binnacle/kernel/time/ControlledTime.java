@@ -226,12 +226,14 @@ public final class ControlledTime implements ServerTime {
   /// for it, but [#advance] does not.
   ///
   /// @param action must be quick and must not block
-  public void callAfter(Duration duration, Runnable action) {
+  /// @return calls the action at once, unless it was called
+  public Runnable callAfter(Duration duration, Runnable action) {
     Moment moment = new Moment(nanoTime() + duration.toNanos(), new CompletableFuture<>());
     Runnable registration = register(moment);
     // The registration ends after the action, so that the action still counts as work.
     var _ = moment.reached().thenRun(action).whenComplete((_, _) -> registration.run());
     var _ = moment.reached().completeOnTimeout(null, duration.toNanos(), TimeUnit.NANOSECONDS);
+    return moment::runDue;
   }
 
   private record Moment(long due, CompletableFuture<@Nullable Void> reached) implements TimedWork {
