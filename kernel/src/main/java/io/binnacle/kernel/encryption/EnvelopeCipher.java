@@ -65,6 +65,9 @@ final class EnvelopeCipher implements ValueCipher {
   private final Map<EncryptedKey, Bytes> seeds = new ConcurrentHashMap<>();
   private final Map<EncryptedKey, Failure> failures = new ConcurrentHashMap<>();
 
+  /// The calls to decrypt a seed that have not ended: one for each seed, however long it takes.
+  private final Map<EncryptedKey, FutureTask<Bytes>> calls = new ConcurrentHashMap<>();
+
   /// Whether the service has left a call unanswered, and answered none since. Meanwhile nobody
   /// waits for it, so that neither a start nor the changes of other resources wait once for each
   /// seed.
@@ -110,6 +113,7 @@ final class EnvelopeCipher implements ValueCipher {
               ? new Seed(before.seed(), before.wrapped(), expiry)
               : newSeed(expiry);
       problem = Optional.empty();
+      hangs = false;
     } catch (SpiException | RuntimeException e) {
       problem = Optional.of("kmsv2 Provider " + name + " is not healthy, error: " + e.getMessage());
     }
@@ -248,8 +252,7 @@ final class EnvelopeCipher implements ValueCipher {
 
   /// The call goes on when the time is over. Its result is there for whoever asks next.
   private Bytes askServiceWithin(Duration wait, EncryptedKey wrapped) throws SpiException {
-    FutureTask<Bytes> call = new FutureTask<>(() -> askService(wrapped));
-    Thread.ofVirtual().name("key-service-call").start(call);
+    FutureTask<Bytes> call = calls.computeIfAbsent(wrapped, this::startCall);
     try {
       return call.get(wait.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
@@ -265,6 +268,20 @@ final class EnvelopeCipher implements ValueCipher {
       Thread.currentThread().interrupt();
       throw new EncryptionException("interrupted", e);
     }
+  }
+
+  private FutureTask<Bytes> startCall(EncryptedKey wrapped) {
+    FutureTask<Bytes> call =
+        new FutureTask<>(
+            () -> {
+              try {
+                return askService(wrapped);
+              } finally {
+                calls.remove(wrapped);
+              }
+            });
+    Thread.ofVirtual().name("key-service-call").start(call);
+    return call;
   }
 
   private Failure rememberFailure(EncryptedKey wrapped, String reason, Exception cause) {

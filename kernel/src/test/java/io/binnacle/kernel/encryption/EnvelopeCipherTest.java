@@ -133,6 +133,24 @@ class EnvelopeCipherTest {
     }
   }
 
+  @Test
+  @Timeout(30)
+  void aServiceThatHasPassedItsCheckIsWaitedForAgain() throws Exception {
+    List<Entry> stored = storedWithNewKeys(encryption(), 2);
+    Encryption other = encryption();
+    CountDownLatch neverAnswered = new CountDownLatch(1);
+    keys.answers = neverAnswered;
+    try {
+      assertThat(UnreadableValue.reasonOf(other.decryptChange(stored.getFirst()).value()))
+          .isPresent();
+      keys.answers = new CountDownLatch(0);
+      other.checkKeyServices();
+      assertThat(other.decrypt(stored.getLast()).value()).isEqualTo(PLAIN);
+    } finally {
+      neverAnswered.countDown();
+    }
+  }
+
   /// Returns the samples of the metrics whose names begin so, after their common prefix.
   private static List<String> samples(Metrics metrics, String name) {
     String prefix = "apiserver_envelope_encryption_";
