@@ -19,8 +19,11 @@ public final class AuditAnnotations {
 
   /// Annotates the request that this thread works for, if there is one.
   public static void add(String key, String value) {
-    if (CURRENT.isBound()) {
-      CURRENT.get().accept(key, value);
-    }
+    current().accept(key, value);
+  }
+
+  /// Returns what gets the annotations of this thread, so that another can work for its request.
+  public static BiConsumer<String, String> current() {
+    return CURRENT.orElse((_, _) -> {});
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.codec.DeepDocumentException;
-import io.binnacle.kernel.codec.LargeStackThread;
 import io.binnacle.kernel.codec.NestingDepth;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
@@ -24,9 +23,7 @@ final class DeepBodyDispatcher implements OperationDispatcher {
       return dispatcher.dispatch(request.withBody(new LimitedBody(request.body())));
     } catch (DeepDocumentException deep) {
       // Nothing was done yet: an operation reads the body before it reads or writes objects.
-      RequestTrace trace = RequestTrace.current();
-      return LargeStackThread.run(
-          () -> trace.during(() -> dispatcher.dispatch(request.withBody(deep::document))));
+      return DeepWork.run(() -> dispatcher.dispatch(request.withBody(deep::document)));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.codec.LargeStackThread;
 import io.binnacle.kernel.codec.NestingDepth;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
@@ -204,7 +203,7 @@ final class ObjectWriter {
       return current
               .filter(object -> NestingDepth.mayBeDeep(object.stored().unsafeArray()))
               .isPresent()
-          ? LargeStackThread.run(() -> attempt(current))
+          ? DeepWork.run(() -> attempt(current))
           : attempt(current);
     }
 

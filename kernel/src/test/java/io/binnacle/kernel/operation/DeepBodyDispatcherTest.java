@@ -2,6 +2,7 @@ package io.binnacle.kernel.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
@@ -10,6 +11,8 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,10 +41,15 @@ class DeepBodyDispatcherTest {
             request -> {
               byte[] read = request.body().read();
               RequestTrace.completed("commit");
+              AuditAnnotations.add("decision", "allow");
               return new Response.Content(201, "application/json", read);
             });
     RequestTrace trace = new RequestTrace();
-    var _ = trace.during(() -> dispatcher.dispatch(create));
+    Map<String, String> annotations = new ConcurrentHashMap<>();
+    var _ =
+        AuditAnnotations.during(
+            annotations::put, () -> trace.during(() -> dispatcher.dispatch(create)));
+    assertThat(annotations).containsEntry("decision", "allow");
     assertThat(trace.steps())
         .extracting(RequestTrace.Step::name)
         .containsExactly("read the body", "commit");
