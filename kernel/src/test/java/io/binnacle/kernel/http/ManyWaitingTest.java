@@ -3,6 +3,7 @@ package io.binnacle.kernel.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.exchange.ByteTunnel;
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -89,6 +90,7 @@ class ManyWaitingTest {
         yield ServedFixture.text("committed");
       }
       case "/large" -> new Response.Content(200, "text/plain", LARGE);
+      case "/endless" -> new Response.Content(200, "text/plain", List.of(), new Endless());
       case "/watch" -> new ServedFixture.Frames().response();
       case "/tunnel" ->
           new Response.Upgrade(
@@ -103,6 +105,23 @@ class ManyWaitingTest {
       latch.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Compresses so well that its thread never waits for the client. Ends with the test.
+  private static final class Endless implements ContentBody {
+    private final CountDownLatch ended = store;
+
+    @Override
+    public long length() {
+      return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      while (ended.getCount() > 0) {
+        out.write(LARGE, 0, 64 << 10);
+      }
     }
   }
 
@@ -167,6 +186,24 @@ class ManyWaitingTest {
       ServedFixture.send(socket, waiting.sent());
     }
     othersAreServed(waiting.arrives() ? count : 0);
+  }
+
+  @Test
+  void compressedResponsesThatKeepEveryProcessorBusy() throws Exception {
+    begin();
+    int count = 50;
+    List<Socket> sockets = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      SSLSocket socket = served.socket(tls);
+      clients.add(socket);
+      socket.startHandshake();
+      sockets.add(socket);
+    }
+    for (Socket socket : sockets) {
+      ServedFixture.send(
+          socket, "GET /endless HTTP/1.1\r\nHost: a\r\nAccept-Encoding: gzip\r\n\r\n");
+    }
+    othersAreServed(count);
   }
 
   @Test

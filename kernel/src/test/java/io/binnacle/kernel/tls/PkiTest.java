@@ -16,12 +16,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -47,6 +51,30 @@ class PkiTest {
 
   private Pki open(Instant now, List<String> names) throws SpiException {
     return Pki.open(directory, names, Clock.fixed(now, ZoneOffset.UTC));
+  }
+
+  /// A power failure soon after the first start once left empty keys.
+  @Test
+  void everyFileIsForcedToTheDiskBeforeItGetsItsName() throws Exception {
+    Path events = data.resolve("forced.jfr");
+    try (Recording recording = new Recording()) {
+      recording.enable("jdk.FileForce").withoutThreshold().withoutStackTrace();
+      recording.start();
+      var _ = open(NOW, NAMES);
+      recording.dump(events);
+    }
+    List<String> forced =
+        RecordingFile.readAllEvents(events).stream()
+            .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+            .map(event -> event.getString("path"))
+            .filter(path -> path != null && path.startsWith(directory.toString()))
+            .toList();
+    try (Stream<Path> files = Files.list(directory)) {
+      assertThat(files.toList())
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(forced).anyMatch(path -> path.startsWith(file + ".")));
+    }
+    assertThat(forced.getLast()).isEqualTo(directory.toString());
   }
 
   private Pki open() throws SpiException {
