@@ -79,8 +79,8 @@ class SnapshotTransferTest {
       reads.stop();
       assertSame(second);
       assertThat(read[0]).isEqualTo(size);
-      // By the one that sends and by the one that receives.
-      assertThat(digests.digestsOf(size)).isEqualTo(2);
+      // By the one that sends, since members of the first release need the digest.
+      assertThat(digests.digestsOf(size)).isEqualTo(1);
     }
     assertNothingLeft("b");
   }

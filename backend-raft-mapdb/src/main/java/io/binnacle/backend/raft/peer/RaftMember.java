@@ -148,8 +148,10 @@ public final class RaftMember {
 
     Path group = identity.groupDirectory(directory);
     RaftCallHandler raft = new RaftCallHandler(server, logDirectory, status::flushIndex);
+    ReceivedSnapshotFiles received = new ReceivedSnapshotFiles(group);
     SnapshotReceiver snapshots =
-        new SnapshotReceiver(raft::installSnapshot, new ReceivedSnapshotFiles(group), applied::get);
+        new SnapshotReceiver(
+            new SnapshotChunkWriter(raft::installSnapshot, received), received, applied::get);
     catchUp = new CatchUpProgress(snapshots, machine, applied);
     MembershipCoordinator coordinator =
         new MembershipCoordinator(

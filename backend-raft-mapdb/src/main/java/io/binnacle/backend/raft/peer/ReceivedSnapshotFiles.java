@@ -21,18 +21,24 @@ record ReceivedSnapshotFiles(Path group) {
   private static final Logger LOG = LoggerFactory.getLogger(ReceivedSnapshotFiles.class);
   private static final String OWN_DIRECTORY = "sm";
   private static final String RECEIVED_DIRECTORY = "tmp";
+  private static final String PREFIX = "snapshot-";
+
+  /// Returns the directory in which Ratis keeps the file of a transfer until it is complete.
+  Path directoryOf(String transfer) {
+    return group.resolve(RECEIVED_DIRECTORY).resolve(PREFIX + transfer);
+  }
 
   /// Removes the files that were received.
   void clear() throws IOException {
     Path received = group.resolve(RECEIVED_DIRECTORY);
-    for (Path snapshot : children(received, "snapshot-")) {
+    for (Path snapshot : children(received, PREFIX)) {
       delete(snapshot);
     }
   }
 
   /// Forces the received files to the disk, with their names.
   void force() throws IOException {
-    for (Path snapshot : children(group.resolve(RECEIVED_DIRECTORY), "snapshot-")) {
+    for (Path snapshot : children(group.resolve(RECEIVED_DIRECTORY), PREFIX)) {
       for (Path path : filesIn(snapshot)) {
         force(path);
       }

@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 /// Sends snapshots to one follower, and keeps the log entries that the follower needs after a
 /// snapshot.
 ///
-/// A chunk is on its way while the follower hashes and writes the one before it. A transfer has no
-/// time limit while the follower makes progress. It is resumed when the connection breaks, or when
-/// the leader steps down and is elected again. Used by one thread.
+/// A chunk is on its way while the follower writes the one before it. A transfer has no time limit
+/// while the follower makes progress. It is resumed when the connection breaks, or when the leader
+/// steps down and is elected again. Used by one thread.
 final class SnapshotSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
   private static final long POLL_MILLIS = 500;
