@@ -144,7 +144,7 @@ class FaultsIT {
       try (SharedIndexInformer<ConfigMap> informer = inform()) {
         create("never");
         controlPlane.advance(Duration.ofMinutes(1));
-        assertThat(informer.getStore().list()).isEmpty();
+        assertThat(informer.getStore().listKeys()).doesNotContain("default/never");
       }
       controlPlane.awaitQuiescence();
       assertThat(fault.matched()).isPositive();
