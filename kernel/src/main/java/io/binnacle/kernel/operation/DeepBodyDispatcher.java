@@ -23,7 +23,7 @@ final class DeepBodyDispatcher implements OperationDispatcher {
       return dispatcher.dispatch(request.withBody(new LimitedBody(request.body())));
     } catch (DeepDocumentException deep) {
       // Nothing was done yet: an operation reads the body before it reads or writes objects.
-      return DeepWork.run(() -> dispatcher.dispatch(request.withBody(deep::document)));
+      return LargeStackRunner.run(() -> dispatcher.dispatch(request.withBody(deep::document)));
     }
   }
 

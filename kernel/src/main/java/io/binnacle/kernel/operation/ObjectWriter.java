@@ -203,7 +203,7 @@ final class ObjectWriter {
       return current
               .filter(object -> NestingDepth.mayBeDeep(object.stored().unsafeArray()))
               .isPresent()
-          ? DeepWork.run(() -> attempt(current))
+          ? LargeStackRunner.run(() -> attempt(current))
           : attempt(current);
     }
 

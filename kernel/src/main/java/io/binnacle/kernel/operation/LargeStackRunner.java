@@ -7,8 +7,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /// Does a request's work on a deeply nested object.
-final class DeepWork {
-  private DeepWork() {}
+final class LargeStackRunner {
+  private LargeStackRunner() {}
 
   /// Runs the work on a thread with a large stack, which adds to the trace and the audit event of
   /// the caller's request.
