@@ -20,7 +20,7 @@ public final class SpanExporter {
 
   private final BlockingQueue<Span> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
   private final URI url;
-  private final Collector collector;
+  private final OtlpClient collector;
   private final SpanEncoder encoder;
   private boolean isFailing;
 
@@ -28,7 +28,7 @@ public final class SpanExporter {
   /// @param serverId the name of this server in its traces
   public SpanExporter(URI url, String serverId) {
     this.url = url;
-    this.collector = Collector.at(url);
+    this.collector = OtlpClient.at(url);
     this.encoder = new SpanEncoder(serverId);
   }
 

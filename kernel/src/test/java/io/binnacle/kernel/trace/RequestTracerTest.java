@@ -212,7 +212,7 @@ class RequestTracerTest {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       URI url = configuration("endpoint: '127.0.0.1:" + server.getLocalPort() + "'").collector();
       FutureTask<Optional<String>> export =
-          new FutureTask<>(() -> Collector.at(url).export(new byte[1]));
+          new FutureTask<>(() -> OtlpClient.at(url).export(new byte[1]));
       Thread.startVirtualThread(export);
       server.setSoTimeout(30_000);
       try (Socket client = server.accept()) {

@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A collector of OpenTelemetry, called by gRPC or by HTTP. Blocks.
+/// Sends spans to a collector of OpenTelemetry, by OTLP over gRPC or HTTP. Blocks.
 @FunctionalInterface
-interface Collector {
+interface OtlpClient {
   Duration TIMEOUT = Duration.ofSeconds(10);
   long MAX_RESPONSE_BYTES = 1 << 20;
 
@@ -25,7 +25,7 @@ interface Collector {
   Optional<String> export(byte[] request);
 
   /// @param url as [TracingConfiguration#collector] has it
-  static Collector at(URI url) {
+  static OtlpClient at(URI url) {
     return switch (url.getScheme()) {
       case "http" -> byHttp(url);
       case "unix" -> byGrpc(UnixDomainSocketAddress.of(url.getPath()));
@@ -37,7 +37,7 @@ interface Collector {
     return InetSocketAddress.createUnresolved(url.getHost(), url.getPort());
   }
 
-  private static Collector byGrpc(SocketAddress address) {
+  private static OtlpClient byGrpc(SocketAddress address) {
     GrpcClient client = new GrpcClient(address, TIMEOUT);
     return request -> {
       try {
@@ -49,7 +49,7 @@ interface Collector {
     };
   }
 
-  private static Collector byHttp(URI url) {
+  private static OtlpClient byHttp(URI url) {
     PersistentClient client =
         new PersistentClient(url.getAuthority(), Optional.empty(), () -> hostAndPort(url));
     List<Header> headers = List.of(new Header("Content-Type", "application/x-protobuf"));
