@@ -32,7 +32,7 @@ record AdmissionReview(String version, String uid) {
     return new GroupVersionKind("admission.k8s.io", version, KIND);
   }
 
-  ObjectValue toValue(Invocation invocation) {
+  ObjectValue toValue(WebhookInvocation invocation) {
     return ObjectValue.builder()
         .put("kind", KIND)
         .put("apiVersion", type().apiVersion())

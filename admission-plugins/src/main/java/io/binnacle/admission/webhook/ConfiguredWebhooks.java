@@ -80,7 +80,7 @@ final class ConfiguredWebhooks implements Lifecycle, Checkable {
   }
 
   /// Calls a webhook.
-  Outcome call(Invocation invocation, AdmissionContext admission) {
+  Outcome call(WebhookInvocation invocation, AdmissionContext admission) {
     WebhookCaller started = caller;
     if (started == null) {
       throw new IllegalStateException("the plugin has not been started");

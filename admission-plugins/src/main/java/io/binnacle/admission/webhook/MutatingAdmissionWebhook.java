@@ -74,7 +74,7 @@ final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Ch
     }
     VersionedRequest current = new VersionedRequest(request, context);
     for (Match match : matches) {
-      Optional<Invocation> invocation = WebhookSelection.select(match, current, context);
+      Optional<WebhookInvocation> invocation = WebhookSelection.select(match, current, context);
       if (invocation.isEmpty() || (isSecondRound && !reinvocation.isDue(match.webhook()))) {
         continue;
       }
@@ -93,7 +93,7 @@ final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Ch
   /// Calls one webhook.
   ///
   /// @return the request as the webhook changed it; empty if it changed nothing
-  private Optional<AdmissionRequest> call(Invocation invocation, AdmissionContext context)
+  private Optional<AdmissionRequest> call(WebhookInvocation invocation, AdmissionContext context)
       throws RequestRefused {
     Webhook webhook = invocation.webhook();
     Outcome outcome = webhooks.call(invocation, context);

@@ -52,7 +52,7 @@ final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle
   public Verdict validate(AdmissionRequest request, AdmissionContext context) {
     Optional<Status> refusal;
     try {
-      List<Invocation> invocations = invocations(request, context);
+      List<WebhookInvocation> invocations = invocations(request, context);
       refusal = invocations.isEmpty() ? Optional.empty() : callAll(invocations, context);
     } catch (RequestRefused e) {
       refusal = Optional.of(e.status());
@@ -60,26 +60,26 @@ final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle
     return refusal.<Verdict>map(Verdict.Denied::new).orElse(Verdict.allowed());
   }
 
-  private List<Invocation> invocations(AdmissionRequest request, AdmissionContext context)
+  private List<WebhookInvocation> invocations(AdmissionRequest request, AdmissionContext context)
       throws RequestRefused {
     List<Match> matches = webhooks.find(request, context);
     if (matches.isEmpty()) {
       return List.of();
     }
     VersionedRequest versioned = new VersionedRequest(request, context);
-    List<Invocation> invocations = new ArrayList<>();
+    List<WebhookInvocation> invocations = new ArrayList<>();
     for (Match match : matches) {
       WebhookSelection.select(match, versioned, context).ifPresent(invocations::add);
     }
     return invocations;
   }
 
-  private Optional<Status> callAll(List<Invocation> invocations, AdmissionContext context) {
+  private Optional<Status> callAll(List<WebhookInvocation> invocations, AdmissionContext context) {
     if (context.remainingTime().isZero()) {
       return Optional.of(WebhookErrors.timeout());
     }
     List<Supplier<Outcome>> calls = new ArrayList<>();
-    for (Invocation invocation : invocations) {
+    for (WebhookInvocation invocation : invocations) {
       calls.add(() -> context.withinRequest(() -> webhooks.call(invocation, context)));
     }
     List<Outcome> outcomes = ConcurrentCalls.run(calls);

@@ -39,7 +39,7 @@ final class WebhookCaller {
   }
 
   /// Calls a webhook and records the call in the metrics.
-  Outcome call(Invocation invocation, AdmissionContext context) {
+  Outcome call(WebhookInvocation invocation, AdmissionContext context) {
     long start = System.nanoTime();
     Outcome outcome;
     try {
@@ -73,7 +73,8 @@ final class WebhookCaller {
     return new WebhookCall(webhook.name(), duration, result, code);
   }
 
-  private Outcome review(Invocation invocation, AdmissionContext context) throws CallFailure {
+  private Outcome review(WebhookInvocation invocation, AdmissionContext context)
+      throws CallFailure {
     Webhook webhook = invocation.webhook();
     if (invocation.request().dryRun() && !webhook.supportsDryRun()) {
       return new Outcome.Unsupported(WebhookErrors.dryRunUnsupported(webhook.name()));
@@ -123,7 +124,7 @@ final class WebhookCaller {
   }
 
   private static Outcome patch(
-      Invocation invocation, AdmissionResponse response, AdmissionContext context)
+      WebhookInvocation invocation, AdmissionResponse response, AdmissionContext context)
       throws CallFailure {
     AdmissionRequest request = invocation.request();
     AdmissionRequest patched;
@@ -141,7 +142,7 @@ final class WebhookCaller {
   /// Annotates the audit event with the patch, unless it has no operations. The names need no
   /// escaping, since they are DNS names.
   private static void annotatePatch(
-      Invocation invocation, AdmissionResponse response, AdmissionContext context) {
+      WebhookInvocation invocation, AdmissionResponse response, AdmissionContext context) {
     String patch = response.patch().utf8();
     if (EMPTY_PATCH.matcher(patch).matches()) {
       return;
@@ -160,7 +161,8 @@ final class WebhookCaller {
   }
 
   private static Outcome patchFailure(
-      Invocation invocation, AdmissionResponse response, SpiException failure) throws CallFailure {
+      WebhookInvocation invocation, AdmissionResponse response, SpiException failure)
+      throws CallFailure {
     String reason = String.valueOf(failure.getMessage());
     if (failure.code().equals(MALFORMED_PATCH)) {
       throw WebhookErrors.unusable("received undecodable patch in webhook response: " + reason);

@@ -21,7 +21,7 @@ final class WebhookSelection {
   /// Returns the call of a webhook; empty if the webhook is not for this request.
   ///
   /// @throws RequestRefused when that cannot be decided
-  static Optional<Invocation> select(
+  static Optional<WebhookInvocation> select(
       Match match, VersionedRequest request, AdmissionContext context) throws RequestRefused {
     Webhook webhook = match.webhook();
     AdmissionRequest original = request.original();
@@ -32,7 +32,7 @@ final class WebhookSelection {
     AdmissionRequest converted = request.convertedTo(match.equivalent());
     return webhook.conditions().isEmpty()
             || meetsConditions(webhook, webhook.conditions().get(), original, converted, context)
-        ? Optional.of(new Invocation(webhook, match.position(), converted, original))
+        ? Optional.of(new WebhookInvocation(webhook, match.position(), converted, original))
         : Optional.empty();
   }
 

@@ -7,5 +7,5 @@ import io.binnacle.spi.admission.AdmissionRequest;
 /// @param position the index of the webhook among all webhooks of its kind
 /// @param request the request, converted to the version and group that the webhook's rules name
 /// @param original the request with the version and group that the client used
-record Invocation(
+record WebhookInvocation(
     Webhook webhook, int position, AdmissionRequest request, AdmissionRequest original) {}
