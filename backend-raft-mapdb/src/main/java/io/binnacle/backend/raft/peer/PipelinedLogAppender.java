@@ -180,7 +180,10 @@ final class PipelinedLogAppender extends LogAppenderBase {
       }
     } catch (RaftLogIOException | RuntimeException e) {
       // The appender's own thread meets the same failure, and handles it.
-      LOG.atDebug().setCause(e).log("failed to read the log");
+      LOG.atDebug()
+          .setCause(e)
+          .addKeyValue("member", getFollowerId())
+          .log("failed to read the log entries for a member");
     } finally {
       sendLock.unlock();
     }
