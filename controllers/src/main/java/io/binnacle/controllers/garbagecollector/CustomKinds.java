@@ -3,9 +3,12 @@ package io.binnacle.controllers.garbagecollector;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.HashMap;
@@ -44,6 +47,15 @@ final class CustomKinds {
         .filter(definition -> Conditions.isTrue(definition, "Established"))
         .ifPresent(
             definition -> established.put(ObjectMeta.name(definition), servedVersions(definition)));
+  }
+
+  /// Whether the definition of a kind stays, but serves no version. Its objects then stay too.
+  static boolean isDefinedButUnserved(Kind kind, ObjectReader objects) throws SpiException {
+    return objects
+        .get(DEFINITIONS, new ObjectKey("", kind.resource().qualifiedResource()))
+        .filter(definition -> !ObjectMeta.isBeingDeleted(definition))
+        .filter(definition -> servedVersions(definition).isEmpty())
+        .isPresent();
   }
 
   private static List<String> servedVersions(ObjectValue definition) {

@@ -28,6 +28,7 @@ final class GarbageCollector implements Controller, Lifecycle {
   private static final ObjectKey SERVED_KINDS = new ObjectKey("", "");
 
   private static final Duration OBSERVATION_DELAY = Duration.ofSeconds(1);
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final AbsentOwners absent = new AbsentOwners();
   private final OwnerGraph graph;
@@ -42,7 +43,8 @@ final class GarbageCollector implements Controller, Lifecycle {
 
   GarbageCollector(PluginContext context) {
     this.graph = new OwnerGraph(node -> enqueue(node.queueKey()));
-    this.kinds = new ServedKinds(context, graph, absent);
+    this.kinds =
+        new ServedKinds(context::apiResources, context.objects(), REMOVAL_TIMEOUT, graph, absent);
     this.owners = new OwnerLookup(graph, kinds, absent);
     this.customKinds = new CustomKinds(context);
   }

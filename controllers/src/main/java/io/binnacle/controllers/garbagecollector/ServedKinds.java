@@ -1,7 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// The kinds that the server serves, which change with the CustomResourceDefinitions. Observes the
 /// objects of each kind. Thread-safe.
@@ -20,9 +20,10 @@ final class ServedKinds implements AutoCloseable {
   private static final Set<String> IGNORED = Set.of("events", "events.events.k8s.io");
 
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
-  private final PluginContext context;
+  private final Supplier<List<ApiResource>> resources;
+  private final ObjectReader objects;
+  private final Duration removalTimeout;
   private final OwnerGraph graph;
   private final AbsentOwners absent;
   private final Map<String, ObservedKind> observedKinds = new HashMap<>();
@@ -32,8 +33,18 @@ final class ServedKinds implements AutoCloseable {
   private record ObservedKind(
       Kind kind, ResourceObserver observer, ObjectReader.Following subscription) {}
 
-  ServedKinds(PluginContext context, OwnerGraph graph, AbsentOwners absent) {
-    this.context = context;
+  /// @param resources returns what the server serves now
+  /// @param removalTimeout how long to wait for the reports that the objects of a deleted
+  ///   definition are gone
+  ServedKinds(
+      Supplier<List<ApiResource>> resources,
+      ObjectReader objects,
+      Duration removalTimeout,
+      OwnerGraph graph,
+      AbsentOwners absent) {
+    this.resources = resources;
+    this.objects = objects;
+    this.removalTimeout = removalTimeout;
     this.graph = graph;
     this.absent = absent;
   }
@@ -44,7 +55,7 @@ final class ServedKinds implements AutoCloseable {
   synchronized boolean refresh() throws SpiException {
     Map<String, Kind> served = new HashMap<>();
     Map<String, Kind> collectable = new HashMap<>();
-    for (ApiResource resource : context.apiResources()) {
+    for (ApiResource resource : resources.get()) {
       Kind kind = Kind.of(resource);
       served.put(kind.name(), kind);
       if (resource.verbs().containsAll(NEEDED_VERBS)
@@ -56,8 +67,10 @@ final class ServedKinds implements AutoCloseable {
     kinds = served;
     for (ObservedKind former : List.copyOf(observedKinds.values())) {
       if (!former.kind().equals(collectable.get(former.kind().name()))) {
-        if (!served.containsKey(former.kind().name()) && !isServed(former.kind())) {
-          former.observer().awaitRemovals(REMOVAL_TIMEOUT);
+        if (!served.containsKey(former.kind().name())
+            && !isServed(former.kind())
+            && !CustomKinds.isDefinedButUnserved(former.kind(), objects)) {
+          former.observer().awaitRemovals(removalTimeout);
         }
         stopFollowing(former);
         if (collectable.containsKey(former.kind().name())) {
@@ -81,7 +94,7 @@ final class ServedKinds implements AutoCloseable {
 
   private void follow(Kind kind) throws SpiException {
     ResourceObserver observer = new ResourceObserver(kind, graph, absent);
-    ObjectReader.Following subscription = context.objects().follow(kind.resource(), observer);
+    ObjectReader.Following subscription = objects.follow(kind.resource(), observer);
     observedKinds.put(kind.name(), new ObservedKind(kind, observer, subscription));
   }
 
@@ -97,7 +110,7 @@ final class ServedKinds implements AutoCloseable {
 
   /// Whether the server still serves a kind at the same address.
   boolean isServed(Kind kind) {
-    return context.apiResources().stream()
+    return resources.get().stream()
         .anyMatch(resource -> resource.address().equals(kind.resource()));
   }
 
