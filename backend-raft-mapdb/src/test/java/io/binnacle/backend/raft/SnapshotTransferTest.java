@@ -60,7 +60,7 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void whatIsSentIsReadAndHashedOnce() throws Exception {
+  void whatIsSentIsReadOnceAndNotHashed() throws Exception {
     long size = Files.size(snapshots("a").getLast());
     DigestCounter digests = new DigestCounter();
     try (RecordingStream reads = new RecordingStream()) {
@@ -79,8 +79,7 @@ class SnapshotTransferTest {
       reads.stop();
       assertSame(second);
       assertThat(read[0]).isEqualTo(size);
-      // By the one that sends, since members of the first release need the digest.
-      assertThat(digests.digestsOf(size)).isEqualTo(1);
+      assertThat(digests.digestsOf(size)).isZero();
     }
     assertNothingLeft("b");
   }

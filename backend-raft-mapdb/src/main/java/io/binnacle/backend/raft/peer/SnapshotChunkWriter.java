@@ -1,7 +1,8 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.CallHandler.Answer;
-import io.binnacle.backend.raft.snapshot.SnapshotVerifier;
+import io.binnacle.backend.raft.snapshot.DamagedSnapshotException;
+import io.binnacle.backend.raft.snapshot.SnapshotChecksum;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,7 +18,8 @@ import org.apache.ratis.util.MD5FileUtil;
 /// Writes the chunks of a received snapshot to its file, and passes them on to Ratis without their
 /// data. Ratis would hash all of it by MD5, which takes a quarter of the transfer's time. The
 /// snapshot's own checksum is quicker, and also shows damage on the leader's disk before this
-/// member's snapshots are replaced.
+/// member's snapshots are replaced. The answer to the first chunk tells the leader that it need not
+/// hash either.
 ///
 /// Ratis still checks the leader's term and the order, creates the file from the first chunk, and
 /// puts it in place after the last. Used by one thread at a time.
@@ -27,6 +29,8 @@ final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
 
   /// The digest that Ratis expects at the end: that of all the data that it was given.
   private ByteString firstChunkDigest = ByteString.EMPTY;
+
+  private SnapshotChecksum checksum = new SnapshotChecksum();
 
   SnapshotChunkWriter(SnapshotReceiver.Installer ratis, ReceivedSnapshotFiles files) {
     this.ratis = ratis;
@@ -41,13 +45,17 @@ final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
       MessageDigest digest = MD5FileUtil.newMD5();
       digest.update(part.getData().asReadOnlyByteBuffer());
       firstChunkDigest = ByteString.copyFrom(digest.digest());
-      ratis.install(request, answer);
+      checksum = new SnapshotChecksum();
+      checksum.add(0, part.getData().asReadOnlyByteBuffer(), chunk.getTotalSize());
+      ratis.install(request, DigestWaiver.addTo(answer));
       return;
     }
-    Path directory = files.directoryOf(chunk.getRequestId());
-    write(directory.resolve(Path.of(part.getFilename()).getFileName()), part);
+    Path file =
+        files.directoryOf(chunk.getRequestId()).resolve(Path.of(part.getFilename()).getFileName());
+    write(file, part);
+    checksum.add(part.getOffset(), part.getData().asReadOnlyByteBuffer(), chunk.getTotalSize());
     if (part.getDone()) {
-      verify(directory);
+      verify(file);
     }
     FileChunkProto.Builder withoutData =
         part.toBuilder().clearData().setFileDigest(firstChunkDigest);
@@ -68,13 +76,12 @@ final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
     }
   }
 
-  private static void verify(Path directory) throws IOException {
-    for (SnapshotVerifier.CheckedSnapshot snapshot : SnapshotVerifier.verifyChecksums(directory)) {
-      if (snapshot.damage().isPresent()) {
-        throw new IOException(
-            snapshot.damage().get()
-                + "; run `binnacle defragment` at the leader for a new snapshot");
-      }
+  private void verify(Path file) throws IOException {
+    try {
+      checksum.verify(file);
+    } catch (DamagedSnapshotException e) {
+      throw new IOException(
+          e.getMessage() + "; run `binnacle defragment` at the leader for a new snapshot", e);
     }
   }
 }

@@ -1,9 +1,13 @@
 package io.binnacle.backend.raft.peer;
 
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.NoSuchElementException;
@@ -14,16 +18,18 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
-import org.apache.ratis.server.storage.FileChunkReader;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.MD5FileUtil;
 
 /// Reads a snapshot's file in the chunks that a receiver's Ratis expects. Replaces the reader of
 /// Ratis, which reads the whole file again for each chunk.
 ///
-/// The file is read and hashed only once, each chunk while the previous one is on its way. It stays
-/// open, so it can be read to its end even when newer snapshots have replaced it in the directory.
-/// Used by one thread.
+/// The file is read only once, each chunk while the previous one is on its way. It stays open, so
+/// it can be read to its end even when newer snapshots have replaced it in the directory. Used by
+/// one thread.
 final class SnapshotChunks implements Closeable {
   private static final int CHUNK_BYTES = 2 << 20;
 
@@ -36,7 +42,12 @@ final class SnapshotChunks implements Closeable {
   private final SnapshotInfo snapshot;
   private final String id = UUID.randomUUID().toString();
   private final FileInfo file;
-  private final FileChunkReader reader;
+  private final InputStream in;
+  private final MessageDigest digest = MD5FileUtil.newMD5();
+
+  /// Whether the last chunk gets the digest of the file.
+  private volatile boolean sendsDigest = true;
+
   private long bytesTaken;
 
   /// The chunks that were returned and not received yet: two at most.
@@ -50,10 +61,7 @@ final class SnapshotChunks implements Closeable {
   SnapshotChunks(SnapshotInfo snapshot) throws IOException {
     this.snapshot = snapshot;
     this.file = snapshot.getFiles().getFirst();
-    // The reader computes the missing digest while it reads the file.
-    this.reader =
-        FileChunkReader.newInstance(
-            file, Path.of(TARGET_DIRECTORY, file.getPath().getFileName().toString()));
+    this.in = Files.newInputStream(file.getPath());
     this.upcoming = readAhead(0);
   }
 
@@ -124,13 +132,18 @@ final class SnapshotChunks implements Closeable {
     unanswered.removeFirst();
   }
 
+  /// Stops hashing the file, for a receiver that does not need its digest.
+  void omitDigest() {
+    sendsDigest = false;
+  }
+
   private CompletableFuture<SnapshotChunkProto> readAhead(int index) {
     return CompletableFuture.supplyAsync(() -> read(index), VIRTUAL_THREADS);
   }
 
   private SnapshotChunkProto read(int index) {
     try {
-      FileChunkProto chunk = reader.readFileChunk(CHUNK_BYTES);
+      FileChunkProto chunk = readFileChunk(index);
       return SnapshotChunkProto.newBuilder()
           .setRequestId(id)
           .setRequestIndex(index)
@@ -144,8 +157,32 @@ final class SnapshotChunks implements Closeable {
     }
   }
 
+  private FileChunkProto readFileChunk(int index) throws IOException {
+    long offset = (long) index * CHUNK_BYTES;
+    byte[] data = new byte[(int) Math.min(CHUNK_BYTES, size() - offset)];
+    if (in.readNBytes(data, 0, data.length) < data.length) {
+      throw new EOFException(file.getPath() + " ended while it was read");
+    }
+    boolean isLast = offset + data.length == size();
+    FileChunkProto.Builder chunk =
+        FileChunkProto.newBuilder()
+            .setFilename(
+                Path.of(TARGET_DIRECTORY, file.getPath().getFileName().toString()).toString())
+            .setOffset(offset)
+            .setChunkIndex(index)
+            .setDone(isLast)
+            .setData(UnsafeByteOperations.unsafeWrap(data));
+    if (sendsDigest) {
+      digest.update(data);
+      if (isLast) {
+        chunk.setFileDigest(ByteString.copyFrom(digest.digest()));
+      }
+    }
+    return chunk.build();
+  }
+
   @Override
   public void close() throws IOException {
-    reader.close();
+    in.close();
   }
 }

@@ -138,6 +138,9 @@ final class SnapshotSender implements AutoCloseable {
           || reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
         return reply;
       }
+      if (DigestWaiver.isIn(reply)) {
+        chunks.omitDigest();
+      }
       chunks.advance();
       if (!chunks.hasNext()) {
         logProgress("sent a snapshot to a member", chunks);

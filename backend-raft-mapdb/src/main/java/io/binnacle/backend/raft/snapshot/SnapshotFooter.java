@@ -6,7 +6,6 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.zip.CRC32C;
 
 /// Writes and verifies the footer of a snapshot file: the length and the checksum of everything
 /// before it.
@@ -17,7 +16,8 @@ final class SnapshotFooter {
   /// The first bytes of each footer: `BNCLSNP1`.
   private static final long MAGIC = 0x42_4e_43_4c_53_4e_50_31L;
 
-  private static final int BYTES = 3 * Long.BYTES;
+  static final int BYTES = 3 * Long.BYTES;
+
   private static final int BUFFER_BYTES = 256 << 10;
 
   private SnapshotFooter() {}
@@ -28,7 +28,8 @@ final class SnapshotFooter {
         FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       long length = file.size();
       ByteBuffer footer = ByteBuffer.allocate(BYTES);
-      footer.putLong(MAGIC).putLong(length).putLong(checksum(file, length, throttle)).flip();
+      long checksum = complete(new SnapshotChecksum(), file, length, throttle);
+      footer.putLong(MAGIC).putLong(length).putLong(checksum).flip();
       file.position(length);
       while (footer.hasRemaining()) {
         file.write(footer);
@@ -39,12 +40,19 @@ final class SnapshotFooter {
 
   /// @throws DamagedSnapshotException when the file has changed since the footer was written
   static void check(Path path, SnapshotThrottle throttle) throws IOException {
+    check(path, new SnapshotChecksum(), throttle);
+  }
+
+  /// @param begun the checksum of the file's first bytes, which are not read
+  static void check(Path path, SnapshotChecksum begun, SnapshotThrottle throttle)
+      throws IOException {
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
-      check(file, path, throttle);
+      check(file, path, begun, throttle);
     }
   }
 
-  private static void check(FileChannel file, Path path, SnapshotThrottle throttle)
+  private static void check(
+      FileChannel file, Path path, SnapshotChecksum begun, SnapshotThrottle throttle)
       throws IOException {
     try {
       long length = file.size() - BYTES;
@@ -56,7 +64,7 @@ final class SnapshotFooter {
       if (footer.getLong() != MAGIC || footer.getLong() != length) {
         throw new DamagedSnapshotException(path, "its footer is missing");
       }
-      if (footer.getLong() != checksum(file, length, throttle)) {
+      if (footer.getLong() != complete(begun, file, length, throttle)) {
         throw new DamagedSnapshotException(path, "its bytes do not match their checksum");
       }
     } catch (DamagedSnapshotException | ClosedChannelException e) {
@@ -67,17 +75,18 @@ final class SnapshotFooter {
     }
   }
 
-  private static long checksum(FileChannel file, long length, SnapshotThrottle throttle)
+  /// Adds the bytes of the file that a checksum lacks, up to a length, and returns its value.
+  private static long complete(
+      SnapshotChecksum checksum, FileChannel file, long length, SnapshotThrottle throttle)
       throws IOException {
-    CRC32C checksum = new CRC32C();
     ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-    for (long at = 0; at < length; at += buffer.limit()) {
+    for (long at = checksum.length(); at < length; at += buffer.limit()) {
       buffer.clear().limit((int) Math.min(BUFFER_BYTES, length - at));
       read(file, at, buffer);
-      checksum.update(buffer.duplicate());
+      checksum.append(buffer.duplicate());
       throttle.countAndPause(buffer.limit());
     }
-    return checksum.getValue();
+    return checksum.value();
   }
 
   private static void read(FileChannel file, long from, ByteBuffer into) throws IOException {

@@ -18,6 +18,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotChunkWriterTest {
   private static final int FIRST_BYTES = 100;
@@ -57,14 +59,36 @@ class SnapshotChunkWriterTest {
     assertThat(passedOn).containsExactly(FIRST_BYTES, 0);
   }
 
-  @Test
-  void aDamagedSnapshotIsNotPutInPlace() {
-    snapshot[2 * FIRST_BYTES] ^= 1;
+  @ParameterizedTest
+  @ValueSource(ints = {FIRST_BYTES / 2, 2 * FIRST_BYTES})
+  void aDamagedSnapshotIsNotPutInPlace(int damagedByte) {
+    snapshot[damagedByte] ^= 1;
     assertThatThrownBy(this::transfer).hasMessageContaining("do not match their checksum");
     assertThat(passedOn).containsExactly(FIRST_BYTES);
   }
 
+  /// A leader that was deposed and is elected again repeats chunks.
+  @Test
+  void repeatedChunksAndAFooterInTwoChunksAreNoDamage() throws IOException {
+    int withinFooter = snapshot.length - 1;
+    InstallSnapshotRequestProto second = chunk(FIRST_BYTES, 2 * FIRST_BYTES);
+    InstallSnapshotRequestProto last = chunk(withinFooter, snapshot.length);
+    transfer(
+        List.of(
+            chunk(0, FIRST_BYTES),
+            second,
+            second,
+            chunk(2 * FIRST_BYTES, withinFooter),
+            last,
+            last));
+    assertThat(Files.readAllBytes(received)).isEqualTo(snapshot);
+  }
+
   private void transfer() throws IOException {
+    transfer(List.of(chunk(0, FIRST_BYTES), chunk(FIRST_BYTES, snapshot.length)));
+  }
+
+  private void transfer(List<InstallSnapshotRequestProto> chunks) throws IOException {
     SnapshotChunkWriter writer =
         new SnapshotChunkWriter(
             (request, _) -> {
@@ -75,8 +99,9 @@ class SnapshotChunkWriterTest {
               }
             },
             new ReceivedSnapshotFiles(group));
-    writer.install(chunk(0, FIRST_BYTES), IGNORED);
-    writer.install(chunk(FIRST_BYTES, snapshot.length), IGNORED);
+    for (InstallSnapshotRequestProto chunk : chunks) {
+      writer.install(chunk, IGNORED);
+    }
   }
 
   private InstallSnapshotRequestProto chunk(int from, int to) {
@@ -84,6 +109,7 @@ class SnapshotChunkWriterTest {
         .setSnapshotChunk(
             SnapshotChunkProto.newBuilder()
                 .setRequestId("transfer")
+                .setTotalSize(snapshot.length)
                 .addFileChunks(
                     FileChunkProto.newBuilder()
                         .setFilename("sm/" + received.getFileName())

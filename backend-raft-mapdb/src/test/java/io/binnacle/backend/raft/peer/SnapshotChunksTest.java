@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.backend.raft.DigestCounter;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileChunkReader;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,23 @@ class SnapshotChunksTest {
       assertThat(digests.digestsOf(SIZE)).isEqualTo(1);
     }
     assertThat(at).isEqualTo(SIZE);
+  }
+
+  /// Members of earlier releases pass the chunks to Ratis as they are, which checks the digest.
+  @Test
+  void withoutAWaiverTheChunksAreThoseOfRatis() throws Exception {
+    byte[] content = new byte[5 << 20];
+    new Random(1).nextBytes(content);
+    Path path = Files.write(directory.resolve("snapshot"), content);
+    try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path));
+        FileChunkReader ratis =
+            FileChunkReader.newInstance(new FileInfo(path, null), Path.of("sm", "snapshot"))) {
+      for (int i = 0; i < 3; i++) {
+        assertThat(chunks.next().getFileChunks(0)).isEqualTo(ratis.readFileChunk(2 << 20));
+        chunks.advance();
+      }
+      assertThat(chunks.hasNext()).isFalse();
+    }
   }
 
   static SnapshotInfo snapshot(Path path) {
