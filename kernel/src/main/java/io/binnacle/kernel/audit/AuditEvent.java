@@ -1,6 +1,7 @@
 package io.binnacle.kernel.audit;
 
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.schema.Times;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -8,8 +9,6 @@ import io.binnacle.spi.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,9 +36,6 @@ record AuditEvent(
     Optional<byte[]> responseObject,
     Instant stageTime,
     Map<String, String> annotations) {
-  private static final DateTimeFormatter MICROSECONDS =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
-
   private static final String TRUNCATED = "audit.k8s.io/truncated";
 
   /// The event without the objects, which made it too large.
@@ -129,18 +125,14 @@ record AuditEvent(
   private ObjectValue tail() {
     ObjectValue.Builder event =
         ObjectValue.builder(3)
-            .append("requestReceivedTimestamp", Value.of(time(request.received())))
-            .append("stageTimestamp", Value.of(time(stageTime)));
+            .append("requestReceivedTimestamp", Times.microTime(request.received()))
+            .append("stageTimestamp", Times.microTime(stageTime));
     if (!annotations.isEmpty()) {
       ObjectValue.Builder texts = ObjectValue.builder(annotations.size());
       annotations.forEach((key, value) -> texts.append(key, Value.of(value)));
       event.append("annotations", texts.build());
     }
     return event.build();
-  }
-
-  private static String time(Instant time) {
-    return MICROSECONDS.format(time);
   }
 
   private static ObjectValue userValue(UserInfo user) {
@@ -163,6 +155,10 @@ record AuditEvent(
   }
 
   private static ListValue texts(List<String> texts) {
-    return new ListValue(texts.stream().<Value>map(Value::of).toList());
+    Value[] values = new Value[texts.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = Value.of(texts.get(i));
+    }
+    return new ListValue(List.of(values));
   }
 }

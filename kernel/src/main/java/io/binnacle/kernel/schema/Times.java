@@ -2,6 +2,7 @@ package io.binnacle.kernel.schema;
 
 import io.binnacle.spi.value.TextValue;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -23,7 +24,27 @@ public final class Times {
 
   /// Formats an instant as `metav1.MicroTime`.
   public static TextValue microTime(Instant moment) {
-    return new TextValue(MICRO.format(moment));
+    LocalDateTime time = LocalDateTime.ofEpochSecond(moment.getEpochSecond(), 0, ZoneOffset.UTC);
+    if (time.getYear() < 1 || time.getYear() > 9999) {
+      return new TextValue(MICRO.format(moment));
+    }
+    // Each audit event has two such times, and the formatter is slow: it divides BigDecimals.
+    char[] text = "0000-00-00T00:00:00.000000Z".toCharArray();
+    putDigits(text, 4, time.getYear());
+    putDigits(text, 7, time.getMonthValue());
+    putDigits(text, 10, time.getDayOfMonth());
+    putDigits(text, 13, time.getHour());
+    putDigits(text, 16, time.getMinute());
+    putDigits(text, 19, time.getSecond());
+    putDigits(text, 26, moment.getNano() / 1000);
+    return new TextValue(new String(text));
+  }
+
+  /// Writes a number so that it ends before an index.
+  private static void putDigits(char[] text, int end, int number) {
+    for (int rest = number, at = end - 1; rest > 0; rest /= 10, at--) {
+      text[at] = (char) ('0' + rest % 10);
+    }
   }
 
   /// Parses a `metav1.Time` and formats it again.
