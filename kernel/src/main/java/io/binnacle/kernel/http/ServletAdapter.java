@@ -19,13 +19,16 @@ final class ServletAdapter {
 
   private static final int HEADERS_TOO_LARGE = 431;
 
+  /// kube-apiserver's response with `--shutdown-send-retry-after`, but with the delay that it names
+  /// without that flag: another server can take the request at once, and tests that stop a server
+  /// expect its clients to end soon.
   private static final Response SHUTTING_DOWN =
       new Response.Content(
           429,
           "text/plain; charset=utf-8",
           List.of(
               new Header("Connection", "close"),
-              new Header("Retry-After", "5"),
+              new Header("Retry-After", "1"),
               new Header("X-Content-Type-Options", "nosniff")),
           List.of(
               "The apiserver is shutting down, please try again later.\n"

@@ -146,7 +146,7 @@ class StoppingTest {
       } while (head.contains(" 200 "));
       assertThat(head)
           .startsWith("HTTP/1.1 429 ")
-          .containsIgnoringCase("\r\nRetry-After: 5\r\n")
+          .containsIgnoringCase("\r\nRetry-After: 1\r\n")
           .containsIgnoringCase("\r\nConnection: close\r\n");
       finish.countDown();
       ServedFixture.through(first.getInputStream(), "finished");
