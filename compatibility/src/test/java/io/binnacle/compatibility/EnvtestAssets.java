@@ -54,10 +54,10 @@ record EnvtestAssets(String name, Path folder) {
   }
 
   /// Runs a test suite in the folder of its sources, as `go test` does.
-  Ended run(GoProgram suite, Map<String, String> variables) throws Exception {
-    List<String> command =
-        List.of(
-            suite.path().toString(), "-test.v", "-test.skip=" + DOWNLOADING, "-ginkgo.no-color");
+  Ended run(GoProgram suite, Map<String, String> variables, String... flags) throws Exception {
+    List<String> command = new ArrayList<>(List.of(suite.path().toString()));
+    command.addAll(List.of("-test.v", "-test.skip=" + DOWNLOADING, "-ginkgo.no-color"));
+    command.addAll(List.of(flags));
     return run(suite.sourceFolder(), command, variables);
   }
 }

@@ -1,8 +1,11 @@
 package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.binnacle.distribution.server.Ended;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +44,21 @@ class EnvtestComparisonIT {
           "jobset/test/integration/controller",
           "jobset/test/integration/webhook");
 
+  /// Specs that say nothing about the server. One that fails on kube-apiserver would also keep the
+  /// rest of its suite from being compared.
+  private static final List<String> SKIPPED =
+      List.of(
+          // JobSet expects an error for an update, but its suite has no webhook that refuses it.
+          // kube-apiserver accepts it too, unless the controller happens to write at that moment.
+          "Elastic scaling behavior is blocked rejects updates to parallelism",
+          // These three run scripts of their own, which are not executable in Go's module cache.
+          "when insecure serving is set, on a binary that supports it",
+          "when insecureserving is disabled, on binaries with (an|no) insecure-port flag");
+
+  /// Where the managers of several suites serve metrics. If the port is in use, the manager ends,
+  /// and a spec of `internal/controller` waits forever for its election.
+  private static final int METRICS_PORT = 8080;
+
   private static final String ROW = "%-55s %-28s %s%n";
   private static final int STARTS = 5;
 
@@ -48,6 +66,10 @@ class EnvtestComparisonIT {
 
   @Test
   void whatPassesOnKubeApiserverPassesHere() throws Exception {
+    assertThatCode(
+            () -> new ServerSocket(METRICS_PORT, 1, InetAddress.getLoopbackAddress()).close())
+        .as("the suites need the port %d", METRICS_PORT)
+        .doesNotThrowAnyException();
     String asked = System.getProperty("binnacle.envtest.suites");
     EnvtestAssets theirs = EnvtestAssets.ofKubernetes(folder.resolve("kubernetes"));
     EnvtestAssets ours = EnvtestAssets.ofJar(folder.resolve("binnacle"));
@@ -82,7 +104,7 @@ class EnvtestComparisonIT {
     static Outcome of(GoProgram suite, EnvtestAssets assets) throws Exception {
       Path program = suite.path();
       long begin = System.nanoTime();
-      Ended ended = assets.run(suite, Map.of());
+      Ended ended = assets.run(suite, Map.of(), "-ginkgo.skip=" + String.join("|", SKIPPED));
       Duration took = Duration.ofNanos(System.nanoTime() - begin);
       Path log = program.resolveSibling(program.getFileName() + "." + assets.name() + ".txt");
       Files.writeString(log, ended.out() + ended.err());
