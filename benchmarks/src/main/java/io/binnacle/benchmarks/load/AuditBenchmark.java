@@ -75,9 +75,11 @@ public final class AuditBenchmark {
   private static String measure(Creates without, Creates with, AuditOptions options)
       throws InterruptedException {
     ClosedLoop.Timing timing = options.timing();
-    // In halves, so that neither server has the warmer client.
-    for (Creates server : List.of(without, with, with, without)) {
-      var _ = server.cost(Math.ceilDiv(timing.warmUpSeconds(), 2));
+    // In short turns too: a server that waits for half a minute shrinks its heap, and would be
+    // measured while that grows again.
+    for (int done = 0; done < timing.warmUpSeconds(); done += timing.sliceSeconds()) {
+      var _ = without.cost(timing.sliceSeconds());
+      var _ = with.cost(timing.sliceSeconds());
     }
     List<Double> plain = new ArrayList<>();
     List<Double> audited = new ArrayList<>();
