@@ -1,0 +1,39 @@
+package io.binnacle.etcd.server;
+
+import io.binnacle.etcd.keyspace.ApiObjects;
+import io.binnacle.spi.Meters;
+import java.net.InetSocketAddress;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import javax.net.ssl.SSLContext;
+
+/// The options of an [EtcdServer].
+///
+/// @param address where gRPC is served; port 0 for a free one
+/// @param consulAddress where Consul's blocking queries are served; empty for nowhere
+/// @param advertisedHost the name or address at which clients reach this node
+/// @param nodeName the name of this node, for a store without members
+/// @param tls has the serving certificate, and trusts the authority of the clients' certificates
+/// @param objects the objects of an API server in the same store; empty if there is none, so that
+///   `/registry/` belongs to the clients
+/// @param quotaBytes the size of the clients' keys and values that raises the alarm `NOSPACE`; 0
+///   for no limit
+/// @param progressInterval how often an idle watch with `progress_notify` is told the revision
+/// @param memoryIsShort while it returns true, requests that add data are refused
+/// @param random for lease ids, salts and the key of tokens: must be a secure one
+public record EtcdOptions(
+    InetSocketAddress address,
+    Optional<InetSocketAddress> consulAddress,
+    String advertisedHost,
+    String nodeName,
+    SSLContext tls,
+    Optional<ApiObjects> objects,
+    long quotaBytes,
+    Duration progressInterval,
+    BooleanSupplier memoryIsShort,
+    Meters meters,
+    Clock clock,
+    RandomGenerator random) {}
