@@ -1,0 +1,5 @@
+/// Hashes of passwords.
+@NullMarked
+package io.binnacle.etcd.crypto;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package io.binnacle.etcd.keyspace;
+
+import java.util.ArrayList;
+import java.util.List;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/// Who sends a request.
+///
+/// @param commonName the `CN` of the client's certificate; empty for none
+/// @param objects what the certificate lets the client read of the API server's objects
+/// @param token the token that came with the request; empty for none
+public record Caller(String commonName, ObjectAccess objects, String token) {
+  /// The server itself, for work that checks no permissions.
+  public static final Caller SERVER = new Caller("", ObjectAccess.NONE, "");
+
+  /// Returns the client of a connection, whose certificate TLS has verified.
+  public static Caller of(SSLSession session) throws SSLPeerUnverifiedException {
+    String commonName = "";
+    List<String> organizations = new ArrayList<>();
+    try {
+      for (Rdn name : new LdapName(session.getPeerPrincipal().getName()).getRdns()) {
+        if (name.getType().equals("CN")) {
+          commonName = name.getValue().toString();
+        } else if (name.getType().equals("O")) {
+          organizations.add(name.getValue().toString());
+        }
+      }
+    } catch (InvalidNameException e) {
+      throw new SSLPeerUnverifiedException("the certificate's subject is malformed: " + e);
+    }
+    return new Caller(commonName, ObjectAccess.ofOrganizations(organizations), "");
+  }
+
+  /// @param credential a token, which may follow `Bearer `
+  public Caller withToken(String credential) {
+    String scheme = "Bearer ";
+    return new Caller(
+        commonName,
+        objects,
+        credential.startsWith(scheme) ? credential.substring(scheme.length()) : credential);
+  }
+
+  public Caller withoutObjects() {
+    return new Caller(commonName, ObjectAccess.NONE, token);
+  }
+
+  @Override
+  public String toString() {
+    return "Caller[" + commonName + "]";
+  }
+}

@@ -1,0 +1,87 @@
+package io.binnacle.etcd.keyspace;
+
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.CommitResult;
+import io.binnacle.spi.storage.Condition;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageLimits;
+import io.binnacle.spi.storage.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/// Removes from the store the keys that the state of the key space names as deleted. Several
+/// members may do it at once: each commit has the condition that the state is still the same.
+final class DeletedRangeSweep {
+  private static final int COMMITS_AT_ONCE = 16;
+
+  private final Store store;
+  private final List<Condition> sameState;
+
+  /// @param stateRevision the mod revision of the state that names the ranges
+  DeletedRangeSweep(Store store, long stateRevision) {
+    this.store = store;
+    this.sameState = List.of(new Condition(StoreKeys.STATE, stateRevision));
+  }
+
+  /// @return false if the state has changed, so that nothing is left to do
+  boolean run(List<KeyRange> deletedRanges) throws StorageException {
+    for (KeyRange deleted : deletedRanges) {
+      KeyRange range = StoreKeys.range(deleted);
+      Optional<KeyRange> rest = Optional.of(range);
+      while (rest.isPresent()) {
+        Page page =
+            store.list(
+                rest.get(),
+                new ListOptions(
+                    ReadOptions.latest(),
+                    COMMITS_AT_ONCE * StorageLimits.COMMIT_CHANGES,
+                    /* keysOnly= */ true));
+        if (!delete(page.entries())) {
+          return false;
+        }
+        rest = page.next().map(range::from);
+      }
+    }
+    return true;
+  }
+
+  private boolean delete(List<Entry> entries) throws StorageException {
+    List<Callable<CommitResult>> commits = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i += StorageLimits.COMMIT_CHANGES) {
+      List<Change> changes =
+          entries.subList(i, Math.min(entries.size(), i + StorageLimits.COMMIT_CHANGES)).stream()
+              .<Change>map(entry -> new Change.Delete(entry.key()))
+              .toList();
+      commits.add(() -> store.commit(new Commit(sameState, changes, Deadline.usual())));
+    }
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<CommitResult> result : threads.invokeAll(commits)) {
+        if (result.get() instanceof CommitResult.Conflict) {
+          return false;
+        }
+      }
+      return true;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof StorageException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StorageException(StorageException.Code.CLOSED, "interrupted", e);
+    }
+  }
+}

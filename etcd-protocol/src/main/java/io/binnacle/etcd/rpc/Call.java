@@ -1,0 +1,182 @@
+package io.binnacle.etcd.rpc;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.message.EtcdError;
+import io.binnacle.etcd.message.EtcdException;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/// One gRPC call, for code that blocks. One thread receives, and one at a time sends.
+///
+/// A call that ends early is not interrupted, since that would leave a commit's outcome unknown.
+/// Code that waits for long registers with [#onEnd] instead.
+///
+/// @param <Q> the type of the requests
+public final class Call<Q> {
+  private final ServerCall<Q, MessageLite> call;
+  private final Caller caller;
+  private final boolean requiresLeader;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final java.util.concurrent.locks.Condition changed = lock.newCondition();
+  private final List<Runnable> endActions = new ArrayList<>(0);
+  private @Nullable Q request;
+  private boolean halfClosed;
+  private boolean headersSent;
+  private boolean ended;
+
+  Call(ServerCall<Q, MessageLite> call, Caller caller, boolean requiresLeader) {
+    this.call = call;
+    this.caller = caller;
+    this.requiresLeader = requiresLeader;
+  }
+
+  public Caller caller() {
+    return caller;
+  }
+
+  /// Whether the client wants the call to fail while the cluster has no leader.
+  boolean requiresLeader() {
+    return requiresLeader;
+  }
+
+  /// Waits for the client's next request; empty when it sends no more.
+  public Optional<Q> receive() throws EtcdException {
+    lock.lock();
+    try {
+      while (request == null && !halfClosed && !ended) {
+        changed.awaitUninterruptibly();
+      }
+      requireOpen();
+      Optional<Q> received = Optional.ofNullable(request);
+      request = null;
+      if (received.isPresent()) {
+        call.request(1);
+      }
+      return received;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Sends a response of a stream. Waits while the client takes none.
+  public void send(MessageLite response) throws EtcdException {
+    lock.lock();
+    try {
+      while (!ended && !call.isReady()) {
+        changed.awaitUninterruptibly();
+      }
+      sendAtOnce(response);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void sendAtOnce(MessageLite response) throws EtcdException {
+    lock.lock();
+    try {
+      requireOpen();
+      if (!headersSent) {
+        headersSent = true;
+        call.sendHeaders(new Metadata());
+      }
+      call.sendMessage(response);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// @throws EtcdException if the call has ended, so that nobody waits for its result
+  public void requireOpen() throws EtcdException {
+    lock.lock();
+    try {
+      if (ended) {
+        throw EtcdError.CANCELED.exception();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Runs an action when the call ends, at once if it has. The action must not block for long.
+  ///
+  /// @return takes the action back
+  public Runnable onEnd(Runnable action) {
+    lock.lock();
+    try {
+      if (!ended) {
+        endActions.add(action);
+        return () -> update(() -> endActions.remove(action));
+      }
+    } finally {
+      lock.unlock();
+    }
+    action.run();
+    return () -> {};
+  }
+
+  /// Waits until the call has ended.
+  public void awaitEnd() {
+    update(
+        () -> {
+          while (!ended) {
+            changed.awaitUninterruptibly();
+          }
+        });
+  }
+
+  /// Ends the call with a status, unless it has ended. Any thread may call it.
+  public void end(Status status) {
+    end(() -> call.close(status, new Metadata()));
+  }
+
+  void canceled() {
+    end(() -> {});
+  }
+
+  private void end(Runnable tellClient) {
+    List<Runnable> actions;
+    lock.lock();
+    try {
+      if (ended) {
+        return;
+      }
+      ended = true;
+      changed.signalAll();
+      tellClient.run();
+      actions = List.copyOf(endActions);
+    } finally {
+      lock.unlock();
+    }
+    // Not on this thread, which may be one that reads from the network.
+    actions.forEach(action -> Thread.ofVirtual().name("etcd-call-end").start(action));
+  }
+
+  void received(Q next) {
+    update(() -> request = next);
+  }
+
+  void halfClosed() {
+    update(() -> halfClosed = true);
+  }
+
+  void ready() {
+    update(() -> {});
+  }
+
+  private void update(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package io.binnacle.etcd.server;
+
+import com.google.common.net.HostAndPort;
+import io.binnacle.etcd.consul.ConsulServer;
+import io.binnacle.etcd.keyspace.KeySpace;
+import io.binnacle.etcd.keyspace.KeySpaceUsage;
+import io.binnacle.etcd.kv.Alarms;
+import io.binnacle.etcd.kv.ClientLeases;
+import io.binnacle.etcd.kv.KeyValues;
+import io.binnacle.etcd.message.ResponseHeaders;
+import io.binnacle.etcd.rpc.GrpcServer;
+import io.binnacle.etcd.rpc.Service;
+import io.binnacle.etcd.service.AuthService;
+import io.binnacle.etcd.service.ClusterMembers;
+import io.binnacle.etcd.service.ClusterService;
+import io.binnacle.etcd.service.ElectionService;
+import io.binnacle.etcd.service.KvService;
+import io.binnacle.etcd.service.LeaseService;
+import io.binnacle.etcd.service.LockService;
+import io.binnacle.etcd.service.MaintenanceService;
+import io.binnacle.etcd.service.WatchService;
+import io.binnacle.etcd.watch.ChangeDispatcher;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageBackend;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/// Serves etcd's gRPC API, and Consul's blocking queries, on a store. Thread-safe.
+public final class EtcdServer implements AutoCloseable {
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private final GrpcServer grpc;
+  private final Optional<ConsulServer> consul;
+  private final KeySpaceUsage usage;
+  private final List<Thread> tasks;
+
+  @FunctionalInterface
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  private EtcdServer(
+      GrpcServer grpc, Optional<ConsulServer> consul, KeySpaceUsage usage, List<Thread> tasks) {
+    this.grpc = grpc;
+    this.consul = consul;
+    this.usage = usage;
+    this.tasks = tasks;
+  }
+
+  /// Starts to serve. Needs no quorum.
+  ///
+  /// @param storage a store that is started, and stays so until this server is closed
+  /// @throws SpiException if it cannot listen
+  public static EtcdServer start(StorageBackend storage, EtcdOptions options) throws SpiException {
+    KeySpace keySpace = new KeySpace(storage.store(), options.objects(), options.clock());
+    ChangeDispatcher changes = new ChangeDispatcher(storage.store(), options.objects());
+    ClusterMembers members = new ClusterMembers(storage, options.nodeName());
+    BooleanSupplier hasLeader = () -> storage.health().leader();
+    options.meters().gauge("bytes_in_use", changes.usage()::bytes);
+    options.meters().gauge("quota_bytes", options::quotaBytes);
+
+    GrpcServer grpc;
+    try {
+      List<Service> services = services(storage, keySpace, changes, members, options);
+      grpc =
+          GrpcServer.start(options.address(), options.tls(), services, hasLeader, options.meters());
+    } catch (IOException e) {
+      throw cannotListen("--etcd-port", options.address(), e);
+    }
+    members.setClientUrl(
+        "https://" + HostAndPort.fromParts(options.advertisedHost(), grpc.address().getPort()));
+
+    Optional<ConsulServer> consul = Optional.empty();
+    if (options.consulAddress().isPresent()) {
+      InetSocketAddress address = options.consulAddress().get();
+      try {
+        consul =
+            Optional.of(ConsulServer.start(address, options.tls(), keySpace, changes, hasLeader));
+      } catch (IOException e) {
+        grpc.close();
+        throw cannotListen("--consul-port", address, e);
+      }
+    }
+    List<Thread> tasks =
+        List.of(
+            startTask("etcd-changes", changes::run),
+            startTask("etcd-leader-monitor", grpc::monitorLeader),
+            startTask("etcd-client-url", members::publishClientUrl));
+    return new EtcdServer(grpc, consul, changes.usage(), tasks);
+  }
+
+  private static List<Service> services(
+      StorageBackend storage,
+      KeySpace keySpace,
+      ChangeDispatcher changes,
+      ClusterMembers members,
+      EtcdOptions options) {
+    ResponseHeaders headers = members.headers();
+    Alarms alarms =
+        new Alarms(
+            keySpace,
+            changes.usage(),
+            options.quotaBytes(),
+            options.memoryIsShort(),
+            headers.memberId());
+    ClientLeases leases =
+        new ClientLeases(keySpace, storage, changes, alarms, headers, options.random());
+    KeyValues keys = new KeyValues(keySpace, storage.maintenance(), leases, alarms, headers);
+    return List.of(
+        KvService.of(keys),
+        new WatchService(keySpace, changes, headers, options.progressInterval()).service(),
+        LeaseService.of(leases),
+        new ClusterService(keySpace, members, headers).service(),
+        new MaintenanceService(keySpace, storage, members, alarms, headers).service(),
+        new AuthService(keySpace, headers, options.random()).service(),
+        new LockService(keys, changes).service(),
+        new ElectionService(keys, changes).service());
+  }
+
+  private static SpiException cannotListen(
+      String flag, InetSocketAddress address, IOException failure) {
+    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    return new SpiException(
+        ErrorKind.UNAVAILABLE,
+        "CANNOT_LISTEN",
+        flag
+            + ": cannot listen on "
+            + HostAndPort.fromParts(address.getHostString(), address.getPort())
+            + ": "
+            + cause.getMessage(),
+        failure);
+  }
+
+  private static Thread startTask(String name, Task task) {
+    return Thread.ofVirtual()
+        .name(name)
+        .start(
+            () -> {
+              try {
+                task.run();
+              } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+              }
+            });
+  }
+
+  public InetSocketAddress address() {
+    return grpc.address();
+  }
+
+  public Optional<InetSocketAddress> consulAddress() {
+    return consul.map(ConsulServer::address);
+  }
+
+  /// What the clients' keys and values take in the store.
+  public long bytesInUse() {
+    return usage.bytes();
+  }
+
+  @Override
+  public void close() {
+    consul.ifPresent(ConsulServer::close);
+    grpc.close();
+    tasks.forEach(Thread::interrupt);
+    try {
+      for (Thread task : tasks) {
+        task.join(STOP_TIMEOUT);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.binnacle.etcd.service;
+
+import io.binnacle.etcd.kv.KeyValues;
+import io.binnacle.etcd.message.NewerFields;
+import io.binnacle.etcd.rpc.Service;
+import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.TxnRequest;
+
+/// The service `KV`.
+public final class KvService {
+  private KvService() {}
+
+  public static Service of(KeyValues keys) {
+    return new Service("etcdserverpb.KV")
+        .unary(
+            "Range",
+            RangeRequest.getDefaultInstance(),
+            (call, request) -> keys.range(call.caller(), request))
+        .serverStream(
+            "RangeStream",
+            RangeRequest.getDefaultInstance(),
+            (call, request) ->
+                keys.streamRange(
+                    call.caller(),
+                    request,
+                    chunk -> call.send(NewerFields.rangeStreamResponse(chunk))))
+        .unary(
+            "Put",
+            PutRequest.getDefaultInstance(),
+            (call, request) -> keys.put(call.caller(), request))
+        .unary(
+            "DeleteRange",
+            DeleteRangeRequest.getDefaultInstance(),
+            (call, request) -> keys.delete(call.caller(), request))
+        .unary(
+            "Txn",
+            TxnRequest.getDefaultInstance(),
+            (call, request) -> keys.transaction(call.caller(), request))
+        .unary(
+            "Compact",
+            CompactionRequest.getDefaultInstance(),
+            (call, request) -> keys.compact(call.caller(), request.getRevision()));
+  }
+}

@@ -1,0 +1,40 @@
+package io.binnacle.etcd.service;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.etcd.kv.KeyValues;
+import io.binnacle.etcd.message.EtcdException;
+import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.Service;
+import io.binnacle.etcd.watch.ChangeDispatcher;
+import io.binnacle.spi.storage.StorageException;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.lock.LockRequest;
+import io.etcd.jetcd.api.lock.LockResponse;
+import io.etcd.jetcd.api.lock.UnlockRequest;
+import io.etcd.jetcd.api.lock.UnlockResponse;
+
+/// The service `Lock`.
+public record LockService(KeyValues keys, ChangeDispatcher changes) {
+
+  public Service service() {
+    return new Service("v3lockpb.Lock")
+        .unary("Lock", LockRequest.getDefaultInstance(), this::lock)
+        .unary("Unlock", UnlockRequest.getDefaultInstance(), this::unlock);
+  }
+
+  private LockResponse lock(Call<?> call, LockRequest request)
+      throws EtcdException, StorageException {
+    WaitQueue.Place place =
+        new WaitQueue(keys, changes, call, request.getName())
+            .awaitTurn(request.getLease(), ByteString.EMPTY);
+    return LockResponse.newBuilder().setHeader(place.header()).setKey(place.key()).build();
+  }
+
+  private UnlockResponse unlock(Call<?> call, UnlockRequest request)
+      throws EtcdException, StorageException {
+    DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
+    return UnlockResponse.newBuilder()
+        .setHeader(keys.delete(call.caller(), deletion).getHeader())
+        .build();
+  }
+}

@@ -1,0 +1,61 @@
+package io.binnacle.etcd.service;
+
+import io.binnacle.etcd.keyspace.KeySpace;
+import io.binnacle.etcd.message.EtcdError;
+import io.binnacle.etcd.message.EtcdException;
+import io.binnacle.etcd.message.ResponseHeaders;
+import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.Service;
+import io.binnacle.etcd.watch.ChangeDispatcher;
+import io.binnacle.etcd.watch.WatchStream;
+import io.binnacle.spi.storage.StorageException;
+import io.etcd.jetcd.api.WatchRequest;
+import io.grpc.Status;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The service `Watch`.
+///
+/// @param progressInterval how often idle watches that want it are told the revision
+public record WatchService(
+    KeySpace keySpace,
+    ChangeDispatcher changes,
+    ResponseHeaders headers,
+    Duration progressInterval) {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchService.class);
+
+  public Service service() {
+    return new Service("etcdserverpb.Watch")
+        .bidirectional("Watch", WatchRequest.getDefaultInstance(), this::watch);
+  }
+
+  private void watch(Call<WatchRequest> call) throws EtcdException, StorageException {
+    try (WatchStream stream = new WatchStream(keySpace, changes, headers, call.caller())) {
+      var _ = call.onEnd(stream::close);
+      Thread.ofVirtual().name("etcd-watch").start(() -> call.end(send(stream, call)));
+      for (var request = call.receive(); request.isPresent(); request = call.receive()) {
+        stream.handle(request.get());
+      }
+      // A client that sends no more requests keeps its watches.
+      call.awaitEnd();
+    }
+  }
+
+  private Status send(WatchStream stream, Call<WatchRequest> call) {
+    try {
+      stream.send(call::send, progressInterval);
+      // Whoever closed the stream has a better reason, but may come second.
+      return EtcdError.STOPPED.status();
+    } catch (EtcdException e) {
+      return e.status();
+    } catch (StorageException e) {
+      return EtcdError.of(e).status();
+    } catch (InterruptedException e) {
+      return EtcdError.STOPPED.status();
+    } catch (RuntimeException e) {
+      LOG.atError().setCause(e).log("cannot send the events of an etcd watch");
+      return Status.INTERNAL;
+    }
+  }
+}
