@@ -1,0 +1,111 @@
+package io.binnacle.etcd.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ConsulTest {
+  private final TestCluster cluster = new TestCluster();
+  private final HttpClient http =
+      HttpClient.newBuilder().sslContext(TestCluster.CERTIFICATES.tls("CN=alice")).build();
+  private TestClient etcd;
+  private int port;
+
+  @BeforeEach
+  void start() throws Exception {
+    EtcdServer server = cluster.startServer(cluster.store());
+    etcd = cluster.connect(server, TestCluster.ROOT);
+    port = server.consulAddress().orElseThrow().getPort();
+    Stream.of("a/x", "a/y/1", "a/y/2", "/s\"").forEach(key -> etcd.put(key, "v"));
+  }
+
+  @AfterEach
+  void stop() {
+    http.shutdownNow();
+    cluster.close();
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/v1/kv/" + path))
+        .timeout(TestClient.PATIENCE);
+  }
+
+  /// Returns the status, the index and the body.
+  private CompletableFuture<String> send(HttpRequest.Builder request) {
+    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+        .thenApply(
+            response ->
+                response.statusCode()
+                    + " "
+                    + response.headers().firstValue("X-Consul-Index").orElse("-")
+                    + " "
+                    + response.body());
+  }
+
+  private String get(String path) {
+    return send(request(path)).join();
+  }
+
+  @Test
+  void keysAreReadAsFromConsul() {
+    String entry =
+        "[{\"LockIndex\":0,\"Key\":\"a/x\",\"Flags\":0,\"Value\":\"dg==\",\"CreateIndex\":2,\"ModifyIndex\":2}]";
+    Map.of(
+            "a/x", "200 2 " + entry,
+            "a/x?recurse&stale", "200 5 " + entry,
+            "/s%22?raw", "200 5 v",
+            "a/?keys&separator=/", "200 5 [\"a/x\",\"a/y/\"]",
+            "/?keys", "200 5 [\"/s\\\"\"]",
+            "missing", "404 5 ",
+            "", "400 - Missing key name",
+            "a/x?index=x", "400 - Invalid index",
+            "a/x?wait=5", "400 - Invalid wait time")
+        .forEach((path, expected) -> assertThat(get(path)).as(path).isEqualTo(expected));
+    assertThat(send(request("a/x").DELETE()).join()).startsWith("405");
+  }
+
+  @Test
+  void aQueryWaitsUntilItsOwnKeysChange() {
+    var key = send(request("a/x?raw&index=2"));
+    var prefix = send(request("a/y/?keys&index=5"));
+    var missing = send(request("a/z?raw&index=5"));
+    var _ = etcd.put("other", "v");
+    assertThat(get("a/x?raw&index=2&wait=0.05s")).isEqualTo("200 2 v");
+    assertThat(get("a/?keys&separator=/&index=5&wait=50ms")).startsWith("200 5 ");
+
+    long changed = etcd.put("a/x", "new");
+    assertThat(key.join()).isEqualTo("200 " + changed + " new");
+    long created = etcd.put("a/z", "there");
+    assertThat(missing.join()).isEqualTo("200 " + created + " there");
+    long deleted = etcd.deletePrefix("a/y/1").getHeader().getRevision();
+    assertThat(prefix.join()).isEqualTo("200 " + deleted + " [\"a/y/2\"]");
+  }
+
+  @Test
+  void usersAreThoseOfTheEtcdEndpoint() {
+    AuthTest.enableWithAlice(etcd);
+    Function<String, String> basic =
+        user ->
+            "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
+
+    assertThat(get("a/x?raw")).isEqualTo("200 2 v");
+    assertThat(get("?recurse")).startsWith("403");
+    assertThat(send(request("a/x?raw").header("Authorization", basic.apply("alice:secret"))).join())
+        .isEqualTo("200 2 v");
+    assertThat(send(request("a/x").header("Authorization", basic.apply("alice:wrong"))).join())
+        .startsWith("403");
+    assertThat(send(request("a/x").header("X-Consul-Token", "forged")).join()).startsWith("403");
+  }
+}
