@@ -37,7 +37,11 @@
           <groupId>com.google.guava</groupId>
           <artifactId>guava</artifactId>
         </exclusion>
-        <!-- Load balancing, for clients. -->
+        <!-- Service configurations and load balancing, for clients. -->
+        <exclusion>
+          <groupId>com.google.code.gson</groupId>
+          <artifactId>gson</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-util</artifactId>
