@@ -173,6 +173,7 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "io.binnacle.backend..",
               "io.binnacle.mvcc..",
+              "io.binnacle.etcd..",
               "io.binnacle.auth..",
               "io.binnacle.authz..",
               "io.binnacle.admission..",
@@ -243,10 +244,54 @@ class ArchitectureTest {
           "expressions that clients send are compiled in one package",
           "dev.cel..",
           "cel.parser..",
-          "org.antlr..",
-          "com.google.common.base..",
-          "com.google.common.collect..",
-          "com.google.protobuf..");
+          "org.antlr..");
+
+  @ArchTest
+  static final ArchRule protobufAndGuavaStayWithTheLibrariesThatBringThem =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.kernel.cel..", "io.binnacle.etcd..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "com.google.common.base..", "com.google.common.collect..", "com.google.protobuf..")
+          .because("they can go when the CEL compiler and gRPC go");
+
+  @ArchTest
+  static final ArchRule grpcStaysInEtcd =
+      fence(
+          "io.binnacle.etcd..",
+          "a server without the endpoint loads none of it",
+          "io.grpc..",
+          "io.etcd..");
+
+  @ArchTest
+  static final ArchRule nettyStaysInRpc =
+      fence(
+          "io.binnacle.etcd.rpc..",
+          "the transport of gRPC can be exchanged in one package",
+          "io.grpc.netty..");
+
+  @ArchTest
+  static final ArchRule etcdNeedsTheSpiAlone =
+      noClasses()
+          .that()
+          .resideInAPackage("io.binnacle.etcd..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.binnacle..")
+                  .and(
+                      DescribedPredicate.not(
+                          resideInAnyPackage("io.binnacle.spi..", "io.binnacle.etcd.."))))
+          .because("it serves every store, with an API server or without");
+
+  @ArchTest
+  static final ArchRule packagesOfEtcdAreFreeOfCycles =
+      slices()
+          .matching("io.binnacle.etcd.(*)..")
+          .should()
+          .beFreeOfCycles()
+          .because("each can be understood with those below it");
 
   @ArchTest
   static final ArchRule filesInMemoryStayInEmbedded =
@@ -368,6 +413,9 @@ class ArchitectureTest {
                               "io.binnacle.controllers.hollownode.https..",
                               "io.binnacle.backend..",
                               "io.binnacle.mvcc..",
+                              "io.binnacle.etcd.server..",
+                              "io.binnacle.etcd.rpc..",
+                              "io.binnacle.etcd.consul..",
                               "io.binnacle.tck..",
                               "io.binnacle.embedded.process..",
                               "io.binnacle.launcher..",
@@ -381,6 +429,8 @@ class ArchitectureTest {
                           simpleName("LargeStackThread")
                               .or(simpleName("ConcurrentCalls"))
                               .or(simpleName("SeparateThread"))
+                              .or(simpleName("DeletedRangeSweep"))
+                              .or(simpleName("WatchService"))
                               .or(simpleName("EnvelopeCipher")))))
           .should()
           .accessTargetWhere(startsThreads())
