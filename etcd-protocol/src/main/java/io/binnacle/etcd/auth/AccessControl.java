@@ -7,6 +7,7 @@ import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.NewerFields;
 import io.etcd.jetcd.api.User;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,14 +47,17 @@ public final class AccessControl {
   /// certificate names.
   ///
   /// @param token empty for none
-  public Permissions permissions(String token, String commonName) throws EtcdException {
+  /// @param tokenAge how long ago the token came. It does not expire while its call lasts, since a
+  ///   client cannot give a stream a new one
+  public Permissions permissions(String token, Duration tokenAge, String commonName)
+      throws EtcdException {
     if (!state.enabled()) {
       return Permissions.ALL;
     }
     String name =
         token.isEmpty()
             ? commonName
-            : Tokens.verify(state, token, clock.instant())
+            : Tokens.verify(state, token, clock.instant().minus(tokenAge))
                 .orElseThrow(EtcdError.INVALID_AUTH_TOKEN::exception);
     if (name.isEmpty()) {
       throw EtcdError.USER_EMPTY.exception();

@@ -2,6 +2,8 @@ package io.binnacle.etcd.crypto;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.etcd.message.EtcdException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.DataLengthException;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
@@ -14,7 +16,20 @@ public final class Passwords {
   /// bcrypt ignores what comes after these.
   private static final int MAX_BYTES = 72;
 
+  /// A hash keeps a processor busy for a tenth of a second, and the store needs some of them.
+  private static final Semaphore PROCESSORS =
+      new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), /* fair= */ true);
+
   private Passwords() {}
+
+  private static <T> T inTurn(Supplier<T> work) {
+    PROCESSORS.acquireUninterruptibly();
+    try {
+      return work.get();
+    } finally {
+      PROCESSORS.release();
+    }
+  }
 
   public static ByteString hash(ByteString password, RandomGenerator random) throws EtcdException {
     if (password.size() > MAX_BYTES) {
@@ -23,13 +38,13 @@ public final class Passwords {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
     return ByteString.copyFromUtf8(
-        OpenBSDBCrypt.generate("2a", password.toByteArray(), salt, COST));
+        inTurn(() -> OpenBSDBCrypt.generate("2a", password.toByteArray(), salt, COST)));
   }
 
   /// Whether the password has this hash; false if that is no hash of bcrypt.
   public static boolean matches(ByteString hash, ByteString password) {
     try {
-      return OpenBSDBCrypt.checkPassword(hash.toStringUtf8(), password.toByteArray());
+      return inTurn(() -> OpenBSDBCrypt.checkPassword(hash.toStringUtf8(), password.toByteArray()));
     } catch (IllegalArgumentException | DataLengthException noHash) {
       return false;
     }

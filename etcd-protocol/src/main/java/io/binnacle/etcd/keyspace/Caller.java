@@ -13,9 +13,10 @@ import javax.net.ssl.SSLSession;
 /// @param commonName the `CN` of the client's certificate; empty for none
 /// @param objects what the certificate lets the client read of the API server's objects
 /// @param token the token that came with the request; empty for none
-public record Caller(String commonName, ObjectAccess objects, String token) {
+/// @param tokenReceivedAt when the token came, as `System.nanoTime` counts
+public record Caller(String commonName, ObjectAccess objects, String token, long tokenReceivedAt) {
   /// The server itself, for work that checks no permissions.
-  public static final Caller SERVER = new Caller("", ObjectAccess.NONE, "");
+  public static final Caller SERVER = new Caller("", ObjectAccess.NONE, "", 0);
 
   /// Returns the client of a connection, whose certificate TLS has verified.
   public static Caller of(SSLSession session) throws SSLPeerUnverifiedException {
@@ -32,7 +33,7 @@ public record Caller(String commonName, ObjectAccess objects, String token) {
     } catch (InvalidNameException e) {
       throw new SSLPeerUnverifiedException("the certificate's subject is malformed: " + e);
     }
-    return new Caller(commonName, ObjectAccess.ofOrganizations(organizations), "");
+    return new Caller(commonName, ObjectAccess.ofOrganizations(organizations), "", 0);
   }
 
   /// @param credential a token, which may follow `Bearer `
@@ -41,11 +42,12 @@ public record Caller(String commonName, ObjectAccess objects, String token) {
     return new Caller(
         commonName,
         objects,
-        credential.startsWith(scheme) ? credential.substring(scheme.length()) : credential);
+        credential.startsWith(scheme) ? credential.substring(scheme.length()) : credential,
+        System.nanoTime());
   }
 
   public Caller withoutObjects() {
-    return new Caller(commonName, ObjectAccess.NONE, token);
+    return new Caller(commonName, ObjectAccess.NONE, token, tokenReceivedAt);
   }
 
   @Override

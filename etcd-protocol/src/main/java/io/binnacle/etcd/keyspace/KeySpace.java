@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -46,7 +47,8 @@ public final class KeySpace {
   /// How long writers wait for another member to open the key space before they do it themselves.
   private static final Duration TAKEOVER_TIMEOUT = Duration.ofSeconds(2);
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(1);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(50);
 
   /// Reads from a view.
   @FunctionalInterface
@@ -73,6 +75,13 @@ public final class KeySpace {
   /// Gives the writers of this member turns while the key space is not open, so that none starves.
   /// Correctness does not depend on it.
   private final ReadWriteLock turns = new ReentrantReadWriteLock(/* fair= */ true);
+
+  /// Whether a linearizable read has succeeded. Until then this member's users and roles may be of
+  /// any age, so no request is answered from them.
+  private volatile boolean hasCaughtUp;
+
+  /// Whether a writer of this member is opening the key space in place of another member.
+  private final AtomicBoolean takingOver = new AtomicBoolean();
 
   /// @param objects those of an API server in the same store; empty if there is none
   public KeySpace(Store store, Optional<ApiObjects> objects, Clock clock) {
@@ -121,8 +130,12 @@ public final class KeySpace {
 
   private View view(Caller caller, Consistency consistency, Deadline deadline)
       throws StorageException {
+    Consistency needed = hasCaughtUp ? consistency : Consistency.LINEARIZABLE;
     ReadResult read =
-        store.read(StoreKeys.STATE, new ReadOptions(consistency, OptionalLong.empty(), deadline));
+        store.read(StoreKeys.STATE, new ReadOptions(needed, OptionalLong.empty(), deadline));
+    if (!hasCaughtUp) {
+      hasCaughtUp = true;
+    }
     StateCache.Loaded loaded = states.load(read);
     List<KeyRange> deleted = loaded.state().deletedRanges();
     return new View(
@@ -264,12 +277,19 @@ public final class KeySpace {
 
     private void awaitOtherState(View closed) throws StorageException {
       Deadline takeover = Deadline.after(TAKEOVER_TIMEOUT);
-      while (view(caller, Consistency.LOCAL, deadline).stateRevision() <= closed.stateRevision()) {
-        if (takeover.passed()) {
-          open(closed.stateRevision(), closed.state());
-          return;
+      long pauseNanos = FIRST_PAUSE.toNanos();
+      while (!deadline.passed()
+          && view(caller, Consistency.LOCAL, deadline).stateRevision() <= closed.stateRevision()) {
+        if (takeover.passed() && takingOver.compareAndSet(false, true)) {
+          try {
+            open(closed.stateRevision(), closed.state());
+            return;
+          } finally {
+            takingOver.set(false);
+          }
         }
-        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        LockSupport.parkNanos(pauseNanos);
+        pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE.toNanos());
       }
     }
 

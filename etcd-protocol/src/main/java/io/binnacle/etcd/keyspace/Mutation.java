@@ -14,10 +14,12 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageLimits;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What a request wants to change, and which of the keys that it has read must still be the same
 /// then. Confined to the request's thread.
@@ -146,19 +148,22 @@ public final class Mutation {
         .toList();
   }
 
-  private List<Condition> conditions() {
+  private List<Condition> conditions() throws EtcdException {
     List<Condition> conditions = new ArrayList<>();
     conditions.add(new Condition(StoreKeys.STATE, view.stateRevision()));
+    Set<Long> leases = new HashSet<>();
     keysRead.forEach(
         (key, read) -> {
-          boolean mayChange =
-              !view.state().locked() || read.filter(entry -> entry.leaseId() != 0).isPresent();
-          // Beyond the limit, a lease that ends under the lock counts as ending after the commit.
-          if (mayChange && conditions.size() <= MAX_KEYS) {
+          // Under the lock only leases change keys, and each deletes all of its keys at once.
+          long lease = read.map(Entry::leaseId).orElse(0L);
+          if (!view.state().locked() || (lease != 0 && leases.add(lease))) {
             conditions.add(
                 new Condition(StoreKeys.key(key), read.map(Entry::modRevision).orElse(0L)));
           }
         });
+    if (conditions.size() > StorageLimits.COMMIT_CHANGES) {
+      throw EtcdError.TOO_MANY_OPERATIONS.exception();
+    }
     return conditions;
   }
 }

@@ -63,7 +63,7 @@ public final class Revision {
 
   /// Returns the options to read from a revision that this member has.
   public static ReadOptions localAt(long revision) {
-    // A snapshot reads from one revision for as long as its client takes.
+    // Such a read waits for nobody, and a snapshot makes them for as long as its client takes.
     return new ReadOptions(
         Consistency.LOCAL, OptionalLong.of(revision), Deadline.after(Duration.ofDays(1)));
   }

@@ -6,6 +6,7 @@ import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// What one request works with: the newest revision that it has seen, with the state and the users
@@ -69,7 +70,8 @@ public final class View {
   /// @throws EtcdException if authentication is enabled and the caller is nobody
   public Permissions permissions() throws EtcdException {
     if (permissions == null) {
-      permissions = accessControl().permissions(caller.token(), caller.commonName());
+      Duration tokenAge = Duration.ofNanos(System.nanoTime() - caller.tokenReceivedAt());
+      permissions = accessControl().permissions(caller.token(), tokenAge, caller.commonName());
     }
     return permissions;
   }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,17 @@ public final class Alarms {
   private final long quotaBytes;
   private final BooleanSupplier memoryIsShort;
   private final long memberId;
+  private final AtomicLong growthInFlight = new AtomicLong();
+
+  @FunctionalInterface
+  interface Authorization {
+    void check(View view) throws EtcdException, StorageException;
+  }
+
+  @FunctionalInterface
+  interface GrowingWrite<T> {
+    T run() throws EtcdException, StorageException;
+  }
 
   /// @param quotaBytes 0 for no limit
   public Alarms(
@@ -55,21 +67,36 @@ public final class Alarms {
     return usage.bytes();
   }
 
-  /// Refuses a request that would exceed the quota, and raises `NOSPACE` as etcd does.
-  void checkQuota(Caller caller, long growth) throws EtcdException, StorageException {
+  /// Runs a write that adds data. If that would exceed the quota, refuses it and raises `NOSPACE`
+  /// as etcd does.
+  ///
+  /// @param authorization throws if the caller may not make the write, which then raises no alarm
+  <T> T withinQuota(Caller caller, long growth, Authorization authorization, GrowingWrite<T> write)
+      throws EtcdException, StorageException {
     if (memoryIsShort.getAsBoolean()) {
       throw EtcdError.TOO_MANY_REQUESTS.exception();
     }
-    if (quotaBytes == 0 || usage.bytes() + growth <= quotaBytes) {
-      return;
+    long expected = usage.bytes() + growthInFlight.addAndGet(growth);
+    try {
+      if (quotaBytes != 0 && expected > quotaBytes) {
+        raiseNoSpace(caller, authorization);
+        throw EtcdError.NO_SPACE.exception();
+      }
+      return write.run();
+    } finally {
+      growthInFlight.addAndGet(-growth);
     }
+  }
+
+  private void raiseNoSpace(Caller caller, Authorization authorization)
+      throws EtcdException, StorageException {
     AlarmMember alarm =
         AlarmMember.newBuilder().setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build();
     boolean raised =
         keySpace.write(
             caller,
             (view, mutation) -> {
-              var _ = view.permissions(); // Strangers raise no alarm.
+              authorization.check(view);
               boolean isNew = activate(view, mutation, alarm);
               return _ -> isNew;
             });
@@ -79,7 +106,6 @@ public final class Alarms {
           .addKeyValue("quotaBytes", quotaBytes)
           .log("etcd quota reached; delete keys or raise --etcd-quota, then: etcdctl alarm disarm");
     }
-    throw EtcdError.NO_SPACE.exception();
   }
 
   static void requireSpace(View view) throws EtcdException {

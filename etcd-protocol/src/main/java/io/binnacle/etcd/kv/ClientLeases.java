@@ -71,14 +71,18 @@ public final class ClientLeases {
     if (request.getTTL() > MAX_SECONDS) {
       throw EtcdError.LEASE_TTL_TOO_LARGE.exception();
     }
-    alarms.checkQuota(caller, RECORD_BYTES);
     var _ =
         keySpace.readLocalFirst(
             caller,
             view -> {
               Alarms.requireSpace(view);
-              return view.permissions();
+              return view.forUser();
             });
+    return alarms.withinQuota(caller, RECORD_BYTES, View::forUser, () -> create(request));
+  }
+
+  private LeaseGrantResponse create(LeaseGrantRequest request)
+      throws EtcdException, StorageException {
     long id = request.getID() == 0 ? random.nextLong(1, Long.MAX_VALUE) : request.getID();
     LeaseRecord lease = LeaseRecord.grant(storage.leases(), id, Math.max(1, request.getTTL()));
     CommitResult result =

@@ -154,11 +154,7 @@ public final class KeyValues {
           });
     }
     long growth = growth(request);
-    if (growth > 0) {
-      alarms.checkQuota(caller, growth);
-    }
-    return keySpace.write(
-        caller,
+    KeySpace.Planner<TxnResponse> planner =
         (view, mutation) -> {
           authorize(view, request);
           if (growth > 0) {
@@ -166,7 +162,14 @@ public final class KeyValues {
           }
           TransactionPlan plan = new TransactionPlan(request, view, Optional.of(mutation));
           return applied -> plan.response(applied, headers);
-        });
+        };
+    return growth == 0
+        ? keySpace.write(caller, planner)
+        : alarms.withinQuota(
+            caller,
+            growth,
+            view -> authorize(view, request),
+            () -> keySpace.write(caller, planner));
   }
 
   /// Requires the permissions for every path, whichever is taken.

@@ -23,6 +23,10 @@ public final class Call<Q> {
   private final ServerCall<Q, MessageLite> call;
   private final Caller caller;
   private final boolean requiresLeader;
+
+  /// Held while a response is encoded. The threads that read from the network never take it.
+  private final ReentrantLock sending = new ReentrantLock();
+
   private final ReentrantLock lock = new ReentrantLock();
   private final java.util.concurrent.locks.Condition changed = lock.newCondition();
   private final List<Runnable> endActions = new ArrayList<>(0);
@@ -72,14 +76,14 @@ public final class Call<Q> {
       while (!ended && !call.isReady()) {
         changed.awaitUninterruptibly();
       }
-      sendAtOnce(response);
     } finally {
       lock.unlock();
     }
+    sendAtOnce(response);
   }
 
   void sendAtOnce(MessageLite response) throws EtcdException {
-    lock.lock();
+    sending.lock();
     try {
       requireOpen();
       if (!headersSent) {
@@ -88,7 +92,7 @@ public final class Call<Q> {
       }
       call.sendMessage(response);
     } finally {
-      lock.unlock();
+      sending.unlock();
     }
   }
 
@@ -104,7 +108,7 @@ public final class Call<Q> {
     }
   }
 
-  /// Runs an action when the call ends, at once if it has. The action must not block for long.
+  /// Runs an action when the call ends, at once if it has.
   ///
   /// @return takes the action back
   public Runnable onEnd(Runnable action) {
@@ -133,29 +137,35 @@ public final class Call<Q> {
 
   /// Ends the call with a status, unless it has ended. Any thread may call it.
   public void end(Status status) {
-    end(() -> call.close(status, new Metadata()));
+    if (markEnded()) {
+      sending.lock();
+      try {
+        call.close(status, new Metadata());
+      } finally {
+        sending.unlock();
+      }
+    }
   }
 
   void canceled() {
-    end(() -> {});
+    var _ = markEnded();
   }
 
-  private void end(Runnable tellClient) {
-    List<Runnable> actions;
+  /// @return false if it had ended before
+  private boolean markEnded() {
     lock.lock();
     try {
       if (ended) {
-        return;
+        return false;
       }
       ended = true;
       changed.signalAll();
-      tellClient.run();
-      actions = List.copyOf(endActions);
+      // Not on this thread, which may be one that reads from the network.
+      endActions.forEach(action -> Thread.ofVirtual().name("etcd-call-end").start(action));
+      return true;
     } finally {
       lock.unlock();
     }
-    // Not on this thread, which may be one that reads from the network.
-    actions.forEach(action -> Thread.ofVirtual().name("etcd-call-end").start(action));
   }
 
   void received(Q next) {

@@ -119,8 +119,8 @@ public final class EtcdServer implements AutoCloseable {
         new ClusterService(keySpace, members, headers).service(),
         new MaintenanceService(keySpace, storage, members, alarms, headers).service(),
         new AuthService(keySpace, headers, options.random()).service(),
-        new LockService(keys, changes).service(),
-        new ElectionService(keys, changes).service());
+        new LockService(keys, leases, changes).service(),
+        new ElectionService(keys, leases, changes).service());
   }
 
   private static SpiException cannotListen(

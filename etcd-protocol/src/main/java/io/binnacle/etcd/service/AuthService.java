@@ -182,19 +182,22 @@ public record AuthService(KeySpace keySpace, ResponseHeaders headers, RandomGene
         NewerFields.noPassword(request)
             ? NewerFields.withoutPassword(user).build()
             : user.setPassword(
-                    hash(request.getPasswordBytes(), NewerFields.hashedPassword(request)))
+                    hash(call, request.getPasswordBytes(), NewerFields.hashedPassword(request)))
                 .build();
     return change(call, auth -> auth.addUser(added));
   }
 
   private Message changePassword(Call<?> call, AuthUserChangePasswordRequest request)
       throws EtcdException, StorageException {
-    ByteString hash = hash(request.getPasswordBytes(), NewerFields.hashedPassword(request));
+    ByteString hash = hash(call, request.getPasswordBytes(), NewerFields.hashedPassword(request));
     return change(call, auth -> auth.changePassword(request.getName(), hash));
   }
 
   /// @param hashed a hash that the client has made, in Base64; empty for none
-  private ByteString hash(ByteString password, String hashed) throws EtcdException {
+  private ByteString hash(Call<?> call, ByteString password, String hashed)
+      throws EtcdException, StorageException {
+    // Only admins get to use the processor for it.
+    var _ = keySpace.readLocalFirst(call.caller(), AuthService::forAdmin);
     if (hashed.isEmpty()) {
       return Passwords.hash(password, random);
     }

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.service;
 
+import io.binnacle.etcd.kv.ClientLeases;
 import io.binnacle.etcd.kv.KeyValues;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
@@ -26,7 +27,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.util.Optional;
 
 /// The service `Election`. The leader is the first in a [WaitQueue].
-public record ElectionService(KeyValues keys, ChangeDispatcher changes) {
+public record ElectionService(KeyValues keys, ClientLeases leases, ChangeDispatcher changes) {
 
   public Service service() {
     return new Service("v3electionpb.Election")
@@ -39,9 +40,9 @@ public record ElectionService(KeyValues keys, ChangeDispatcher changes) {
 
   private CampaignResponse campaign(Call<?> call, CampaignRequest request)
       throws EtcdException, StorageException {
+    long lease = WaitQueue.leaseOrNew(leases, call, request.getLease());
     WaitQueue.Place place =
-        new WaitQueue(keys, changes, call, request.getName())
-            .awaitTurn(request.getLease(), request.getValue());
+        new WaitQueue(keys, changes, call, request.getName()).awaitTurn(lease, request.getValue());
     return CampaignResponse.newBuilder()
         .setHeader(place.header())
         .setLeader(
@@ -49,7 +50,7 @@ public record ElectionService(KeyValues keys, ChangeDispatcher changes) {
                 .setName(request.getName())
                 .setKey(place.key())
                 .setRev(place.createRevision())
-                .setLease(request.getLease()))
+                .setLease(lease))
         .build();
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.etcd.service;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.etcd.kv.ClientLeases;
 import io.binnacle.etcd.kv.KeyValues;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.rpc.Call;
@@ -14,7 +15,7 @@ import io.etcd.jetcd.api.lock.UnlockRequest;
 import io.etcd.jetcd.api.lock.UnlockResponse;
 
 /// The service `Lock`.
-public record LockService(KeyValues keys, ChangeDispatcher changes) {
+public record LockService(KeyValues keys, ClientLeases leases, ChangeDispatcher changes) {
 
   public Service service() {
     return new Service("v3lockpb.Lock")
@@ -24,9 +25,9 @@ public record LockService(KeyValues keys, ChangeDispatcher changes) {
 
   private LockResponse lock(Call<?> call, LockRequest request)
       throws EtcdException, StorageException {
+    long lease = WaitQueue.leaseOrNew(leases, call, request.getLease());
     WaitQueue.Place place =
-        new WaitQueue(keys, changes, call, request.getName())
-            .awaitTurn(request.getLease(), ByteString.EMPTY);
+        new WaitQueue(keys, changes, call, request.getName()).awaitTurn(lease, ByteString.EMPTY);
     return LockResponse.newBuilder().setHeader(place.header()).setKey(place.key()).build();
   }
 

@@ -1,8 +1,8 @@
 package io.binnacle.etcd.service;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.etcd.kv.ClientLeases;
 import io.binnacle.etcd.kv.KeyValues;
-import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.Messages;
 import io.binnacle.etcd.rpc.Call;
@@ -13,6 +13,7 @@ import io.binnacle.spi.storage.StorageException;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -50,6 +51,13 @@ final class WaitQueue {
     this.prefix = name.concat(ByteString.copyFromUtf8("/"));
   }
 
+  /// Returns the lease of a request; for none, a new one that nobody renews, as etcd does.
+  static long leaseOrNew(ClientLeases leases, Call<?> call, long lease)
+      throws EtcdException, StorageException {
+    LeaseGrantRequest oneMinute = LeaseGrantRequest.newBuilder().setTTL(60).build();
+    return lease != 0 ? lease : leases.grant(call.caller(), oneMinute).getID();
+  }
+
   KeyRange range() {
     return KeyRange.prefix(Messages.bytes(prefix));
   }
@@ -74,9 +82,6 @@ final class WaitQueue {
   /// Enters the queue, unless the lease is in it, and waits until its key is the first. A call that
   /// ends before leaves the queue.
   Place awaitTurn(long lease, ByteString value) throws EtcdException, StorageException {
-    if (lease == 0) {
-      throw EtcdError.LEASE_NOT_FOUND.exception();
-    }
     ByteString key = prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
     long createRevision = enter(key, lease, value);
     boolean isFirst = false;

@@ -33,7 +33,8 @@ public record WatchService(
   private void watch(Call<WatchRequest> call) throws EtcdException, StorageException {
     try (WatchStream stream = new WatchStream(keySpace, changes, headers, call.caller())) {
       var _ = call.onEnd(stream::close);
-      Thread.ofVirtual().name("etcd-watch").start(() -> call.end(send(stream, call)));
+      start("etcd-watch-send", call, () -> stream.send(call::send, progressInterval));
+      start("etcd-watch-catch-up", call, stream::catchUp);
       for (var request = call.receive(); request.isPresent(); request = call.receive()) {
         stream.handle(request.get());
       }
@@ -42,20 +43,30 @@ public record WatchService(
     }
   }
 
-  private Status send(WatchStream stream, Call<WatchRequest> call) {
-    try {
-      stream.send(call::send, progressInterval);
-      // Whoever closed the stream has a better reason, but may come second.
-      return EtcdError.STOPPED.status();
-    } catch (EtcdException e) {
-      return e.status();
-    } catch (StorageException e) {
-      return EtcdError.of(e).status();
-    } catch (InterruptedException e) {
-      return EtcdError.STOPPED.status();
-    } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("cannot send the events of an etcd watch");
-      return Status.INTERNAL;
-    }
+  /// Work that lasts until the stream is closed.
+  @FunctionalInterface
+  private interface StreamTask {
+    void run() throws EtcdException, StorageException, InterruptedException;
+  }
+
+  /// Runs a task whose failure ends the call.
+  private static void start(String name, Call<?> call, StreamTask task) {
+    Thread.ofVirtual()
+        .name(name)
+        .start(
+            () -> {
+              try {
+                task.run();
+              } catch (EtcdException e) {
+                call.end(e.status());
+              } catch (StorageException e) {
+                call.end(EtcdError.of(e).status());
+              } catch (InterruptedException e) {
+                call.end(EtcdError.STOPPED.status());
+              } catch (RuntimeException e) {
+                LOG.atError().setCause(e).log("cannot send the events of an etcd watch");
+                call.end(Status.INTERNAL);
+              }
+            });
   }
 }

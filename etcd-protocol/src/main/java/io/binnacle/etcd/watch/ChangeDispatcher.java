@@ -29,6 +29,7 @@ public final class ChangeDispatcher {
   private static final int MAX_RECENT_REVISIONS = 2048;
   private static final long MAX_RECENT_BYTES = 8 << 20;
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+  private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(2);
   private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(7);
 
   private record Recent(long revision, List<WatchEvent> events, long bytes) {}
@@ -72,13 +73,22 @@ public final class ChangeDispatcher {
             KeyRange.all(),
             revision,
             batch -> {
-              dispatch(batch, translator.translate(batch));
-              return true;
+              // Only a restore takes revisions without changes.
+              boolean isNext = batch.revision() <= revision + (batch.progress() ? 0 : 1);
+              if (isNext) {
+                dispatch(batch, translator.translate(batch));
+              }
+              return isNext;
             });
+        resumes = false;
       } catch (StorageException e) {
         resumes = e.reason() == StorageException.Code.SLOW_CONSUMER;
         LOG.atDebug().setCause(e).log("the watch for etcd clients has ended; starting another");
         Thread.sleep(RETRY_PAUSE);
+      } catch (RuntimeException e) {
+        resumes = false;
+        LOG.atError().setCause(e).log("the watch for etcd clients has failed; starting another");
+        Thread.sleep(PAUSE_AFTER_ERROR);
       }
     }
   }

@@ -29,9 +29,7 @@ final class EventTranslator {
     this.store = store;
     this.objects = objects;
     this.deletedStoreRanges =
-        after < 1
-            ? List.of()
-            : deletedStoreRanges(store.read(StoreKeys.STATE, Revision.localAt(after)).entry());
+        deletedStoreRanges(store.read(StoreKeys.STATE, Revision.localAt(after)).entry());
   }
 
   private static List<KeyRange> deletedStoreRanges(Optional<Entry> state) throws StorageException {

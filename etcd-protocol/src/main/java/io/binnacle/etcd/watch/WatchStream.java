@@ -30,12 +30,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The watches of one call. One thread gives it the client's requests, and another runs [#send].
+/// The watches of one call. One thread gives it the client's requests, a second runs [#send], and a
+/// third [#catchUp].
 ///
 /// A watch is *synced* while the dispatcher gives it the changes. One that begins in the past, or
-/// for whose events there is no room, is *behind*: the sending thread reads its changes from the
-/// store's history as fast as the client takes them. So a slow client delays nobody, and misses
-/// nothing until that history is compacted.
+/// for whose events there is no room, is *behind*: its changes are read from the store's history as
+/// fast as the client takes them. So a slow client delays nobody, and misses nothing until that
+/// history is compacted.
 ///
 /// The dispatcher's lock is taken before this one's.
 public final class WatchStream implements AutoCloseable {
@@ -54,6 +55,7 @@ public final class WatchStream implements AutoCloseable {
   private final Caller caller;
   private final ReentrantLock lock = new ReentrantLock();
   private final java.util.concurrent.locks.Condition changed = lock.newCondition();
+  private final java.util.concurrent.locks.Condition mayCatchUp = lock.newCondition();
   private final ResponseQueue queue = new ResponseQueue();
   private final Map<Long, Watcher> watchers = new HashMap<>();
   private final Set<Watcher> behind = new LinkedHashSet<>();
@@ -114,7 +116,8 @@ public final class WatchStream implements AutoCloseable {
     } else if (range.isEmpty()) {
       refuse(view.revision(), "mvcc: watcher range is empty");
     } else {
-      long after = start == 0 ? view.revision() : start - 1;
+      // Revision 1 has no changes, and stores take 0 for "whatever is not compacted".
+      long after = start == 0 ? view.revision() : Math.max(1, start - 1);
       register(request, view, after).ifPresent(watcher -> attach(watcher, after));
     }
   }
@@ -153,7 +156,7 @@ public final class WatchStream implements AutoCloseable {
       }
       enqueue(notice(id, view.revision()).setCreated(true));
       long compacted = view.state().compactedRevision();
-      if (after + 1 < compacted) {
+      if (request.getStartRevision() > 0 && request.getStartRevision() < compacted) {
         enqueue(notice(id, view.revision()).setCanceled(true).setCompactRevision(compacted));
         return Optional.empty();
       }
@@ -210,21 +213,22 @@ public final class WatchStream implements AutoCloseable {
   ///
   /// @param progressInterval how often idle watches that want it are told the revision
   public void send(Sink sink, Duration progressInterval)
-      throws EtcdException, StorageException, InterruptedException {
+      throws EtcdException, InterruptedException {
     Deadline nextProgress = Deadline.after(progressInterval);
     while (true) {
       List<ResponseQueue.Pending> pending;
-      boolean anyIsBehind;
       lock.lock();
       try {
-        while (queue.isEmpty() && behind.isEmpty() && !closed && !nextProgress.passed()) {
+        while (queue.isEmpty() && !closed && !nextProgress.passed()) {
           changed.awaitNanos(nextProgress.remaining().toNanos());
         }
         if (closed) {
           return;
         }
         pending = queue.takeAll();
-        anyIsBehind = !behind.isEmpty();
+        if (!behind.isEmpty()) {
+          mayCatchUp.signal();
+        }
         changed.signalAll();
       } finally {
         lock.unlock();
@@ -234,10 +238,6 @@ public final class WatchStream implements AutoCloseable {
           sink.send(response);
         }
       }
-      if (anyIsBehind) {
-        catchUp();
-        dispatcher.atRevision(revision -> locked(() -> answerProgressRequest(revision)));
-      }
       if (nextProgress.passed()) {
         dispatcher.atRevision(revision -> locked(() -> notifyIdleWatchers(revision)));
         nextProgress = Deadline.after(progressInterval);
@@ -245,8 +245,27 @@ public final class WatchStream implements AutoCloseable {
     }
   }
 
+  /// Brings the watches that are behind up to date, until the stream is closed.
+  public void catchUp() throws EtcdException, StorageException, InterruptedException {
+    while (true) {
+      lock.lock();
+      try {
+        while ((behind.isEmpty() || queue.isFull()) && !closed) {
+          mayCatchUp.await();
+        }
+        if (closed) {
+          return;
+        }
+      } finally {
+        lock.unlock();
+      }
+      catchUpOnce();
+      dispatcher.atRevision(revision -> locked(() -> answerProgressRequest(revision)));
+    }
+  }
+
   /// Reads the history once for all watches that are behind, until the queue is full.
-  private void catchUp() throws EtcdException, StorageException, InterruptedException {
+  private void catchUpOnce() throws EtcdException, StorageException, InterruptedException {
     Map<Watcher, Long> group = new LinkedHashMap<>();
     locked(() -> behind.forEach(watcher -> group.put(watcher, watcher.after)));
     group.entrySet().removeIf(each -> dispatcher.attach(each.getKey(), each.getValue()));
@@ -320,7 +339,7 @@ public final class WatchStream implements AutoCloseable {
     }
   }
 
-  /// Ends all watches and [#send]. May be called again, by any thread.
+  /// Ends all watches, [#send] and [#catchUp]. May be called again, by any thread.
   @Override
   public void close() {
     List<Watcher> all = new ArrayList<>();
@@ -330,6 +349,7 @@ public final class WatchStream implements AutoCloseable {
           all.addAll(watchers.values());
           watchers.clear();
           behind.clear();
+          mayCatchUp.signal();
           changed.signalAll();
         });
     all.forEach(dispatcher::detach);
@@ -366,7 +386,7 @@ public final class WatchStream implements AutoCloseable {
       synced = false;
       if (!ended && !closed) {
         behind.add(this);
-        changed.signalAll();
+        mayCatchUp.signal();
       }
     }
 

@@ -15,13 +15,17 @@ import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
+import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.ReadResult;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.tck.storage.ForwardingBackend;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.AlarmType;
+import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -29,6 +33,7 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -181,6 +186,66 @@ class KeyValuesTest {
     assertThat(Requests.events(watch.next())).containsExactly("k/5/5=again");
     assertThat(client.range(get("k/5/5")).getKvs(0).getVersion()).isEqualTo(1);
     assertThat(cluster.store().count(StoreKeys.KEYS, ReadOptions.latest())).isEqualTo(1);
+  }
+
+  @Test
+  void aLeaseThatEndsUnderTheLockFailsTheTransactionThatComparedItsKey() throws Exception {
+    TestClient client = cluster.newMember();
+    long many = client.grant(0, 3600);
+    for (int i = 0; i < 3; i++) {
+      TxnRequest.Builder puts = Requests.hundredPuts("k/" + i);
+      puts.getSuccessBuilderList().forEach(each -> each.getRequestPutBuilder().setLease(many));
+      var _ = client.transaction(puts);
+    }
+    long own = client.grant(0, 3600);
+    var _ = client.put(put("owner", "me").setLease(own));
+    AtomicInteger commits = new AtomicInteger();
+    StorageBackend member =
+        new ForwardingBackend(cluster.store()) {
+          @Override
+          public CommitResult commit(Commit commit) throws StorageException {
+            if (commits.incrementAndGet() == 2) {
+              client.revoke(own);
+            }
+            return super.commit(commit);
+          }
+        };
+    Compare.Builder exists =
+        Compare.newBuilder().setResult(Compare.CompareResult.GREATER).setVersion(0);
+    TxnRequest.Builder fenced =
+        all(put("data", "v"))
+            .addCompare(exists.clone().setKey(Requests.bytes("k/")).setRangeEnd(Requests.end("k/")))
+            .addCompare(exists.clone().setKey(Requests.bytes("owner")));
+
+    assertThat(
+            cluster
+                .connect(cluster.startServer(member), TestCluster.ROOT)
+                .transaction(fenced)
+                .getSucceeded())
+        .isFalse();
+  }
+
+  @Test
+  void aMemberThatHasNeverReachedTheOthersAnswersNothingFromItsOldState() throws Exception {
+    AtomicBoolean cutOff = new AtomicBoolean(true);
+    StorageBackend member =
+        new ForwardingBackend(cluster.store()) {
+          @Override
+          public ReadResult read(Bytes key, ReadOptions options) throws StorageException {
+            if (cutOff.get() && options.consistency() == Consistency.LINEARIZABLE) {
+              throw new StorageException(StorageException.Code.NO_LEADER, "cut off");
+            }
+            return super.read(key, options);
+          }
+        };
+    TestClient client = cluster.connect(cluster.startServer(member), TestCluster.ROOT);
+    RangeRequest.Builder stale = get("k").setSerializable(true);
+    assertRefused(EtcdError.NO_LEADER, () -> client.range(stale));
+
+    cutOff.set(false);
+    var _ = client.put("k", "v");
+    cutOff.set(true);
+    assertThat(client.range(stale).getCount()).isEqualTo(1);
   }
 
   @Test

@@ -137,6 +137,13 @@ class LeasesAndLocksTest {
     assertThatThrownBy(expires::next).hasMessageEndingWith("mutex: session is expired");
   }
 
+  @Test
+  void aLockWithoutALeaseLastsAMinute() {
+    client.run("v3lockpb.Lock/Lock", LockRequest.newBuilder().setName(bytes("m")));
+    long lease = client.range(Requests.prefix("m/")).getKvs(0).getLease();
+    assertThat(timeToLive(lease).getGrantedTTL()).isEqualTo(60);
+  }
+
   private TestClient.OpenCall<CampaignResponse> campaign(long lease, String value) {
     return client
         .open(ELECTION + "Campaign", CampaignResponse.getDefaultInstance())

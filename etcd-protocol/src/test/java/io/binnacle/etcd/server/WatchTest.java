@@ -125,6 +125,8 @@ class WatchTest {
 
     assertThat(refusal.getCanceled()).isTrue();
     assertThat(refusal.getCompactRevision()).isEqualTo(second);
+    assertThat(reader.watch(watchPrefix("k").setStartRevision(1)).next().getCompactRevision())
+        .isEqualTo(second);
     assertThat(events(reader.watch(watchPrefix("k").setStartRevision(second)).next()))
         .containsExactly("k=2");
   }
