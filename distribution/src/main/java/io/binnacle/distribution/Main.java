@@ -11,7 +11,7 @@ import io.binnacle.distribution.logging.ErrorStreamLogging;
 import io.binnacle.distribution.process.HeapMonitor;
 import io.binnacle.distribution.process.JarLocation;
 import io.binnacle.distribution.process.UncaughtErrorHandler;
-import io.binnacle.kernel.server.BinnacleServer;
+import io.binnacle.kernel.server.NodeServer;
 import io.binnacle.launcher.ServerJvm;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ public final class Main {
             environment,
             (options, plugins) -> {
               preload.ifPresent(ServerPreload::await);
-              BinnacleServer server = BinnacleServer.begin(options, plugins);
+              NodeServer server = NodeServer.begin(options, plugins);
               heap.includeDataSize(server::dataBytes);
               server.refuseDataWhen(heap::isFullOfLiveObjects);
               return new KernelServer(

@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 
-/// Checks that the bind address belongs to this machine.
+/// Checks that the bind addresses belong to this machine.
 final class BindAddressCheck {
   private BindAddressCheck() {}
 
@@ -20,14 +20,22 @@ final class BindAddressCheck {
   /// @throws StartException of the kind `UNAVAILABLE`, not `CALLER`: while a machine boots, its
   ///   names and addresses may become available only after the server starts
   static void run(Configuration configuration) throws StartException {
-    String host = configuration.text(Setting.BIND_ADDRESS);
+    check(configuration, Setting.BIND_ADDRESS);
+    if (EtcdSettings.isOn(configuration)) {
+      check(configuration, Setting.ETCD_BIND_ADDRESS);
+    }
+  }
+
+  private static void check(Configuration configuration, Setting setting) throws StartException {
+    String host = configuration.text(setting);
+    String source = configuration.sourceOf(setting);
     try (Socket socket = new Socket()) {
       socket.bind(new InetSocketAddress(InetAddress.getByName(host), 0));
     } catch (UnknownHostException e) {
-      throw error(configuration, "no address is known for the name \"" + host + "\"", e);
+      throw error(source, "no address is known for the name \"" + host + "\"", e);
     } catch (IOException e) {
       throw error(
-          configuration,
+          source,
           "this machine cannot listen on "
               + host
               + " ("
@@ -37,8 +45,7 @@ final class BindAddressCheck {
     }
   }
 
-  private static StartException error(Configuration configuration, String why, IOException cause) {
-    return new StartException(
-        ErrorKind.UNAVAILABLE, configuration.sourceOf(Setting.BIND_ADDRESS) + ": " + why, cause);
+  private static StartException error(String source, String why, IOException cause) {
+    return new StartException(ErrorKind.UNAVAILABLE, source + ": " + why, cause);
   }
 }

@@ -121,7 +121,7 @@ final class CommandParser {
         new JoinTokenCommand(Clock.systemUTC(), new SecureRandom()),
         JoinTokenCommand.TTL);
     CommandSpec certs =
-        findOrAddGroup("certs", "Show or renew the certificates of the data directory.");
+        findOrAddGroup("certs", "Show, renew or make certificates of the data directory.");
     addCommand(
         certs,
         "list",
@@ -136,6 +136,13 @@ final class CommandParser {
         CommandSettings.FILES,
         (configuration, _, environment) ->
             CertsCommands.renew(configuration, environment, Clock.systemUTC()));
+    addCommand(
+        certs,
+        "etcd-client",
+        "Make a certificate and a key for a client of the etcd endpoint.",
+        CommandSettings.FILES,
+        new EtcdClientCertificateCommand(Clock.systemUTC()),
+        EtcdClientCertificateCommand.PARAMETERS.toArray(Parameter[]::new));
   }
 
   /// Returns the command group of that name; if there is none yet, creates it with the description.

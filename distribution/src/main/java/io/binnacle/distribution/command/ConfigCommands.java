@@ -73,6 +73,7 @@ final class ConfigCommands {
         ServerCommand.check(configuration);
       }
       extensions.check(plugins);
+      EtcdSettings.check(configuration);
       BindAddressCheck.run(configuration);
       if (clusterNode) {
         ServerCommand.checkStore(configuration, extensions.storage(), plugins);

@@ -1,11 +1,13 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.distribution.join.ClusterJoin;
 import io.binnacle.kernel.file.DurableDirectory;
 import io.binnacle.kernel.file.DurableFile;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.kernel.server.OfflineStore;
 import io.binnacle.kernel.server.StartException;
+import io.binnacle.kernel.server.StoreOnlyData;
 import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -205,6 +207,31 @@ final class DataDirectory implements AutoCloseable {
               + existingStore
               + " or another directory");
     }
+  }
+
+  /// Records in a new directory whether its node is store-only, and rejects a start with the
+  /// Kubernetes API on the data of such a node. A store-only server itself checks data that is not
+  /// marked, since only the keys tell what a restored store is.
+  void recordSort(boolean storeOnly) throws StartException {
+    if (isInUse(path)) {
+      requireSort(path, storeOnly);
+    } else if (storeOnly) {
+      StoreOnlyData.mark(path);
+    } else {
+      StoreOnlyData.unmark(path);
+    }
+  }
+
+  /// Checks that a node with the Kubernetes API does not get the data of a store-only node. The
+  /// directory need not be locked.
+  static void requireSort(Path path, boolean storeOnly) throws StartException {
+    if (!storeOnly && StoreOnlyData.isMarked(path) && isInUse(path)) {
+      throw StoreOnlyData.needsStoreOnly(path);
+    }
+  }
+
+  private static boolean isInUse(Path path) throws StartException {
+    return OfflineStore.exists(path) || ClusterJoin.hasRecord(path);
   }
 
   private static StartException unreadable(Path path, IOException e) {

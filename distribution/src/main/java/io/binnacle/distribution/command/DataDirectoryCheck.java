@@ -34,6 +34,7 @@ final class DataDirectoryCheck {
       throw DataDirectory.unusable(source, path, e);
     }
     DataDirectory.requireStore(path, store, configuration.sourceOf(Setting.STORE));
+    DataDirectory.requireSort(path, configuration.isTrue(Setting.STORE_ONLY));
   }
 
   /// Checks that the path or, if it does not exist, its nearest existing parent is a writable

@@ -3,6 +3,7 @@ package io.binnacle.distribution.command;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.distribution.logging.ErrorStreamLogging;
+import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.server.ServerOptions;
 import io.binnacle.kernel.server.StartException;
@@ -54,6 +55,7 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
         commands.configurationOf(
             Stream.concat(Stream.of("dev"), flags.stream()).toArray(String[]::new));
     checkKeepsNoData(configuration);
+    checkServesNoEtcd(configuration);
     if (configuration.isSet(Setting.LOG_LEVEL)) {
       ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
     } else {
@@ -85,6 +87,16 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
         && !configuration.text(Setting.STORE).equals(EnabledExtensions.MEMORY)) {
       throw refusal(configuration, Setting.STORE);
     }
+  }
+
+  private static void checkServesNoEtcd(Configuration configuration) throws ConfigurationException {
+    if (EtcdSettings.isOn(configuration)) {
+      throw new ConfigurationException(
+          configuration.sourceOf(
+              configuration.isTrue(Setting.STORE_ONLY) ? Setting.STORE_ONLY : Setting.ETCD_PORT),
+          "cannot be set here: a control plane within a program has no etcd endpoint");
+    }
+    EtcdSettings.check(configuration);
   }
 
   private static StartException refusal(Configuration configuration, Setting setting) {

@@ -4,12 +4,14 @@ import io.binnacle.distribution.client.ApiClient;
 import io.binnacle.distribution.client.ApiResponse;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.kernel.cluster.JoinToken;
+import io.binnacle.kernel.cluster.StoredJoinTokens;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.server.StartException;
 import io.binnacle.kernel.tls.AuthorityHash;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -21,6 +23,7 @@ final class JoinTokenCommand implements Command {
       Parameter.flag("--ttl", "DURATION", "how long the token is valid", "1h");
 
   private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
+  private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
 
   private final Clock clock;
@@ -58,10 +61,20 @@ final class JoinTokenCommand implements Command {
     }
   }
 
+  /// Stores a token as a Secret, or else where store-only nodes keep theirs.
+  private static ApiResponse store(ApiClient client, ObjectValue secret) throws SpiException {
+    ApiResponse answer = client.post(SECRETS, secret);
+    if (answer.status() != NOT_FOUND) {
+      return answer;
+    }
+    ApiResponse other = client.post(StoredJoinTokens.PATH, secret);
+    return other.status() == NOT_FOUND ? answer : other;
+  }
+
   private String createToken(ApiClient client, Duration ttl) throws SpiException {
     while (true) {
       JoinToken token = JoinToken.random(random);
-      ApiResponse answer = client.post(SECRETS, token.toSecret(clock.instant().plus(ttl)));
+      ApiResponse answer = store(client, token.toSecret(clock.instant().plus(ttl)));
       // A conflict means that the token's ID is in use.
       if (answer.status() != CONFLICT) {
         answer.object(); // Throws if the request failed.

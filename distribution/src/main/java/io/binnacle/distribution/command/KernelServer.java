@@ -1,14 +1,15 @@
 package io.binnacle.distribution.command;
 
 import io.binnacle.distribution.command.ServerStarter.RunningServer;
-import io.binnacle.kernel.server.BinnacleServer;
+import io.binnacle.kernel.server.NodeServer;
 import io.binnacle.kernel.server.StartException;
 import java.net.URI;
+import java.util.Map;
 
-/// Adapts [BinnacleServer] to [RunningServer], by which commands control a server.
+/// Adapts [NodeServer] to [RunningServer], by which commands control a server.
 ///
 /// @param whenReady called once the server is ready
-public record KernelServer(BinnacleServer server, Runnable whenReady) implements RunningServer {
+public record KernelServer(NodeServer server, Runnable whenReady) implements RunningServer {
   @Override
   public boolean awaitReady() throws StartException, InterruptedException {
     boolean isReady = server.awaitReady();
@@ -21,6 +22,11 @@ public record KernelServer(BinnacleServer server, Runnable whenReady) implements
   @Override
   public URI address() {
     return server.address();
+  }
+
+  @Override
+  public Map<String, URI> endpointAddresses() {
+    return server.endpointAddresses();
   }
 
   @Override

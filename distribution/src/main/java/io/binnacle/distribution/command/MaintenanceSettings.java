@@ -31,8 +31,12 @@ final class MaintenanceSettings {
   }
 
   private static QuotaSetting quota(Configuration configuration) {
+    if (configuration.isTrue(Setting.STORE_ONLY)) {
+      return new QuotaSetting.OfEtcd(EtcdSettings.quota(configuration));
+    }
     return configuration.text(Setting.STORAGE_QUOTA).isEmpty()
-        ? new QuotaSetting.FitsHeap(Runtime.getRuntime().maxMemory())
+        ? new QuotaSetting.FitsHeap(
+            Runtime.getRuntime().maxMemory(), 1 - EtcdSettings.heapShare(configuration))
         : new QuotaSetting.Fixed(configuration.bytes(Setting.STORAGE_QUOTA));
   }
 

@@ -182,6 +182,7 @@ final class ServerCommand implements Command {
           "--init or --join",
           "one of them must be given: " + data + " holds no data of a cluster yet");
     }
+    EtcdSettings.requireFreePorts(configuration);
     return clusterJoin.join(
         parseJoinUrl(configuration),
         configuration.text(Setting.CA_HASH),
@@ -189,6 +190,7 @@ final class ServerCommand implements Command {
             configuration.text(Setting.TOKEN),
             settings.name(),
             settings.advertised(),
-            configuration.isTrue(Setting.LEARNER)));
+            configuration.isTrue(Setting.LEARNER),
+            configuration.isTrue(Setting.STORE_ONLY)));
   }
 }

@@ -15,6 +15,8 @@ import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +66,7 @@ final class ServerRun {
       }
       ConfigCommands.checkSections(configuration, plugins);
       extensions.check(plugins);
+      EtcdSettings.check(configuration);
       BindAddressCheck.run(configuration);
       peers.check(extensions.storage(), plugins);
       return serve(configuration, environment, plugins, extensions, peers, shutdown);
@@ -86,6 +89,7 @@ final class ServerRun {
             directory(configuration), ephemeral, configuration.sourceOf(Setting.DATA_DIR));
     try (directory) {
       directory.recordStore(extensions.storage().name(), configuration.sourceOf(Setting.STORE));
+      directory.recordSort(configuration.isTrue(Setting.STORE_ONLY));
       ServerOptions options =
           ServerSettings.of(
               configuration,
@@ -98,14 +102,7 @@ final class ServerRun {
       if (!server.awaitReady()) {
         return server.awaitStop() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
       }
-      environment
-          .out()
-          .println(
-              "binnacle is ready at "
-                  + server.address()
-                  + " (kubeconfig: "
-                  + directory.path().resolve(KUBECONFIG_FILE)
-                  + ")");
+      environment.out().println(String.join(System.lineSeparator(), readyLines(server, options)));
       environment.out().flush();
       return server.awaitStop() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     } catch (InterruptedException e) {
@@ -115,6 +112,18 @@ final class ServerRun {
       throw new StartException(
           ErrorKind.UNAVAILABLE, directory.path() + ": cannot be released: " + e, e);
     }
+  }
+
+  private static List<String> readyLines(RunningServer server, ServerOptions options) {
+    List<String> lines = new ArrayList<>();
+    if (!options.isStoreOnly()) {
+      Path kubeconfig = options.dataDirectory().resolve(KUBECONFIG_FILE);
+      lines.add("binnacle is ready at " + server.address() + " (kubeconfig: " + kubeconfig + ")");
+    }
+    server
+        .endpointAddresses()
+        .forEach((protocol, url) -> lines.add("binnacle serves " + protocol + " at " + url));
+    return lines;
   }
 
   /// An ephemeral server without `--data-dir` uses a new directory in the system's temporary

@@ -45,6 +45,7 @@ final class ServerSettings {
         MaintenanceSettings.of(configuration),
         EncryptionSettings.of(configuration),
         AuditSettings.of(configuration),
-        configuration.path(Setting.TRACING_CONFIG_FILE));
+        configuration.path(Setting.TRACING_CONFIG_FILE),
+        EtcdSettings.of(configuration));
   }
 }

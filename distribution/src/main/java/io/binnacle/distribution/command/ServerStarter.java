@@ -4,6 +4,7 @@ import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.server.ServerOptions;
 import io.binnacle.kernel.server.StartException;
 import java.net.URI;
+import java.util.Map;
 
 /// Starts a server.
 @FunctionalInterface
@@ -22,6 +23,11 @@ public interface ServerStarter {
 
     /// The URL that the server listens at.
     URI address();
+
+    /// The URLs of the etcd endpoint of a ready server, by the names of their protocols.
+    default Map<String, URI> endpointAddresses() {
+      return Map.of();
+    }
 
     /// Waits until the server stops.
     ///

@@ -37,6 +37,12 @@ final class StatusCommand {
             text(status, "store", "bytesOnDisk"),
             text(status, "store", "bytesInUse"),
             quota(status));
+        if (status.at("store", "etcdBytesInUse").isPresent()) {
+          String etcdQuota = text(status, "store", "etcdQuotaBytes");
+          out.printf(
+              "etcd:     %s in use, quota %s%n",
+              text(status, "store", "etcdBytesInUse"), etcdQuota.equals("0") ? "none" : etcdQuota);
+        }
         out.printf(
             "latency:  sync %s ms, commit %s ms%n",
             millis(status, "fsyncSeconds"), millis(status, "commitSeconds"));

@@ -269,6 +269,32 @@ public enum Setting {
       "",
       "BYTES",
       "the size at which the store takes no more data; 0 for no limit; fits the heap if unset"),
+  ETCD_PORT(
+      Kind.PORT,
+      "",
+      "PORT",
+      "the port for etcd's clients; 0 for a free one; none if unset, but 2379 with --store-only"),
+  ETCD_BIND_ADDRESS(
+      Kind.HOST,
+      "127.0.0.1",
+      "ADDRESS",
+      "the address to listen on for etcd's and Consul's clients"),
+  ETCD_QUOTA(
+      Kind.BYTES,
+      "",
+      "BYTES",
+      "the size at which etcd's clients can add no more; 0 for no limit; fits the heap if unset"),
+  ETCD_PROGRESS_INTERVAL(
+      Kind.DURATION,
+      "10m",
+      "DURATION",
+      "how often idle watches of etcd's clients can be told the revision"),
+  CONSUL_PORT(
+      Kind.PORT,
+      "",
+      "PORT",
+      "the port for Consul's blocking queries; 0 for a free one; none if unset"),
+  STORE_ONLY(Kind.BOOLEAN, "false", "", "serve the store to etcd's clients, and no Kubernetes API"),
   ENCRYPT_SECRETS(
       Kind.BOOLEAN, "false", "", "encrypt Secrets in the store; makes a key in the data directory"),
   ENCRYPTION_PROVIDER_CONFIG(

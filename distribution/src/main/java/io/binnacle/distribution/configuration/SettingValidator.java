@@ -56,7 +56,7 @@ final class SettingValidator {
           case HOST -> text.isEmpty() ? setting.defaultValue().isEmpty() : HostName.isValid(text);
           case HOSTS -> setting.split(text).stream().allMatch(HostName::isValidInCertificate);
           case PATH -> !text.isEmpty() || setting.defaultValue().isEmpty();
-          case PORT -> isPort(text);
+          case PORT -> isPort(text) || isUnset(setting, text);
           case BOOLEAN -> text.equals("true") || text.equals("false") || isUnset(setting, text);
           case LIST, REPEATED -> true;
           case CIDR -> areServiceRanges(text);

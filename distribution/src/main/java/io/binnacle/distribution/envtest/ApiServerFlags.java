@@ -31,7 +31,13 @@ final class ApiServerFlags {
           Setting.EPHEMERAL,
           Setting.BACKUP_DIR,
           Setting.KUBECONFIG,
-          Setting.SECURE_PORT);
+          Setting.SECURE_PORT,
+          Setting.ETCD_PORT,
+          Setting.ETCD_BIND_ADDRESS,
+          Setting.ETCD_QUOTA,
+          Setting.ETCD_PROGRESS_INTERVAL,
+          Setting.CONSUL_PORT,
+          Setting.STORE_ONLY);
 
   /// The settings that name a file.
   private static final Set<String> FILES =

@@ -53,7 +53,9 @@ public final class ClusterJoin {
   /// The node that wants to join.
   ///
   /// @param learner whether it stays a learner
-  public record Applicant(String token, String name, String peerAddress, boolean learner) {
+  /// @param storeOnly whether it runs without the Kubernetes API
+  public record Applicant(
+      String token, String name, String peerAddress, boolean learner, boolean storeOnly) {
     /// Without the token, which must not be logged.
     @Override
     public String toString() {
@@ -64,6 +66,11 @@ public final class ClusterJoin {
   /// Whether the store has files, so that the node has joined or started a cluster before.
   public boolean isMember() throws StartException {
     return OfflineStore.exists(data);
+  }
+
+  /// Whether a cluster has accepted the node of a data directory, whose store may still be empty.
+  public static boolean hasRecord(Path data) {
+    return Files.exists(data.resolve(FILE));
   }
 
   /// Returns how this node became a member: by joining, if there is a record of that, or by
@@ -104,6 +111,10 @@ public final class ClusterJoin {
     String sentAuthority = files.getOrDefault("pki/ca.crt", "");
     if (sentAuthority.isEmpty() || !AuthorityHash.of(sentAuthority).equals(authorityHash)) {
       throw new JoinException("--join: " + target.url() + " sent another CA than in its handshake");
+    }
+    if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
+      // Servers of earlier releases do not refuse store-only nodes.
+      throw new JoinException("--join: " + JoinHandler.otherSort(!applicant.storeOnly()));
     }
     Entrance.Join entrance = entrance(responseBody, applicant.learner());
     SharedPkiFiles.write(data.resolve("pki"), files);
@@ -161,6 +172,7 @@ public final class ClusterJoin {
               .put("name", applicant.name())
               .put("peerAddress", applicant.peerAddress())
               .put("nodeKey", nodeKey)
+              .put("storeOnly", applicant.storeOnly())
               .build());
     } catch (ClientException e) {
       throw new JoinException("--join: " + e.getMessage(), e);

@@ -121,6 +121,20 @@ class ConfigCommandsTest {
             "--bind-address: this machine cannot listen on 192.0.2.1",
             "--bind-address",
             "192.0.2.1"),
+        new RefusedStart("--consul-port: has no meaning without --etcd-port", "--consul-port", "0"),
+        new RefusedStart("--etcd-quota: has no meaning without --etcd-port", "--etcd-quota", "1Gi"),
+        new RefusedStart("--etcd-port: \"high\" is not a port", "--etcd-port", "high"),
+        new RefusedStart("--etcd-port: 6443 is the port of --secure-port", "--etcd-port", "6443"),
+        new RefusedStart(
+            "--consul-port: 2379 is the port of --etcd-port", "--store-only", "--consul-port=2379"),
+        new RefusedStart(
+            "--storage-quota: has no meaning with --store-only: --etcd-quota",
+            "--store-only",
+            "--storage-quota=1Gi"),
+        new RefusedStart(
+            "--encrypt-secrets: has no meaning with --store-only",
+            "--store-only",
+            "--encrypt-secrets"),
         new RefusedStart("--plugins-dir text: is not a directory", "--plugins-dir", "text"));
   }
 
@@ -141,6 +155,15 @@ class ConfigCommandsTest {
         .startsWith("binnacle: " + refused.complaint())
         .hasLineCount(1);
     assertThat(run.status()).isEqualTo(refused.status());
+  }
+
+  @Test
+  void whatPrintShowsOfAStoreOnlyNodeIsGood() throws Exception {
+    Path file = folder.resolve("b.yaml");
+    Files.writeString(file, CommandRun.of(folder, "config", "print", "--store-only").out());
+
+    assertThat(CommandRun.of(folder, "config", "check", "--config", file.toString()).err())
+        .isEmpty();
   }
 
   @Test

@@ -105,11 +105,23 @@ class ClusterJoinTest {
   }
 
   private Entrance join(String node) throws Exception {
+    return join(node, /* storeOnly= */ false);
+  }
+
+  private Entrance join(String node, boolean storeOnly) throws Exception {
     return new ClusterJoin(directory.resolve(node), new Random(1))
         .join(
             new JoinTarget("127.0.0.1", server.address().getPort()),
             AuthorityHash.of(Files.readString(keys().resolve("ca.crt"))),
-            new ClusterJoin.Applicant("abcdef.0123456789abcdef", node, "127.0.0.1:2381", true));
+            new ClusterJoin.Applicant(
+                "abcdef.0123456789abcdef", node, "127.0.0.1:2381", true, storeOnly));
+  }
+
+  @Test
+  void aStoreOnlyNodeKeepsNothingOfAServerThatDoesNotKnowOfSuchNodes() {
+    assertThatThrownBy(() -> join("b", /* storeOnly= */ true))
+        .hasMessageEndingWith("join without --store-only");
+    assertThat(directory.resolve("b/pki")).doesNotExist();
   }
 
   /// With `--tls-cert-file` clients get another certificate unless they ask for the cluster's own.

@@ -9,7 +9,6 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.tls.SharedPkiFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
@@ -42,11 +41,9 @@ public final class JoinHandler implements PathHandler {
   /// The maximum number of attempts to update the token's Secret when there are conflicts.
   private static final int MAX_ATTEMPTS = 5;
 
-  private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
-  private static final String NO_SUBRESOURCE = "";
-
   private final Optional<Membership> membership;
-  private final ControllerClient client;
+  private final JoinTokenStore store;
+  private final boolean storeOnly;
   private final JoinTokenSecrets tokens;
   private final Path certificates;
 
@@ -55,9 +52,25 @@ public final class JoinHandler implements PathHandler {
   /// @param certificates `DATA/pki`
   public JoinHandler(
       Optional<Membership> membership, ControllerClient client, Path certificates, Clock clock) {
+    this(membership, new ApiJoinTokens(client), /* storeOnly= */ false, certificates, clock);
+  }
+
+  /// Returns the handler of a node without the Kubernetes API, which admits only such nodes.
+  public static JoinHandler ofStoreOnlyNode(
+      Optional<Membership> membership, StoredJoinTokens tokens, Path certificates, Clock clock) {
+    return new JoinHandler(membership, tokens, /* storeOnly= */ true, certificates, clock);
+  }
+
+  private JoinHandler(
+      Optional<Membership> membership,
+      JoinTokenStore store,
+      boolean storeOnly,
+      Path certificates,
+      Clock clock) {
     this.membership = membership;
-    this.client = client;
-    this.tokens = new JoinTokenSecrets(client, clock);
+    this.store = store;
+    this.storeOnly = storeOnly;
+    this.tokens = new JoinTokenSecrets(clock);
     this.certificates = certificates;
   }
 
@@ -74,6 +87,9 @@ public final class JoinHandler implements PathHandler {
     JoinRequest join = JoinRequest.read(readBody(request));
     var _ = authenticate(join, request); // An invalid token is reported before other errors.
     join.check();
+    if (join.storeOnly() != storeOnly) {
+      throw new ApiException(Status.failure(409, "Conflict", otherSort(storeOnly)));
+    }
     Membership members =
         membership.orElseThrow(
             () ->
@@ -90,6 +106,13 @@ public final class JoinHandler implements PathHandler {
     } catch (SpiException e) {
       throw ApiErrors.internal(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /// Returns why a node cannot join a cluster of the other sort.
+  public static String otherSort(boolean clusterIsStoreOnly) {
+    return clusterIsStoreOnly
+        ? "the nodes of this cluster serve the store alone: join with --store-only"
+        : "the nodes of this cluster serve the Kubernetes API: join without --store-only";
   }
 
   /// Reads the body. It must be small, since the client is not authenticated yet.
@@ -110,7 +133,7 @@ public final class JoinHandler implements PathHandler {
   private JoinTokenSecrets.ValidToken authenticate(JoinRequest join, RawRequest request) {
     JoinTokenSecrets.Verification result;
     try {
-      result = tokens.verify(join.token());
+      result = tokens.verify(join.token(), store);
     } catch (SpiException e) {
       throw ApiErrors.unavailable("cannot verify the token now: " + e.getMessage(), RETRY_SECONDS);
     }
@@ -149,14 +172,12 @@ public final class JoinHandler implements PathHandler {
                 + "\" already; it is for one node: make another with \"binnacle member token\"");
       }
       try {
-        client.update(SECRETS, NO_SUBRESOURCE, JoinTokenSecrets.bindToNode(token, join));
-        return;
-      } catch (ControllerClient.ApiFailure e) {
-        boolean isConflict = e.status().code() == 409 || e.status().code() == 404;
-        if (!isConflict) {
-          throw ApiErrors.unavailable(
-              "cannot mark the token as used now: " + e.getMessage(), RETRY_SECONDS);
+        if (store.replace(JoinTokenSecrets.bindToNode(token, join))) {
+          return;
         }
+      } catch (ControllerClient.ApiFailure | StorageException e) {
+        throw ApiErrors.unavailable(
+            "cannot mark the token as used now: " + e.getMessage(), RETRY_SECONDS);
       }
     }
     throw ApiErrors.unavailable("too many conflicting updates of the token", RETRY_SECONDS);
@@ -203,6 +224,7 @@ public final class JoinHandler implements PathHandler {
                 .put("cluster", membership.cluster())
                 .put("members", addresses.build())
                 .put("files", files.build())
+                .put("storeOnly", storeOnly)
                 .build()));
   }
 

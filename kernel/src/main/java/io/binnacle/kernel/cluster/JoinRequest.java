@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 /// @param peerAddress the address for other members, `host:port`
 /// @param nodeKey a secret of the node, by which it is recognized when it repeats the request;
 ///   empty for nodes of earlier releases
-record JoinRequest(String token, String name, String peerAddress, String nodeKey) {
+/// @param storeOnly whether the node runs without the Kubernetes API
+record JoinRequest(
+    String token, String name, String peerAddress, String nodeKey, boolean storeOnly) {
   private static final Pattern ADDRESS =
       Pattern.compile("([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+]):[1-9][0-9]{0,4}");
 
@@ -24,7 +26,8 @@ record JoinRequest(String token, String name, String peerAddress, String nodeKey
             object.text("token").orElse(""),
             object.text("name").orElse(""),
             object.text("peerAddress").orElse(""),
-            object.text("nodeKey").orElse(""));
+            object.text("nodeKey").orElse(""),
+            object.flag("storeOnly"));
       }
     } catch (MalformedException e) {
       throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());

@@ -21,6 +21,7 @@ public final class JoinTokenCleaner {
   private static final GroupVersionKind SECRET = new GroupVersionKind("", "v1", "Secret");
 
   private final JoinTokenSecrets secrets;
+  private final ObjectReader objects;
   private final ObjectReconciler reconciler;
   private final BooleanSupplier isLeader;
   private final ServerTime time;
@@ -32,7 +33,8 @@ public final class JoinTokenCleaner {
       BooleanSupplier isLeader,
       Clock clock,
       ServerTime time) {
-    this.secrets = new JoinTokenSecrets(objects, clock);
+    this.secrets = new JoinTokenSecrets(clock);
+    this.objects = objects;
     this.time = time;
     this.reconciler = reconciler;
     this.isLeader = isLeader;
@@ -52,7 +54,7 @@ public final class JoinTokenCleaner {
       return;
     }
     try {
-      for (ObjectValue secret : secrets.expiredSecrets()) {
+      for (ObjectValue secret : secrets.expiredSecrets(objects)) {
         reconciler.deleteIfUnchanged(SECRET, secret);
         LOG.atInfo()
             .addKeyValue("secret", secret.text("metadata", "name").orElse(""))

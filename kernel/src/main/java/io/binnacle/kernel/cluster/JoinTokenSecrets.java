@@ -4,7 +4,6 @@ import io.binnacle.kernel.schema.Base64Text;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -27,11 +26,9 @@ final class JoinTokenSecrets {
   private static final String NODE = "joined-node";
   private static final String NODE_KEY = "joined-node-key-sha256";
 
-  private final ObjectReader objects;
   private final Clock clock;
 
-  JoinTokenSecrets(ObjectReader objects, Clock clock) {
-    this.objects = objects;
+  JoinTokenSecrets(Clock clock) {
     this.clock = clock;
   }
 
@@ -49,13 +46,12 @@ final class JoinTokenSecrets {
   record InvalidToken(String reason) implements Verification {}
 
   /// @throws SpiException when the store is unavailable
-  Verification verify(String text) throws SpiException {
+  Verification verify(String text, JoinTokenStore store) throws SpiException {
     Optional<JoinToken> token = JoinToken.parse(text);
     if (token.isEmpty()) {
       return new InvalidToken("malformed token");
     }
-    Optional<ObjectValue> secret =
-        objects.get(SECRETS, new ObjectKey(JoinToken.NAMESPACE, token.get().secretName()));
+    Optional<ObjectValue> secret = store.find(token.get());
     if (secret.isEmpty()) {
       return new InvalidToken("no such token: " + token.get().id());
     }
@@ -83,7 +79,7 @@ final class JoinTokenSecrets {
     if (secret.at("metadata", "deletionTimestamp").isPresent()) {
       return Optional.of("token " + id + " is being deleted");
     }
-    if (hasExpired(value(secret, JoinToken.EXPIRATION))) {
+    if (hasExpired(secret)) {
       return Optional.of("token " + id + " has expired");
     }
     if (!value(secret, JoinToken.USAGE).equals("true")) {
@@ -119,17 +115,18 @@ final class JoinTokenSecrets {
   /// Returns the Secrets of expired join tokens.
   ///
   /// @throws SpiException when the store is unavailable
-  List<ObjectValue> expiredSecrets() throws SpiException {
+  List<ObjectValue> expiredSecrets(ObjectReader objects) throws SpiException {
     return objects.list(SECRETS, JoinToken.NAMESPACE).stream()
         .filter(secret -> secret.text("type").orElse("").equals(JoinToken.TYPE))
         .filter(secret -> value(secret, JoinToken.USAGE).equals("true"))
-        .filter(secret -> hasExpired(value(secret, JoinToken.EXPIRATION)))
+        .filter(this::hasExpired)
         .toList();
   }
 
   /// As upstream, a token without an expiration never expires, and one with a malformed expiration
   /// has expired.
-  private boolean hasExpired(String expiration) {
+  boolean hasExpired(ObjectValue secret) {
+    String expiration = value(secret, JoinToken.EXPIRATION);
     if (expiration.isEmpty()) {
       return false;
     }
@@ -140,11 +137,11 @@ final class JoinTokenSecrets {
     }
   }
 
-  private static Value encodeBase64(String text) {
+  static Value encodeBase64(String text) {
     return Value.of(Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static String value(ObjectValue secret, String key) {
+  static String value(ObjectValue secret, String key) {
     try {
       return new String(
           Base64Text.bytes(secret.text("data", key).orElse("")), StandardCharsets.UTF_8);

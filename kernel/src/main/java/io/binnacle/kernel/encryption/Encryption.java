@@ -102,6 +102,12 @@ public final class Encryption {
     return decrypt(entry, true);
   }
 
+  /// Returns an entry with its plain value; as it is stored if it cannot be decrypted.
+  public Entry decryptIfPossible(Entry stored) {
+    Entry plain = decrypt(stored);
+    return UnreadableValue.reasonOf(plain.value()).isPresent() ? stored : plain;
+  }
+
   /// As [#decrypt], but does not wait long for a key service: the changes of other resources come
   /// after this one.
   Entry decryptChange(Entry entry) {

@@ -8,11 +8,21 @@ public sealed interface QuotaSetting {
   /// @param bytes the quota; 0 for none
   record Fixed(long bytes) implements QuotaSetting {}
 
+  /// The quota of a store-only node: that of its etcd endpoint, which enforces it.
+  ///
+  /// @param bytes the quota; 0 for none
+  record OfEtcd(long bytes) implements QuotaSetting {}
+
   /// The default: the most data that fits into the heap. Small objects take more heap for their
   /// size. If they fill the heap, the server refuses more data before the quota is reached.
   ///
   /// @param heapBytes the maximum size of the heap
-  record FitsHeap(long heapBytes) implements QuotaSetting {
+  /// @param share the part of that data which this quota is for, up to 1
+  record FitsHeap(long heapBytes, double share) implements QuotaSetting {
+    public FitsHeap(long heapBytes) {
+      this(heapBytes, 1);
+    }
+
     /// The least heap that a byte of data takes. Objects of 500 KB take so little, since the stores
     /// keep their values in files; objects of 1.6 KB take about three times as much.
     private static final double HEAP_BYTES_PER_DATA_BYTE = 0.6;
@@ -32,9 +42,9 @@ public sealed interface QuotaSetting {
     private static final double HEADROOM = 0.25;
 
     /// @param dataBytes the size of the data when the server starts
-    long bytes(long dataBytes) {
+    public long bytes(long dataBytes) {
       long fitting =
-          (long) ((DATA_SHARE * heapBytes - EMPTY_SERVER_BYTES) / HEAP_BYTES_PER_DATA_BYTE);
+          (long) (share * (DATA_SHARE * heapBytes - EMPTY_SERVER_BYTES) / HEAP_BYTES_PER_DATA_BYTE);
       long grown = (long) (dataBytes * (1 + HEADROOM));
       return Math.max(MIN_QUOTA, Math.max(fitting, grown));
     }

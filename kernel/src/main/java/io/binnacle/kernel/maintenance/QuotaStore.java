@@ -112,7 +112,7 @@ final class QuotaStore implements Store {
     if (writtenBytes.get() > 0 || age >= MAX_AGE_WHEN_FULL_NANOS) {
       try {
         writtenBytes.set(0);
-        usedBytes = storage.maintenance().status().bytesInUse();
+        usedBytes = quota.usedBytes(storage.maintenance().status());
         measuredAt = now;
       } catch (StorageException unavailable) {
         // The commit will fail too, or the store's own limit holds.

@@ -5,11 +5,13 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The storage quota of this server. The store itself has a higher limit: between the two is the
-/// reserve, which only some writes may use ([QuotaStore]).
+/// reserve, which only some writes may use ([QuotaStore]). The keys of etcd's clients do not count
+/// for it: they have a quota and a reserve of their own, which the store's limit includes.
 ///
 /// Thread-safe, but only one thread at a time may apply and check the quota.
 public final class StorageQuota {
@@ -24,14 +26,27 @@ public final class StorageQuota {
   private static final long SMALLEST_RESERVE = 1L << 20;
   private static final long LARGEST_RESERVE = 64L << 20;
 
+  /// The reserve of etcd's clients is for the requests that are under way when they reach their
+  /// quota, on all nodes.
+  private static final int ETCD_RESERVE_DIVISOR = 16;
+
+  private static final long SMALLEST_ETCD_RESERVE = 16L << 20;
+
   private final StorageBackend storage;
+  private final Optional<EtcdShare> etcd;
   private final QuotaSetting setting;
   private volatile long bytes = NONE;
   private boolean applied;
   private boolean wasReached;
 
   public StorageQuota(StorageBackend storage, QuotaSetting setting) {
+    this(storage, setting, Optional.empty());
+  }
+
+  /// @param etcd the part of the store that does not count for this quota
+  public StorageQuota(StorageBackend storage, QuotaSetting setting, Optional<EtcdShare> etcd) {
     this.storage = storage;
+    this.etcd = etcd;
     this.setting = setting;
   }
 
@@ -42,13 +57,33 @@ public final class StorageQuota {
 
   boolean isReached(StorageStatus status) {
     long quota = bytes;
-    return quota != NONE && status.bytesInUse() >= quota;
+    return quota != NONE && usedBytes(status) >= quota;
   }
 
-  private static long storeLimit(long quota) {
-    return quota == NONE
-        ? NONE
-        : quota + Math.clamp(quota / RESERVE_DIVISOR, SMALLEST_RESERVE, LARGEST_RESERVE);
+  /// Returns the size of the data that counts for the quota.
+  long usedBytes(StorageStatus status) {
+    return Math.max(
+        0, status.bytesInUse() - etcd.map(share -> share.bytesInUse().getAsLong()).orElse(0L));
+  }
+
+  Optional<EtcdShare> etcdShare() {
+    return etcd;
+  }
+
+  private long storeLimit(long quota) {
+    if (quota == NONE || etcd.filter(share -> share.quotaBytes() == NONE).isPresent()) {
+      return NONE;
+    }
+    if (setting instanceof QuotaSetting.OfEtcd) {
+      return withEtcdReserve(quota);
+    }
+    return quota
+        + Math.clamp(quota / RESERVE_DIVISOR, SMALLEST_RESERVE, LARGEST_RESERVE)
+        + etcd.map(share -> withEtcdReserve(share.quotaBytes())).orElse(0L);
+  }
+
+  private static long withEtcdReserve(long quota) {
+    return quota + Math.max(SMALLEST_ETCD_RESERVE, quota / ETCD_RESERVE_DIVISOR);
   }
 
   /// Checks the quota until interrupted.
@@ -88,7 +123,8 @@ public final class StorageQuota {
     long quota =
         switch (setting) {
           case QuotaSetting.Fixed(long configured) -> configured;
-          case QuotaSetting.FitsHeap heap -> heap.bytes(status.bytesInUse());
+          case QuotaSetting.OfEtcd(long configured) -> configured;
+          case QuotaSetting.FitsHeap heap -> heap.bytes(usedBytes(status));
         };
     if (status.quotaBytes() != storeLimit(quota)) {
       try {
@@ -102,10 +138,10 @@ public final class StorageQuota {
       }
     }
     bytes = quota;
-    if (setting instanceof QuotaSetting.FitsHeap(long heapBytes)) {
+    if (setting instanceof QuotaSetting.FitsHeap(long heapBytes, double _)) {
       LOG.atInfo()
           .addKeyValue("quotaBytes", quota)
-          .addKeyValue("bytesInUse", status.bytesInUse())
+          .addKeyValue("bytesInUse", usedBytes(status))
           .addKeyValue("heapBytes", heapBytes)
           .log(
               "the storage quota was chosen by the size of the heap; --storage-quota sets another");
@@ -116,12 +152,15 @@ public final class StorageQuota {
     boolean reachedNow = isReached(status);
     if (reachedNow && !wasReached) {
       LOG.atError()
-          .addKeyValue("bytesInUse", status.bytesInUse())
+          .addKeyValue("bytesInUse", usedBytes(status))
           .addKeyValue("quotaBytes", bytes)
-          .log("storage quota reached; delete objects, or set a higher --storage-quota");
+          .log(
+              setting instanceof QuotaSetting.OfEtcd
+                  ? "storage quota reached; delete keys, or set a higher --etcd-quota"
+                  : "storage quota reached; delete objects, or set a higher --storage-quota");
     } else if (!reachedNow && wasReached) {
       LOG.atInfo()
-          .addKeyValue("bytesInUse", status.bytesInUse())
+          .addKeyValue("bytesInUse", usedBytes(status))
           .addKeyValue("quotaBytes", bytes)
           .log("storage usage is below the quota again");
     }

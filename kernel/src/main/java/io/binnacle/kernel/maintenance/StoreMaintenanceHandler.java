@@ -103,11 +103,18 @@ public final class StoreMaintenanceHandler implements PathHandler {
         .put("compactedRevision", status.compactedRevision())
         .put("keys", status.keys())
         .put("bytesOnDisk", status.bytesOnDisk())
-        .put("bytesInUse", status.bytesInUse())
+        .put("bytesInUse", quota.usedBytes(status))
         .put("quotaBytes", quota.bytes())
         .put("quotaReached", quota.isReached(status))
         .put("fsyncSeconds", seconds(status.fsync()))
         .put("commitSeconds", seconds(status.commit()));
+    quota
+        .etcdShare()
+        .ifPresent(
+            etcd ->
+                store
+                    .put("etcdBytesInUse", etcd.bytesInUse().getAsLong())
+                    .put("etcdQuotaBytes", etcd.quotaBytes()));
   }
 
   private static NumberValue seconds(Duration duration) {

@@ -40,8 +40,8 @@ public final class StoreMetrics {
     StoreMetrics metrics = new StoreMetrics(storage, nanoTime);
     // Alert rules compare the size with the quota, which limits keys and values. What else is on
     // the disk cannot be given back by the defragmentation that they advise.
-    metrics.statusGauge(etcd, "etcd_mvcc_db_total_size_in_bytes", StorageStatus::bytesInUse);
-    metrics.statusGauge(etcd, "etcd_mvcc_db_total_size_in_use_in_bytes", StorageStatus::bytesInUse);
+    metrics.statusGauge(etcd, "etcd_mvcc_db_total_size_in_bytes", quota::usedBytes);
+    metrics.statusGauge(etcd, "etcd_mvcc_db_total_size_in_use_in_bytes", quota::usedBytes);
     metrics.statusGauge(etcd, "apiserver_storage_size_bytes", StorageStatus::bytesOnDisk);
     etcd.gauge("etcd_server_quota_backend_bytes", quota::bytes);
     etcd.gauge("etcd_server_is_leader", () -> isLeader(storage) ? 1 : 0);
@@ -49,7 +49,7 @@ public final class StoreMetrics {
     metrics.statusGauge(meters, "compacted_revision", StorageStatus::compactedRevision);
     metrics.statusGauge(meters, "keys", StorageStatus::keys);
     metrics.statusGauge(meters, "disk_bytes", StorageStatus::bytesOnDisk);
-    metrics.statusGauge(meters, "used_bytes", StorageStatus::bytesInUse);
+    metrics.statusGauge(meters, "used_bytes", quota::usedBytes);
     meters.gauge("quota_bytes", quota::bytes);
     metrics.statusGauge(meters, "quota_reached", status -> quota.isReached(status) ? 1 : 0);
     metrics.statusGauge(meters, "fsync_seconds", status -> status.fsync().toNanos() / 1e9);

@@ -56,19 +56,17 @@ import io.binnacle.kernel.ui.PageHandler;
 import io.binnacle.kernel.webhook.CertificateDefectReporter;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.spi.BootstrapObjects;
-import io.binnacle.spi.Entrance;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.encryption.KeyManagement;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;
 import java.net.URI;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -79,22 +77,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The Binnacle server: creates and starts all its parts in order, and stops them in reverse order.
-public final class BinnacleServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(BinnacleServer.class);
-  private static final Duration START_INTERRUPT_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration FAILED_STOP_TIMEOUT = Duration.ofSeconds(10);
-  private static final String KUBECONFIG = "admin.kubeconfig";
-
+public final class BinnacleServer implements NodeServer {
   /// The port that objects such as the Service `kubernetes` name until the server has chosen a free
   /// port.
   private static final int DEFAULT_PORT = 6443;
@@ -129,26 +120,16 @@ public final class BinnacleServer implements AutoCloseable {
   private final Extensions extensions;
   private final List<AutoCloseable> runningParts = new ArrayList<>();
   private final BackgroundTasks background = new BackgroundTasks();
-
-  /// Completed with true when the server is ready, with false when it is stopped before that.
-  private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
-
-  /// Completed when the server has stopped: with true after [#close], with false after a failure.
-  private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+  private final ServerLifecycle lifecycle = new ServerLifecycle(this::stopParts);
 
   private volatile RequestHandler requestHandler = BinnacleServer::refuseEarlyRequest;
   private volatile RequestHandler adminHandler = BinnacleServer::refuseEarlyRequest;
   private volatile @Nullable ServerKeys keys;
   private volatile @Nullable StorageBackend store;
   private volatile @Nullable ServerStorage startedStorage;
-  private volatile @Nullable Thread startThread;
   private volatile @Nullable ControllerManager controllers;
+  private volatile Optional<EtcdEndpointHolder> etcd = Optional.empty();
   private volatile BooleanSupplier memoryIsShort = () -> false;
-  private volatile boolean bootstrapped;
-  private volatile boolean stopRequested;
-
-  /// The reason of the fatal error that a plugin reported; null if there is none.
-  private volatile @Nullable String failure;
 
   private final NewlyEnforcedObjects newlyEnforced;
   private final RequestLimits limits;
@@ -174,11 +155,11 @@ public final class BinnacleServer implements AutoCloseable {
     this.objects = new CachedObjectReader(catalog, time);
     this.client = new LoopbackClient(objects);
     this.names = new ServerNames(options);
-    this.address = urlOf(options.securePort() == 0 ? DEFAULT_PORT : options.securePort());
+    this.address = names.url(options.securePort() == 0 ? DEFAULT_PORT : options.securePort());
     this.plugins = plugins;
     this.extensions =
         new Extensions(
-            options, plugins, environment, random, metrics, client, fileWatcher, this::fail);
+            options, plugins, environment, random, metrics, client, fileWatcher, lifecycle::fail);
     this.limits =
         new RequestLimits(
             options.flowControl(),
@@ -242,7 +223,7 @@ public final class BinnacleServer implements AutoCloseable {
       throws StartException, InterruptedException {
     ServerKeys ownKeys = keys;
     StorageBackend ownStore = store;
-    if (ownKeys == null || ownStore == null || stopRequested) {
+    if (ownKeys == null || ownStore == null || lifecycle.isStopRequested()) {
       throw new StartException(ErrorKind.UNAVAILABLE, "the server has stopped");
     }
     StorageBackend copy =
@@ -285,47 +266,19 @@ public final class BinnacleServer implements AutoCloseable {
       Optional<Origin> origin)
       throws StartException {
     BinnacleServer server = new BinnacleServer(options, plugins, environment, origin);
-    try {
-      server.startRequestHandling();
-      return server;
-    } catch (SpiException e) {
-      server.close();
-      throw startFailure(e);
-    } catch (RuntimeException e) {
-      // Parts that kept running would keep the port in use and the process alive.
-      server.close();
-      throw internalError(e);
-    }
+    server.lifecycle.begin(server::startRequestHandling);
+    return server;
   }
 
-  private static StartException internalError(Throwable cause) {
-    LOG.atError().setCause(cause).log("the server did not start");
-    return new StartException(ErrorKind.INTERNAL, "internal error: " + cause, cause);
-  }
-
-  /// Waits until the server is ready.
-  ///
-  /// @return false when it was stopped before
-  /// @throws StartException when it cannot start; all its parts are stopped then
+  @Override
   public boolean awaitReady() throws StartException, InterruptedException {
-    try {
-      return ready.get();
-    } catch (ExecutionException e) {
-      close();
-      Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw cause instanceof SpiException reported ? startFailure(reported) : internalError(cause);
-    }
-  }
-
-  private static StartException startFailure(SpiException cause) {
-    return cause instanceof StartException reported ? reported : StartException.of(cause);
+    return lifecycle.awaitReady();
   }
 
   /// Starts everything that needs no store. The store and everything that needs it start on another
   /// thread.
   private void startRequestHandling() throws SpiException {
     List<ServiceIpRange> ranges = serviceRanges(options);
-    Path pkiDirectory = options.dataDirectory().resolve("pki");
     ServerKeys serverKeys =
         origin.isPresent()
             ? origin.get().keys()
@@ -342,7 +295,12 @@ public final class BinnacleServer implements AutoCloseable {
                 options.tokens().issuers(),
                 options.tokens().audiences(),
                 certificates.tokenKeys().get().accepted()));
-    Optional<PeerTls> peers = openPeerTls(pkiDirectory);
+    Optional<PeerTls> peers = extensions.openPeers();
+    if (options.etcd().isPresent() && origin.isEmpty()) {
+      etcd = Optional.of(EtcdEndpointHolder.open(options, clock, fileWatcher));
+      runningParts.add(etcd.get());
+    }
+    boolean hadStore = !options.ephemeral() && OfflineStore.exists(options.dataDirectory());
     // The log goes to standard error.
     LogHealthCheck logCheck = new LogHealthCheck(() -> System.err.flush(), System::nanoTime);
     background.start("log-check", logCheck::run);
@@ -352,18 +310,16 @@ public final class BinnacleServer implements AutoCloseable {
             ? origin.get().store()
             : extensions.create(ExtensionPoint.STORAGE, options.storage());
     store = backend;
+    Supplier<Encryption> encryption = openEncryption();
     ServerStorage storage =
         new ServerStorage(
             environment.storage().apply(backend),
             new ServerStorage.Dependencies(
-                options, catalog, objects, client, openEncryption(), metrics, time, random));
+                options, catalog, objects, client, encryption, metrics, time, random));
     startedStorage = storage;
     CompletableFuture<RequestComponents> components = new CompletableFuture<>();
-    startThread =
-        Thread.ofVirtual()
-            .name("start")
-            .start(
-                () -> completeStart(() -> startStoreAndDependents(backend, storage, components)));
+    lifecycle.finishInBackground(
+        () -> startStoreAndDependents(backend, hadStore, storage, encryption, components));
 
     Optional<AuditLog> auditLog = openAuditLog();
     auditLog.ifPresent(runningParts::add);
@@ -375,7 +331,7 @@ public final class BinnacleServer implements AutoCloseable {
     AuthorizationChain authorization =
         new AuthorizationChain(
             ConfiguredAuthorizers.start(options, extensions, fileWatcher, metrics, clock),
-            List.of(new StartupHealthAuthorizer(() -> bootstrapped)));
+            List.of(new StartupHealthAuthorizer(lifecycle::hasStarted)));
     AdmissionChain admission =
         new AdmissionChain(
             extensions.startAdmission(authorization, storage::runsDefaultControllers),
@@ -470,20 +426,16 @@ public final class BinnacleServer implements AutoCloseable {
   /// @throws SpiException when the address cannot be bound
   public URI listen() throws SpiException {
     synchronized (runningParts) {
-      if (httpSettings == null || stopRequested) {
+      if (httpSettings == null || lifecycle.isStopRequested()) {
         throw new StartException(ErrorKind.UNAVAILABLE, "the server has stopped");
       }
       if (http == null) {
         http = HttpServer.start(httpSettings, requestHandler);
         runningParts.add(http);
-        address = urlOf(http.address().getPort());
+        address = names.url(http.address().getPort());
       }
       return address;
     }
-  }
-
-  private URI urlOf(int port) {
-    return URI.create("https://" + names.urlHost() + ":" + port);
   }
 
   private static Response refuseEarlyRequest(RawRequest request) {
@@ -500,40 +452,14 @@ public final class BinnacleServer implements AutoCloseable {
     return response;
   }
 
-  @FunctionalInterface
-  private interface StartStep {
-    void run() throws SpiException, InterruptedException;
-  }
-
-  /// Runs the last step of the start, and completes [#ready] with its result.
-  private void completeStart(StartStep lastStep) {
-    try {
-      lastStep.run();
-      bootstrapped = true;
-      ready.complete(true);
-    } catch (InterruptedException ended) {
-      ready.complete(false);
-    } catch (SpiException | RuntimeException e) {
-      if (stopRequested) {
-        // An interrupted start may fail with any exception. That is not an error.
-        LOG.atInfo().addKeyValue("cause", e.getMessage()).log("stopped while starting");
-        ready.complete(false);
-      } else {
-        String pluginFailure = failure;
-        if (pluginFailure != null && e.getCause() instanceof InterruptedException) {
-          // The start was interrupted because a plugin failed: report the failure of the plugin.
-          ready.completeExceptionally(new StartException(ErrorKind.UNAVAILABLE, pluginFailure, e));
-        } else {
-          ready.completeExceptionally(e);
-        }
-      }
-    }
-  }
-
   /// Starts the store and everything that needs it; returns when the server is ready.
+  ///
+  /// @param hadStore whether the data directory had a store before this start
   private void startStoreAndDependents(
       StorageBackend backend,
+      boolean hadStore,
       ServerStorage storage,
+      Supplier<Encryption> encryption,
       Future<RequestComponents> componentsWhenListening)
       throws SpiException, InterruptedException {
     if (options.peers().isPresent()) {
@@ -543,22 +469,24 @@ public final class BinnacleServer implements AutoCloseable {
     RequestComponents components;
     try (StartProgress progress = new StartProgress("starting the store", storage::quorumFailure)) {
       extensions.startStore(backend);
-      requireReplication(backend);
       components = await(componentsWhenListening);
+      if (etcd.isPresent()) {
+        UnaryOperator<Entry> decoder = stored -> encryption.get().decryptIfPossible(stored);
+        etcd.get()
+            .start(
+                backend, Optional.of(decoder), () -> memoryIsShort.getAsBoolean(), metrics, random);
+      }
       progress.enter("loading the watch cache");
-      storage.open(components);
+      if (hadStore) {
+        StoreOnlyData.requireNotStoreOnly(backend.store(), options.dataDirectory());
+      }
+      storage.open(components, etcd.map(EtcdEndpointHolder::share));
       hooks.markFinished(
           PostStartHook.INFORMERS, PostStartHook.CUSTOM_RESOURCES, PostStartHook.STORAGE_READINESS);
     }
     bootstrap(components, storage);
     if (environment.listensAtStart()) {
-      components
-          .keys()
-          .pki()
-          .writeAdminKubeconfig(
-              options.dataDirectory().resolve(KUBECONFIG),
-              address.toString(),
-              names.ownCertificateName());
+      components.keys().writeAdminKubeconfig(options, address);
     }
   }
 
@@ -597,25 +525,6 @@ public final class BinnacleServer implements AutoCloseable {
     return encryption;
   }
 
-  private Optional<PeerTls> openPeerTls(Path pkiDirectory) throws SpiException {
-    if (options.peers().isEmpty()) {
-      return Optional.empty();
-    }
-    PeerTls peers = PeerTls.open(pkiDirectory, options.peers().get(), clock);
-    extensions.setPeers(peers);
-    return Optional.of(peers);
-  }
-
-  private void requireReplication(StorageBackend backend) throws StartException {
-    boolean joins =
-        options.peers().filter(peers -> peers.entrance() instanceof Entrance.Join).isPresent();
-    if (joins && backend.membership().isEmpty()) {
-      throw new StartException(
-          ErrorKind.CALLER,
-          "--join: the store \"" + options.storage().name() + "\" is not replicated");
-    }
-  }
-
   static List<ServiceIpRange> serviceRanges(ServerOptions options) throws SpiException {
     try {
       return Stream.of(options.serviceClusterIpRange().split(",", -1))
@@ -636,11 +545,12 @@ public final class BinnacleServer implements AutoCloseable {
       expected.remove(PostStartHook.ROLES);
     }
     return new ServerHealthChecks(
-            storage,
+            storage.etcdChecks(),
+            storage.ownChecks(),
             logCheck::failure,
             hooks.checks(expected),
-            () -> bootstrapped,
-            () -> stopRequested)
+            lifecycle::hasStarted,
+            lifecycle::isStopRequested)
         .all();
   }
 
@@ -664,7 +574,7 @@ public final class BinnacleServer implements AutoCloseable {
           PostStartHook.LEGACY_TOKEN_TRACKING,
           PostStartHook.ROLES);
     }
-    PostStartTasks tasks = new PostStartTasks(background, hooks, () -> stopRequested, time);
+    PostStartTasks tasks = new PostStartTasks(background, hooks, lifecycle::isStopRequested, time);
     new KernelControllers(catalog, objects, storage, reconciler, tasks, time, random)
         .start(
             addresses,
@@ -750,27 +660,6 @@ public final class BinnacleServer implements AutoCloseable {
     }
   }
 
-  private void fail(String reason, Throwable cause) {
-    for (Throwable each = cause; each != null; each = each.getCause()) {
-      if (each instanceof Error error) {
-        // Handle it like an uncaught error: there may be no memory left for an orderly stop.
-        Thread self = Thread.currentThread();
-        self.getUncaughtExceptionHandler().uncaughtException(self, error);
-        break;
-      }
-    }
-    failure = reason;
-    LOG.atError()
-        .setCause(cause)
-        .addKeyValue("reason", reason)
-        .log("plugin reported a fatal error; shutting down");
-    // Not on the plugin's own thread, since closing the plugin may wait for that thread.
-    Thread.ofVirtual().name("stop-after-failure").start(() -> stop(/* requested= */ false));
-    // The failed plugin may never finish closing.
-    var _ = ready.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    var _ = stopped.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-  }
-
   /// Handles a request as if it came from the network.
   public Response handle(RawRequest request) {
     return requestHandler.handle(request);
@@ -790,60 +679,40 @@ public final class BinnacleServer implements AutoCloseable {
     return own.pki().adminKubeconfig(address.toString(), names.ownCertificateName());
   }
 
-  /// The URL of the server.
+  @Override
   public URI address() {
     return address;
   }
 
-  /// The size of keys and values in the store, in bytes; 0 while it is unknown.
+  @Override
+  public Map<String, URI> endpointAddresses() {
+    return etcd.map(EtcdEndpointHolder::addresses).orElse(Map.of());
+  }
+
+  @Override
   public long dataBytes() {
     ServerStorage storage = startedStorage;
     return storage == null ? 0 : storage.dataBytes();
   }
 
-  /// Makes the server refuse requests that add data while `memoryShortage` returns true.
+  @Override
   public void refuseDataWhen(BooleanSupplier memoryShortage) {
     memoryIsShort = memoryShortage;
   }
 
-  /// Waits until the server has stopped.
-  ///
-  /// @return true after [#close], false after a failure
+  @Override
   public boolean awaitStop() throws InterruptedException {
-    try {
-      return stopped.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    }
+    return lifecycle.awaitStop();
   }
 
   /// Stops the server: refuses new requests, ends watches and finishes writes.
   @Override
   public void close() {
-    stop(/* requested= */ true);
+    lifecycle.stop();
   }
 
-  private void stop(boolean requested) {
-    if (requested) {
-      stopRequested = true;
-    }
-    Thread start = startThread;
-    if (start != null) {
-      start.interrupt();
-      try {
-        start.join(START_INTERRUPT_TIMEOUT);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-    stopParts(requested);
-  }
-
-  private synchronized void stopParts(boolean requested) {
-    if (stopped.isDone()) {
-      return;
-    }
-    close(background);
+  private void stopParts() {
+    ServerLifecycle.close(background);
     ServerStorage storage = startedStorage;
     if (storage != null) {
       storage.endWatches();
@@ -851,23 +720,13 @@ public final class BinnacleServer implements AutoCloseable {
     synchronized (runningParts) {
       // Nobody can listen from now on.
       httpSettings = null;
-      runningParts.reversed().forEach(BinnacleServer::close);
+      runningParts.reversed().forEach(ServerLifecycle::close);
     }
-    close(objects);
+    ServerLifecycle.close(objects);
     if (storage != null) {
-      close(storage);
+      ServerLifecycle.close(storage);
     }
     extensions.close();
     metrics.close();
-    ready.complete(false);
-    stopped.complete(requested);
-  }
-
-  private static void close(AutoCloseable part) {
-    try {
-      part.close();
-    } catch (Exception e) {
-      LOG.atWarn().setCause(e).log("a component of the server did not stop cleanly");
-    }
   }
 }

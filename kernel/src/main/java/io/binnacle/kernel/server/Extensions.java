@@ -7,12 +7,15 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.policy.CompiledMatchConditions;
+import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.kernel.webhook.AdmissionWebhookClient;
 import io.binnacle.kernel.webhook.CertificateDefectReporter;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.kernel.webhook.WebhookClient;
 import io.binnacle.kernel.webhook.WebhookUsers;
 import io.binnacle.spi.BootstrapObjects;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
@@ -91,6 +94,22 @@ final class Extensions implements AutoCloseable {
     peers = Optional.of(network);
   }
 
+  /// Loads or creates the certificates of a member, and sets the network that uses them.
+  ///
+  /// @return empty for a server that is not part of a cluster
+  Optional<PeerTls> openPeers() throws SpiException {
+    if (options.peers().isEmpty()) {
+      return Optional.empty();
+    }
+    PeerTls tls =
+        PeerTls.open(
+            options.dataDirectory().resolve("pki"),
+            options.peers().get(),
+            environment.time().clock());
+    setPeers(tls);
+    return Optional.of(tls);
+  }
+
   /// Sets which service account tokens extensions accept.
   void setTokenTrust(Supplier<TokenTrust> trust) {
     tokenTrust = Optional.of(trust);
@@ -116,6 +135,13 @@ final class Extensions implements AutoCloseable {
       started.addLast(store);
     }
     store.start();
+    boolean joins =
+        options.peers().filter(own -> own.entrance() instanceof Entrance.Join).isPresent();
+    if (joins && store.membership().isEmpty()) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          "--join: the store \"" + options.storage().name() + "\" is not replicated");
+    }
   }
 
   private void start(Object extension) throws SpiException {

@@ -105,6 +105,7 @@ public final class OfflineStore implements AutoCloseable {
   ///   that the lost store may have acknowledged
   public void restore(InputStream snapshot, long revisionBump) throws SpiException {
     NewlyEnforcedObjects.reset(dataDirectory);
+    StoreOnlyData.unmark(dataDirectory);
     storage.maintenance().restore(snapshot, revisionBump);
   }
 

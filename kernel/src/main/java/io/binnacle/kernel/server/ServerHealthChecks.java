@@ -12,14 +12,16 @@ import java.util.function.Supplier;
 /// The health checks of the server: those of kube-apiserver, with its names and in its order, as
 /// far as they apply, then those of this server alone.
 ///
-/// @param store the store, which most checks are about
+/// @param etcdChecks the checks of the store under kube-apiserver's names
+/// @param ownChecks the checks of the store under this server's names
 /// @param logFailure returns why the check `log` fails; empty if it passes. It fails while threads
 ///   that log to standard error are blocked
 /// @param hooks the checks of post-start hooks
 /// @param bootstrapped whether all system objects exist
 /// @param stopping whether the server is stopping
 record ServerHealthChecks(
-    ServerStorage store,
+    List<HealthCheck> etcdChecks,
+    List<HealthCheck> ownChecks,
     Supplier<Optional<String>> logFailure,
     List<HealthCheck> hooks,
     BooleanSupplier bootstrapped,
@@ -29,9 +31,9 @@ record ServerHealthChecks(
     List<HealthCheck> checks = new ArrayList<>();
     checks.add(new HealthCheck("ping", HealthEndpoint.ALL, Optional::empty));
     checks.add(new HealthCheck("log", HealthEndpoint.ALL, logFailure));
-    checks.addAll(store.etcdChecks());
+    checks.addAll(etcdChecks);
     checks.addAll(hooks);
-    checks.addAll(store.ownChecks());
+    checks.addAll(ownChecks);
     checks.add(
         new HealthCheck(
             "bootstrap",

@@ -6,6 +6,7 @@ import io.binnacle.kernel.tls.OutboundTls;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.kernel.token.TokenSigner;
 import io.binnacle.spi.SpiException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Collection;
@@ -36,5 +37,13 @@ record ServerKeys(
         new TokenSigner(certificates.tokenKeys()),
         OutboundTls.open(options.kubelets().tlsSettings(pki)),
         FrontProxyTls.open(directory, clock));
+  }
+
+  /// Writes `DATA/admin.kubeconfig` for a server that listens at this address.
+  void writeAdminKubeconfig(ServerOptions options, URI address) throws SpiException {
+    pki.writeAdminKubeconfig(
+        options.dataDirectory().resolve("admin.kubeconfig"),
+        address.toString(),
+        new ServerNames(options).ownCertificateName());
   }
 }

@@ -4,11 +4,13 @@ import io.binnacle.kernel.presence.IdentityLease;
 import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.kernel.tls.ServingCertificates;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The host names and addresses of the server. Immutable.
 final class ServerNames {
@@ -23,8 +25,12 @@ final class ServerNames {
   ///
   /// @param serviceIp the cluster IP of the Service `kubernetes`
   List<String> certificateNames(String serviceIp) {
+    return Stream.concat(Stream.of(serviceIp), certificateNames().stream()).distinct().toList();
+  }
+
+  /// Returns the same for a server without the Service `kubernetes`.
+  List<String> certificateNames() {
     Set<String> names = new LinkedHashSet<>();
-    names.add(serviceIp);
     if (!bindsAllInterfaces()) {
       names.add(options.bindAddress());
     }
@@ -45,16 +51,47 @@ final class ServerNames {
         : Optional.empty();
   }
 
+  /// Returns the names and addresses to add to the certificate of the etcd endpoint.
+  List<String> etcdCertificateNames(String etcdBindAddress) {
+    Set<String> names = new LinkedHashSet<>();
+    Stream.of(etcdBindAddress, options.bindAddress(), options.advertisedHost())
+        .filter(name -> !name.isEmpty() && !isAllInterfaces(name))
+        .forEach(names::add);
+    options.peers().ifPresent(peers -> names.add(peers.name()));
+    names.addAll(options.certificateNames());
+    return List.copyOf(names);
+  }
+
   private boolean bindsAllInterfaces() {
-    return options.bindAddress().equals("0.0.0.0") || options.bindAddress().equals("::");
+    return isAllInterfaces(options.bindAddress());
+  }
+
+  private static boolean isAllInterfaces(String address) {
+    return address.equals("0.0.0.0") || address.equals("::");
   }
 
   /// Returns the host for URLs: the advertised host, else the bind address, or `127.0.0.1` if the
   /// server listens on all interfaces.
-  String urlHost() {
+  private String host() {
     String bindHost = bindsAllInterfaces() ? "127.0.0.1" : options.bindAddress();
-    String host = options.advertisedHost().isEmpty() ? bindHost : options.advertisedHost();
-    return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
+    return options.advertisedHost().isEmpty() ? bindHost : options.advertisedHost();
+  }
+
+  /// Returns the host at which clients reach the etcd endpoint: that of the server, unless the
+  /// endpoint listens on another address alone.
+  String etcdHost(String etcdBindAddress) {
+    return isAllInterfaces(etcdBindAddress) || etcdBindAddress.equals(options.bindAddress())
+        ? host()
+        : etcdBindAddress;
+  }
+
+  /// Returns the URL of the server when it listens on this port.
+  URI url(int port) {
+    return url(host(), port);
+  }
+
+  static URI url(String host, int port) {
+    return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port);
   }
 
   /// Returns the server's id, which is the name of its identity Lease.

@@ -38,6 +38,7 @@ import java.util.Optional;
 /// @param encryption the options for the encryption of stored objects
 /// @param audit the options of the audit log
 /// @param tracingFile the file with a `TracingConfiguration`; empty if nothing is traced
+/// @param etcd the options of the endpoint for etcd's clients; empty if it is off
 public record ServerOptions(
     Path dataDirectory,
     boolean ephemeral,
@@ -60,7 +61,8 @@ public record ServerOptions(
     MaintenanceOptions maintenance,
     EncryptionOptions encryption,
     AuditOptions audit,
-    Optional<Path> tracingFile) {
+    Optional<Path> tracingFile,
+    Optional<EtcdEndpointOptions> etcd) {
   public ServerOptions {
     certificateNames = List.copyOf(certificateNames);
     authenticators = List.copyOf(authenticators);
@@ -68,7 +70,7 @@ public record ServerOptions(
     admission = List.copyOf(admission);
   }
 
-  /// The options of a server without an audit log and traces.
+  /// The options of a server without an audit log, traces and the etcd endpoint.
   public ServerOptions(
       Path dataDirectory,
       boolean ephemeral,
@@ -112,6 +114,12 @@ public record ServerOptions(
         maintenance,
         encryption,
         AuditOptions.NONE,
+        Optional.empty(),
         Optional.empty());
+  }
+
+  /// Whether the node has the store and the etcd endpoint, but no Kubernetes API.
+  public boolean isStoreOnly() {
+    return etcd.filter(EtcdEndpointOptions::storeOnly).isPresent();
   }
 }

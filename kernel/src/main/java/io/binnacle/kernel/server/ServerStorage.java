@@ -13,6 +13,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;
+import io.binnacle.kernel.maintenance.EtcdShare;
 import io.binnacle.kernel.maintenance.MembershipHandler;
 import io.binnacle.kernel.maintenance.ServerIdentity;
 import io.binnacle.kernel.metrics.Metrics;
@@ -37,14 +38,12 @@ import io.binnacle.kernel.webhook.CustomResourceConverterFactory;
 import io.binnacle.kernel.webhook.EndpointServiceResolver;
 import io.binnacle.kernel.webhook.WebhookClient;
 import io.binnacle.kernel.webhook.WebhookUsers;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -64,8 +63,6 @@ import org.jspecify.annotations.Nullable;
 final class ServerStorage implements AutoCloseable {
   /// After how many seconds clients should repeat a request that came while the server starts.
   static final int RETRY_SECONDS = 1;
-
-  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
 
   /// The parts of the server that the store's handlers need.
   ///
@@ -107,7 +104,10 @@ final class ServerStorage implements AutoCloseable {
 
   /// Loads the watch cache from the started store, and handles requests from then on. Waits for a
   /// quorum.
-  void open(RequestComponents components) throws SpiException, InterruptedException {
+  ///
+  /// @param etcd the part of the store that belongs to etcd's clients; empty without the endpoint
+  void open(RequestComponents components, Optional<EtcdShare> etcd)
+      throws SpiException, InterruptedException {
     joinHandler =
         new JoinHandler(
             storage.membership(),
@@ -118,6 +118,7 @@ final class ServerStorage implements AutoCloseable {
         new StoreMaintenance(
             storage,
             dependencies.options().maintenance(),
+            etcd,
             identity(),
             dependencies.time().clock(),
             dependencies.random(),
@@ -130,7 +131,7 @@ final class ServerStorage implements AutoCloseable {
             new MembershipHandler(storage));
     if (!dependencies.options().ephemeral()) {
       runsDefaultControllers =
-          retryWhileUnavailable(() -> ControllerDefaults.areOn(storage.store()));
+          StoreRetries.whileUnavailable(() -> ControllerDefaults.areOn(storage.store()));
     }
     ObjectStore store = startObjectStore(current.storageForObjects(dependencies.encryption()));
     servedDefinitions = serveDefinitions(store);
@@ -156,7 +157,7 @@ final class ServerStorage implements AutoCloseable {
                     CertificateDefectReporter.ofWebhooks(
                         dependencies.metrics().kubernetesMeters()))),
             dependencies.time());
-    retryWhileUnavailable(
+    StoreRetries.whileUnavailable(
         () -> {
           definitions.start();
           return definitions;
@@ -183,7 +184,7 @@ final class ServerStorage implements AutoCloseable {
     ObjectStore store =
         new ObjectStore(backend, resources, dependencies.metrics().storage(), dependencies.time());
     objectStore = store;
-    retryWhileUnavailable(
+    StoreRetries.whileUnavailable(
         () -> {
           store.start();
           return store;
@@ -345,11 +346,15 @@ final class ServerStorage implements AutoCloseable {
     if (current == null) {
       throw new IllegalStateException("the store is not open");
     }
-    return retryWhileUnavailable(() -> current.start());
+    return StoreRetries.whileUnavailable(() -> current.start());
   }
 
   /// The size of keys and values in bytes; 0 while it is unknown.
   long dataBytes() {
+    return dataBytes(storage);
+  }
+
+  static long dataBytes(StorageBackend storage) {
     try {
       return storage.maintenance().status().bytesInUse();
     } catch (StorageException unavailable) {
@@ -378,31 +383,15 @@ final class ServerStorage implements AutoCloseable {
   }
 
   ServerIdentity identity() {
+    return identity(storage, dependencies.options());
+  }
+
+  static ServerIdentity identity(StorageBackend storage, ServerOptions options) {
     String version = ServerStorage.class.getPackage().getImplementationVersion();
     return new ServerIdentity(
         storage.membership().map(Membership::self).orElseGet(ServerNames::hostName),
         version == null ? "unpackaged" : version,
-        dependencies.options().storage().name());
-  }
-
-  @FunctionalInterface
-  private interface StoreCall<T> {
-    T run() throws StorageException;
-  }
-
-  /// Repeats a call until the store is available.
-  private static <T> T retryWhileUnavailable(StoreCall<T> call)
-      throws StorageException, InterruptedException {
-    while (true) {
-      try {
-        return call.run();
-      } catch (StorageException e) {
-        if (e.kind() != ErrorKind.UNAVAILABLE) {
-          throw e;
-        }
-        Thread.sleep(RETRY_PAUSE);
-      }
-    }
+        options.storage().name());
   }
 
   /// Ends all watches, so that their requests end.

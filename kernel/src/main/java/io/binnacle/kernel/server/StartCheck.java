@@ -10,6 +10,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.tls.EtcdPki;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.spi.Checkable;
@@ -33,6 +34,9 @@ public final class StartCheck {
     if (!options.ephemeral()) {
       Pki.check(options.dataDirectory().resolve("pki"));
       FrontProxyTls.check(options.dataDirectory().resolve("pki"));
+      if (options.etcd().isPresent()) {
+        EtcdPki.check(options.dataDirectory().resolve("pki"));
+      }
     }
     ServerCertificates.check(options.certificates());
     options.kubelets().check();

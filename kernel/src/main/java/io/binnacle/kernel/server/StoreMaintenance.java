@@ -4,6 +4,7 @@ import io.binnacle.kernel.encryption.EncryptedBackend;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.Reencryption;
 import io.binnacle.kernel.maintenance.BackupSchedule;
+import io.binnacle.kernel.maintenance.EtcdShare;
 import io.binnacle.kernel.maintenance.HistoryPurge;
 import io.binnacle.kernel.maintenance.LeaderChangeCounter;
 import io.binnacle.kernel.maintenance.MaintenanceOptions;
@@ -41,13 +42,14 @@ final class StoreMaintenance {
   StoreMaintenance(
       StorageBackend storage,
       MaintenanceOptions options,
+      Optional<EtcdShare> etcd,
       ServerIdentity identity,
       Clock clock,
       RandomGenerator random,
       Metrics metrics) {
     this.storage = storage;
     this.options = options;
-    this.quota = new StorageQuota(storage, options.quota());
+    this.quota = new StorageQuota(storage, options.quota(), etcd);
     this.clock = clock;
     this.metrics = metrics;
     this.identity = identity;

@@ -18,14 +18,16 @@ public final class CertificateFiles {
   public static final Duration RENEW_BEFORE = KeyPairFiles.RENEW_BEFORE;
 
   private static final List<String> AUTHORITIES =
-      List.of(Pki.AUTHORITY, PeerTls.AUTHORITY, FrontProxyTls.AUTHORITY);
+      List.of(Pki.AUTHORITY, PeerTls.AUTHORITY, FrontProxyTls.AUTHORITY, EtcdPki.AUTHORITY);
   private static final List<Leaf> LEAVES =
       List.of(
           new Leaf(Pki.SERVING, Pki.AUTHORITY),
           new Leaf(Pki.ADMIN, Pki.AUTHORITY),
           new Leaf(Pki.KUBELET_CLIENT, Pki.AUTHORITY),
           new Leaf(PeerTls.PEER, PeerTls.AUTHORITY),
-          new Leaf(FrontProxyTls.CLIENT, FrontProxyTls.AUTHORITY));
+          new Leaf(FrontProxyTls.CLIENT, FrontProxyTls.AUTHORITY),
+          new Leaf(EtcdPki.SERVING, EtcdPki.AUTHORITY),
+          new Leaf(EtcdPki.CLIENT, EtcdPki.AUTHORITY));
 
   private CertificateFiles() {}
 

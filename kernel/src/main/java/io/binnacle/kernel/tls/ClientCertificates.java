@@ -54,6 +54,11 @@ public final class ClientCertificates {
     public Verified {
       chain = List.copyOf(chain);
     }
+
+    /// Returns the organizations (`O`) of the client certificate, which are the user's groups.
+    public List<String> organizations() {
+      return chain.isEmpty() ? List.of() : CertificateNames.organizations(chain.getFirst());
+    }
   }
 
   /// The client certificate is invalid.

@@ -24,6 +24,9 @@ public final class SharedPkiFiles {
   /// The file that exists only where Secrets are encrypted.
   private static final String OPTIONAL_NAME = "secrets-encryption.yaml";
 
+  /// The files that exist only where the etcd endpoint was on. The certificate is written last.
+  private static final List<String> ETCD_NAMES = List.of("etcd/ca.key", "etcd/ca.crt");
+
   private SharedPkiFiles() {}
 
   private static List<String> allNames() {
@@ -41,6 +44,11 @@ public final class SharedPkiFiles {
     }
     if (Files.exists(directory.resolve(OPTIONAL_NAME))) {
       files.put(FOLDER + OPTIONAL_NAME, Pem.read(directory.resolve(OPTIONAL_NAME)));
+    }
+    if (KeyPairFiles.of(directory, EtcdPki.AUTHORITY).exist()) {
+      for (String name : ETCD_NAMES) {
+        files.put(FOLDER + name, Pem.read(directory.resolve(name)));
+      }
     }
     return files;
   }
@@ -62,7 +70,8 @@ public final class SharedPkiFiles {
       throw SpiException.misconfigured(
           directory + " holds the certificates of another cluster; use an empty --data-dir");
     }
-    for (String name : Stream.concat(allNames().stream(), Stream.of(OPTIONAL_NAME)).toList()) {
+    for (String name :
+        Stream.of(allNames(), List.of(OPTIONAL_NAME), ETCD_NAMES).flatMap(List::stream).toList()) {
       String content = files.get(FOLDER + name);
       if (content != null) {
         Pem.write(directory.resolve(name), content, ReadAccess.OWNER);

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The quota, and the figures that tell of it.
 class StorageQuotaTest {
   private static final long RESERVE = 1 << 20;
+  private static final long ETCD_RESERVE = 16 << 20;
 
   private final FakeBackend storage = new FakeBackend();
   private final StorageQuota quota = quota(1000);
@@ -52,6 +53,41 @@ class StorageQuotaTest {
             e -> assertThat(e.reason()).isEqualTo(StorageException.Code.NO_SPACE));
     commit(new Change.Delete(Bytes.utf8("/a")));
     put("/c");
+  }
+
+  @Test
+  void theKeysOfEtcdsClientsDoNotCountForIt() throws Exception {
+    storage.store().commit(Commit.create(Bytes.utf8("/etcd/k"), Bytes.wrap(new byte[5000])));
+    long ofClients = storage.status().bytesInUse();
+    StorageQuota shared = besideEtcd(8000, ofClients);
+    Store objects = new QuotaBackend(storage, shared, System::nanoTime).store();
+    shared.applyAndCheck();
+
+    assertThat(shared.isReached(storage.status())).isFalse();
+    objects.commit(Commit.create(Bytes.utf8("/a"), Bytes.wrap(new byte[1000])));
+
+    assertThat(shared.isReached(storage.status())).isTrue();
+    assertThatThrownBy(() -> objects.commit(Commit.create(Bytes.utf8("/b"), Bytes.utf8("{}"))))
+        .hasMessageContaining("its quota is 1000");
+  }
+
+  private StorageQuota besideEtcd(long etcdQuota, long etcdBytes) {
+    return new StorageQuota(
+        storage,
+        new QuotaSetting.Fixed(1000),
+        Optional.of(new EtcdShare(etcdQuota, () -> etcdBytes)));
+  }
+
+  @Test
+  void theLimitOfTheStoreLeavesRoomForEtcdsClients() throws Exception {
+    besideEtcd(8000, 0).applyAndCheck();
+    assertThat(storage.status().quotaBytes()).isEqualTo(1000 + RESERVE + 8000 + ETCD_RESERVE);
+
+    besideEtcd(0, 0).applyAndCheck();
+    assertThat(storage.status().quotaBytes()).isZero();
+
+    new StorageQuota(storage, new QuotaSetting.OfEtcd(8000)).applyAndCheck();
+    assertThat(storage.status().quotaBytes()).isEqualTo(8000 + ETCD_RESERVE);
   }
 
   @Test

@@ -87,6 +87,7 @@ public final class NodesPlugin implements Plugin {
         MaintenanceOptions.none(),
         encryption,
         audit,
+        Optional.empty(),
         Optional.empty());
   }
 

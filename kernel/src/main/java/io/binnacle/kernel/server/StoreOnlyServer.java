@@ -1,0 +1,222 @@
+package io.binnacle.kernel.server;
+
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.client.LoopbackClient;
+import io.binnacle.kernel.cluster.JoinHandler;
+import io.binnacle.kernel.cluster.StoredJoinTokens;
+import io.binnacle.kernel.discovery.ServerVersion;
+import io.binnacle.kernel.file.FileWatcher;
+import io.binnacle.kernel.health.HealthCheck;
+import io.binnacle.kernel.health.HealthReporter;
+import io.binnacle.kernel.health.LogHealthCheck;
+import io.binnacle.kernel.http.HttpServer;
+import io.binnacle.kernel.http.HttpSettings;
+import io.binnacle.kernel.http.HttpTimeouts;
+import io.binnacle.kernel.maintenance.MembershipHandler;
+import io.binnacle.kernel.metrics.HealthcheckMetrics;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.tls.ClientCertificates;
+import io.binnacle.kernel.tls.PeerTls;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.StorageBackend;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A server with the store and the etcd endpoint, but without the Kubernetes API. Its HTTPS port is
+/// for operators and for nodes that join. It writes no key by itself.
+final class StoreOnlyServer implements NodeServer {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreOnlyServer.class);
+
+  private final ServerOptions options;
+  private final ServerNames names;
+  private final ServerEnvironment environment = ServerEnvironment.ofProcess();
+  private final Clock clock = environment.time().clock();
+  private final RandomGenerator random = new SecureRandom();
+  private final Metrics metrics = new Metrics();
+  private final FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
+  private final BackgroundTasks background = new BackgroundTasks();
+  private final List<AutoCloseable> runningParts = new CopyOnWriteArrayList<>();
+  private final ServerLifecycle lifecycle = new ServerLifecycle(this::stopParts);
+
+  /// Part of the context of every plugin. It never has objects here.
+  private final CachedObjectReader objects =
+      new CachedObjectReader(ResourceCatalog::builtIn, environment.time());
+
+  private final Extensions extensions;
+  private volatile Optional<StorageBackend> startedStore = Optional.empty();
+  private volatile Map<String, URI> endpointAddresses = Map.of();
+  private volatile BooleanSupplier memoryIsShort = () -> false;
+  private volatile URI address;
+
+  private StoreOnlyServer(ServerOptions options, PluginRegistry plugins) {
+    this.options = options;
+    this.names = new ServerNames(options);
+    this.address = names.url(options.securePort());
+    this.extensions =
+        new Extensions(
+            options,
+            plugins,
+            environment,
+            random,
+            metrics,
+            new LoopbackClient(objects),
+            fileWatcher,
+            lifecycle::fail);
+    metrics.showVersion(ServerVersion.labels());
+  }
+
+  /// See [NodeServer#begin].
+  static StoreOnlyServer begin(ServerOptions options, PluginRegistry plugins)
+      throws StartException {
+    StoreOnlyServer server = new StoreOnlyServer(options, plugins);
+    server.lifecycle.begin(server::listen);
+    return server;
+  }
+
+  /// Listens before the store starts: a node whose port is in use must not become a member.
+  private void listen() throws SpiException {
+    ServerKeys keys = ServerKeys.open(options, names.certificateNames(), clock, fileWatcher);
+    Optional<PeerTls> peers = extensions.openPeers();
+    EtcdEndpointHolder etcd = EtcdEndpointHolder.open(options, clock, fileWatcher);
+    runningParts.add(etcd);
+    ServerCertificates.reloadOnChange(keys.outboundTls(), keys.frontProxy(), peers, fileWatcher);
+    runningParts.add(CertificateRenewalTask.start(options, metrics.meters("certificate")));
+    background.start("file-watcher", fileWatcher::run);
+
+    StorageBackend backend = extensions.create(ExtensionPoint.STORAGE, options.storage());
+    ServerCertificates certificates = keys.certificates();
+    HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
+    StoreOnlyRequests requests =
+        new StoreOnlyRequests(
+            new ClientCertificates(
+                certificates.clientAuthorities(), clock, metrics::recordClientCertificate),
+            new HealthAndMetricsHandler(
+                new HealthReporter(healthChecks(backend), sliMetrics), metrics, sliMetrics),
+            new StartupErrors(backend, System::nanoTime));
+    HttpServer http =
+        HttpServer.start(
+            new HttpSettings(
+                options.bindAddress(),
+                options.securePort(),
+                certificates.serving(),
+                certificates.clientAuthorities(),
+                HttpSettings.LARGEST_BODY,
+                HttpTimeouts.defaults()),
+            requests);
+    runningParts.add(http);
+    address = names.url(http.address().getPort());
+    lifecycle.finishInBackground(() -> startStoreAndDependents(backend, keys, etcd, requests));
+  }
+
+  private List<HealthCheck> healthChecks(StorageBackend backend) {
+    LogHealthCheck logCheck = new LogHealthCheck(() -> System.err.flush(), System::nanoTime);
+    background.start("log-check", logCheck::run);
+    StorageHealthChecks store = new StorageHealthChecks(backend, () -> startedStore.isPresent());
+    return new ServerHealthChecks(
+            store.etcdChecks(),
+            store.ownChecks(),
+            logCheck::failure,
+            /* hooks= */ List.of(),
+            lifecycle::hasStarted,
+            lifecycle::isStopRequested)
+        .all();
+  }
+
+  private void startStoreAndDependents(
+      StorageBackend backend, ServerKeys keys, EtcdEndpointHolder etcd, StoreOnlyRequests requests)
+      throws SpiException, InterruptedException {
+    Path data = options.dataDirectory();
+    try (StartProgress progress =
+        new StartProgress(
+            "starting the store", () -> StorageHealthChecks.quorumFailure(backend.health()))) {
+      extensions.startStore(backend);
+      startedStore = Optional.of(backend);
+      if (!StoreOnlyData.isMarked(data)) {
+        StoreOnlyData.requireNoObjects(backend.store(), data);
+        StoreOnlyData.mark(data);
+      }
+      etcd.start(backend, Optional.empty(), () -> memoryIsShort.getAsBoolean(), metrics, random);
+      endpointAddresses = etcd.addresses();
+      StoreMaintenance maintenance =
+          new StoreMaintenance(
+              backend,
+              options.maintenance(),
+              /* etcd= */ Optional.empty(),
+              ServerStorage.identity(backend, options),
+              clock,
+              random,
+              metrics);
+      StoredJoinTokens tokens = new StoredJoinTokens(backend.store(), clock);
+      requests.open(
+          List.of(
+              JoinHandler.ofStoreOnlyNode(backend.membership(), tokens, data.resolve("pki"), clock),
+              tokens,
+              maintenance.requestHandler(),
+              new MembershipHandler(backend)));
+      // Before the quorum, so that the command `status` can tell what the node waits for.
+      keys.writeAdminKubeconfig(options, address);
+      progress.enter("waiting for a quorum");
+      var _ =
+          StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
+      runningParts.add(StoreRetries.whileUnavailable(maintenance::start));
+    }
+    LOG.atInfo().addKeyValue("address", address).log("serving health checks and commands");
+  }
+
+  @Override
+  public boolean awaitReady() throws StartException, InterruptedException {
+    return lifecycle.awaitReady();
+  }
+
+  @Override
+  public URI address() {
+    return address;
+  }
+
+  @Override
+  public Map<String, URI> endpointAddresses() {
+    return endpointAddresses;
+  }
+
+  @Override
+  public long dataBytes() {
+    return startedStore.map(store -> ServerStorage.dataBytes(store)).orElse(0L);
+  }
+
+  @Override
+  public void refuseDataWhen(BooleanSupplier memoryShortage) {
+    memoryIsShort = memoryShortage;
+  }
+
+  @Override
+  public boolean awaitStop() throws InterruptedException {
+    return lifecycle.awaitStop();
+  }
+
+  @Override
+  public void close() {
+    lifecycle.stop();
+  }
+
+  private void stopParts() {
+    ServerLifecycle.close(background);
+    List.copyOf(runningParts).reversed().forEach(ServerLifecycle::close);
+    ServerLifecycle.close(objects);
+    extensions.close();
+    metrics.close();
+  }
+}
