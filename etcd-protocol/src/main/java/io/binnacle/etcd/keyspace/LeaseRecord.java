@@ -16,8 +16,12 @@ public record LeaseRecord(long id, long seconds, long storeLeaseId) {
 
   /// Grants the store lease for a new record, which the caller then stores.
   public static LeaseRecord grant(Leases leases, long id, long seconds) throws StorageException {
-    Duration ttl = Duration.ofSeconds(Math.min(seconds, LONGEST_STORE_LEASE.toSeconds()));
-    return new LeaseRecord(id, seconds, leases.grant(ttl).id());
+    return new LeaseRecord(id, seconds, leases.grant(storeLeaseTime(seconds)).id());
+  }
+
+  /// Returns the time to live of the store lease behind a lease of so many seconds.
+  public static Duration storeLeaseTime(long seconds) {
+    return Duration.ofSeconds(Math.min(seconds, LONGEST_STORE_LEASE.toSeconds()));
   }
 
   /// Returns the whole seconds that are left of it.

@@ -100,7 +100,7 @@ public final class StateCodec {
   }
 
   /// @param stored the entry of `/etcd/auth`; empty if there is none
-  static AuthState decodeAuth(Optional<Entry> stored) throws StorageException {
+  public static AuthState decodeAuth(Optional<Entry> stored) throws StorageException {
     if (stored.isEmpty()) {
       return AuthState.EMPTY;
     }

@@ -88,7 +88,7 @@ public final class StoreKeys {
   }
 
   /// Reads an entry in [#LEASES].
-  static LeaseRecord leaseRecord(Entry stored) {
+  public static LeaseRecord leaseRecord(Entry stored) {
     return new LeaseRecord(
         HexFormat.fromHexDigitsToLong(after(LEASE_PREFIX.length(), stored.key()).utf8()),
         ByteBuffer.wrap(stored.value().unsafeArray()).getLong(),

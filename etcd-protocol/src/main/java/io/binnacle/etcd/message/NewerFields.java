@@ -12,6 +12,7 @@ import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
+import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.User;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -80,6 +81,12 @@ public final class NewerFields {
   public static HashKVResponse.Builder withHashRevision(
       HashKVResponse.Builder response, long revision) {
     return response.setUnknownFields(new Builder().number(4, revision).build());
+  }
+
+  public static SnapshotResponse.Builder withVersion(
+      SnapshotResponse.Builder response, String version) {
+    return response.setUnknownFields(
+        new Builder().bytes(4, ByteString.copyFromUtf8(version)).build());
   }
 
   public static StatusResponse.Builder withStorage(

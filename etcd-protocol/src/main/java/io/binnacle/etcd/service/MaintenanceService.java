@@ -67,6 +67,11 @@ public record MaintenanceService(
             "HashKV",
             HashKVRequest.getDefaultInstance(),
             (call, request) -> hash(call.caller(), request.getRevision()))
+        .serverStream(
+            "Snapshot",
+            Empty.getDefaultInstance(),
+            (call, _) ->
+                new SnapshotCall(keySpace, storage, headers).run(call.caller(), call::send))
         .unary(
             "MoveLeader",
             MoveLeaderRequest.getDefaultInstance(),

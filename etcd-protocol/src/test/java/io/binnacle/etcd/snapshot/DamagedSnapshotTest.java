@@ -1,0 +1,101 @@
+package io.binnacle.etcd.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// `-Dbinnacle.damages=N` damages so many files, `-Dbinnacle.test.seed=N` in other ways.
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class DamagedSnapshotTest {
+  private static final int PAGE = 512;
+  private static final int DAMAGES = Integer.getInteger("binnacle.damages", 1500);
+  private static final long SEED = Long.getLong("binnacle.test.seed", 1);
+
+  private final EtcdState state = Snapshots.state(100);
+  private final Random random = new Random(SEED);
+
+  @Test
+  void withItsChecksumEveryDamageIsNoticed() throws Exception {
+    byte[] whole = Snapshots.file(state, PAGE);
+    for (int i = 0; i < DAMAGES; i++) {
+      byte[] damaged = damage(whole);
+      boolean lacksOnlyChecksum = damaged.length == whole.length - EtcdSchema.CHECKSUM_BYTES;
+      if (!Arrays.equals(damaged, whole) && !lacksOnlyChecksum) {
+        assertThatThrownBy(() -> Snapshots.read(damaged), "damage %d of seed %d", i, SEED)
+            .isInstanceOf(SnapshotException.class);
+      }
+    }
+  }
+
+  /// Nothing tells a changed value from the right one, but a lost page is noticed.
+  @Test
+  void withoutItDamageIsRefusedOrChangesFewKeys() throws Exception {
+    byte[] whole = withoutChecksum(state);
+    int refused = 0;
+    for (int i = 0; i < DAMAGES; i++) {
+      try {
+        assertThat(Snapshots.read(damage(whole)).entries())
+            .as("damage %d of seed %d", i, SEED)
+            .hasSizeBetween(state.entries().size() - 1, state.entries().size());
+      } catch (SnapshotException e) {
+        refused++;
+      } catch (RuntimeException e) {
+        throw new AssertionError("damage " + i + " of seed " + SEED, e);
+      }
+    }
+    assertThat(refused).isGreaterThan(DAMAGES / 3);
+  }
+
+  @Test
+  void aBranchThatLeadsToItselfIsRefused() throws Exception {
+    ByteBuffer file = ByteBuffer.wrap(withoutChecksum(state)).order(ByteOrder.LITTLE_ENDIAN);
+    int page = 0;
+    while (file.getLong(page * PAGE) != page
+        || file.getShort(page * PAGE + 8) != BoltFormat.BRANCH_PAGE) {
+      page++;
+    }
+    file.putLong(page * PAGE + BoltFormat.PAGE_HEADER_BYTES + 8, page);
+
+    assertThatThrownBy(() -> Snapshots.read(file.array()))
+        .hasMessage("it is damaged: page " + page + " is used twice");
+  }
+
+  private static byte[] withoutChecksum(EtcdState state) throws Exception {
+    byte[] file = Snapshots.file(state, PAGE);
+    return Arrays.copyOf(file, file.length - EtcdSchema.CHECKSUM_BYTES);
+  }
+
+  private byte[] damage(byte[] whole) {
+    byte[] file = whole.clone();
+    ByteBuffer numbers = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+    int pages = file.length / PAGE;
+    int page = random.nextInt(pages) * PAGE;
+    // The header and the first elements.
+    int field = page + 4 * random.nextInt(24);
+    IntConsumer flip = at -> file[at] = (byte) (file[at] ^ (1 << random.nextInt(8)));
+    switch (random.nextInt(9)) {
+      case 0 -> flip.accept(random.nextInt(file.length));
+      case 1 -> flip.accept(field + random.nextInt(4));
+      case 2 -> numbers.putInt(field, random.nextBoolean() ? -1 : Integer.MAX_VALUE);
+      case 3 -> numbers.putInt(field, random.nextInt(pages));
+      case 4 -> numbers.putInt(field, random.nextInt());
+      case 5 -> Arrays.fill(file, page, page + PAGE, (byte) 0);
+      case 6 -> System.arraycopy(whole, random.nextInt(pages) * PAGE, file, page, PAGE);
+      case 7 -> {
+        return Arrays.copyOf(file, page);
+      }
+      default -> {
+        return Arrays.copyOf(file, random.nextInt(file.length));
+      }
+    }
+    return file;
+  }
+}
