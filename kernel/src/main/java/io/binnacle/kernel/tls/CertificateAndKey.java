@@ -13,17 +13,19 @@ public record CertificateAndKey(X509Certificate certificate, PrivateKey key) {
     return new KeyPair(certificate.getPublicKey(), key);
   }
 
+  static String signatureAlgorithm(PrivateKey key) {
+    return switch (key.getAlgorithm()) {
+      case "EC" -> "SHA256withECDSA";
+      case "RSA" -> "SHA256withRSA";
+      default -> key.getAlgorithm();
+    };
+  }
+
   /// Whether the private key belongs to the certificate.
   boolean keyMatches() {
     byte[] probe = {1};
     try {
-      Signature signature =
-          Signature.getInstance(
-              switch (key.getAlgorithm()) {
-                case "EC" -> "SHA256withECDSA";
-                case "RSA" -> "SHA256withRSA";
-                default -> key.getAlgorithm();
-              });
+      Signature signature = Signature.getInstance(signatureAlgorithm(key));
       signature.initSign(key);
       signature.update(probe);
       byte[] signed = signature.sign();

@@ -22,9 +22,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -33,6 +35,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -41,8 +44,8 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// A certificate authority: generates keys and issues certificates, all ECDSA on P-256.
-/// Thread-safe.
+/// A certificate authority: generates keys, all ECDSA on P-256, and issues certificates. Its own
+/// key may be an RSA key, as kubeadm makes them. Thread-safe.
 public final class CertificateAuthority {
   static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
   static final Duration LEAF_LIFE = Duration.ofDays(365);
@@ -82,6 +85,7 @@ public final class CertificateAuthority {
             subject,
             pair.getPublic(),
             pair.getPublic(),
+            Optional.empty(),
             pair.getPrivate(),
             clock.instant(),
             AUTHORITY_LIFE,
@@ -211,11 +215,21 @@ public final class CertificateAuthority {
             subject,
             pair.getPublic(),
             identity.certificate().getPublicKey(),
+            keyIdentifier(identity.certificate()),
             identity.key(),
             clock.instant(),
             life,
             extensions);
     return new CertificateAndKey(certificate, pair.getPrivate());
+  }
+
+  /// Returns the identifier that a certificate gives its key. Programs derive it in different ways,
+  /// and clients find the issuer by it.
+  private static Optional<byte[]> keyIdentifier(X509Certificate certificate) {
+    return Optional.ofNullable(
+            certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId()))
+        .map(extension -> ASN1OctetString.getInstance(extension).getOctets())
+        .map(value -> SubjectKeyIdentifier.getInstance(value).getKeyIdentifier());
   }
 
   private record CertificateExtension(
@@ -226,6 +240,7 @@ public final class CertificateAuthority {
       X500Name subject,
       PublicKey key,
       PublicKey issuerKey,
+      Optional<byte[]> issuerKeyIdentifier,
       PrivateKey signer,
       Instant now,
       Duration life,
@@ -247,13 +262,15 @@ public final class CertificateAuthority {
       builder.addExtension(
           Extension.authorityKeyIdentifier,
           false,
-          utilities.createAuthorityKeyIdentifier(issuerKey));
+          issuerKeyIdentifier
+              .map(AuthorityKeyIdentifier::new)
+              .orElseGet(() -> utilities.createAuthorityKeyIdentifier(issuerKey)));
       for (CertificateExtension extension : extensions) {
         builder.addExtension(extension.id(), extension.critical(), extension.value());
       }
+      String algorithm = CertificateAndKey.signatureAlgorithm(signer);
       return new JcaX509CertificateConverter()
-          .getCertificate(
-              builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer)));
+          .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(signer)));
     } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
       throw failed("cannot sign a certificate", e);
     }
