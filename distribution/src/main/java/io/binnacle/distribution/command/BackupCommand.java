@@ -59,7 +59,7 @@ final class BackupCommand {
   }
 
   /// Returns the file to write, checked before the download begins.
-  private static Path outputFile(Arguments arguments) throws SpiException {
+  static Path outputFile(Arguments arguments) throws SpiException {
     Path file = arguments.path(FILE);
     Path folder = file.toAbsolutePath().getParent();
     if (Files.isDirectory(file) || folder == null) {
@@ -71,7 +71,7 @@ final class BackupCommand {
     return file;
   }
 
-  private static BackupInput openBackup(ApiClient client) throws SpiException {
+  static BackupInput openBackup(ApiClient client) throws SpiException {
     Optional<BackupKey> noKey = Optional.empty(); // Servers send backups that are not encrypted.
     try {
       return new BackupInput(client.stream("/binnacle/backup"), noKey);

@@ -72,6 +72,7 @@ final class CommandParser {
         EnvtestAssetsCommand::run,
         EnvtestAssetsCommand.FOLDER);
     addStoreCommands();
+    addEtcdSnapshotCommands();
     CommandSpec config = specWithHelp("config", "Show or check the configuration.");
     root.addSubcommand("config", config);
     addCommand(
@@ -154,6 +155,26 @@ final class CommandParser {
     CommandSpec created = specWithHelp(name, description);
     root.addSubcommand(name, created);
     return created;
+  }
+
+  /// Commands that read and write etcd's snapshots.
+  private void addEtcdSnapshotCommands() {
+    addCommand(
+        root,
+        "import",
+        "Fill an empty data directory from a snapshot of etcd.",
+        CommandSettings.IMPORT,
+        new ImportCommand(Clock.systemUTC(), new SecureRandom()),
+        ImportCommand.PARAMETERS.toArray(Parameter[]::new));
+    addCommand(
+        root,
+        "export",
+        "Write a snapshot for etcd, of a running server or of a backup.",
+        CommandSettings.CLIENT,
+        ExportCommand::run,
+        Parameter.positional(BackupCommand.FILE, "the snapshot"),
+        ExportCommand.BACKUP,
+        BackupKeyFlag.PARAMETER);
   }
 
   /// Commands for backups, maintenance and members.

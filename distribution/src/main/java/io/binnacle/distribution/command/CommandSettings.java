@@ -41,6 +41,16 @@ record CommandSettings(Set<Setting> listed) {
   static final CommandSettings OFFLINE_STORE =
       new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR));
 
+  /// For the command that imports a snapshot of etcd.
+  static final CommandSettings IMPORT =
+      new CommandSettings(
+          EnumSet.of(
+              Setting.DATA_DIR,
+              Setting.STORE,
+              Setting.PLUGINS_DIR,
+              Setting.STORE_ONLY,
+              Setting.ENCRYPTION_PROVIDER_CONFIG));
+
   /// For commands that need no setting.
   static final CommandSettings NONE = new CommandSettings(EnumSet.noneOf(Setting.class));
 

@@ -60,7 +60,7 @@ final class RestoreCommand {
     return ExitStatus.CLEAN;
   }
 
-  private static long bump(String text) throws StartException {
+  static long bump(String text) throws StartException {
     if (!text.matches("\\d{1,15}")) {
       throw new StartException(
           ErrorKind.CALLER, BUMP + ": \"" + text + "\" is not a number from 0 to 999999999999999");
@@ -68,7 +68,7 @@ final class RestoreCommand {
     return Long.parseLong(text);
   }
 
-  private static void requireNoStore(Configuration configuration, Path path) throws StartException {
+  static void requireNoStore(Configuration configuration, Path path) throws StartException {
     if (OfflineStore.exists(path)) {
       throw new StartException(
           ErrorKind.CALLER,

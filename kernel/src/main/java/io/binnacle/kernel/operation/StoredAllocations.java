@@ -18,7 +18,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,31 +49,22 @@ final class StoredAllocations implements AllocationLookup {
           new StructSchema("io.binnacle.NodePortClaim", /* atomic= */ false, List::of),
           "nodeports");
 
-  private static final GroupVersionResource IP_ADDRESSES =
-      new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
-  private static final String SERVICES = "services";
+  static final String SERVICES = "services";
 
   /// The expected revision of an object that must not exist yet.
   private static final long ABSENT = 0;
 
   private final ObjectStore store;
-  private final ResourceDefinition addresses;
-  private final Clock clock;
-  private final RandomGenerator random;
+  private final AllocationObjects objects;
 
   StoredAllocations(
       ObjectStore store, ResourceCatalog catalog, Clock clock, RandomGenerator random) {
     this.store = store;
-    this.addresses = catalog.find(IP_ADDRESSES).orElseThrow();
-    this.clock = clock;
-    this.random = random;
+    this.objects = new AllocationObjects(catalog, clock, random);
   }
 
   ResourceDefinition resource(Allocation.Type type) {
-    return switch (type) {
-      case IP_ADDRESS -> addresses;
-      case NODE_PORT -> NODE_PORTS;
-    };
+    return objects.resource(type);
   }
 
   @Override
@@ -184,25 +174,6 @@ final class StoredAllocations implements AllocationLookup {
   }
 
   ObjectValue object(Allocation allocation, ObjectKey owner) {
-    ObjectValue.Builder metadata = ObjectValue.builder();
-    metadata.put("name", allocation.item());
-    metadata.put("uid", WriteSteps.uuid(random).toString());
-    metadata.put("creationTimestamp", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-    if (allocation.type() == Allocation.Type.IP_ADDRESS) {
-      metadata.put("labels", ServiceAllocations.ipAddressLabels(allocation.item()));
-    }
-    ObjectValue parent =
-        ObjectValue.builder()
-            .put("resource", SERVICES)
-            .put("namespace", owner.namespace())
-            .put("name", owner.name())
-            .build();
-    GroupVersionKind kind = resource(allocation.type()).kind();
-    return ObjectValue.builder()
-        .put("kind", kind.kind())
-        .put("apiVersion", kind.apiVersion())
-        .put("metadata", metadata.build())
-        .put("spec", ObjectValue.of("parentRef", parent))
-        .build();
+    return objects.object(allocation, owner);
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.ReadOptions;
@@ -17,6 +18,11 @@ public final class ControllerDefaults {
   private static final Bytes KEY = Bytes.utf8("/binnacle/controllers-by-default");
 
   private ControllerDefaults() {}
+
+  /// Returns the entry by which controllers run on a store that is filled before its first start.
+  public static Entry entry(long revision) {
+    return new Entry(KEY, Bytes.utf8("true"), revision, revision, 1, 0);
+  }
 
   /// Returns whether controllers run by default. Must be called before the first object is written.
   public static boolean areOn(Store store) throws StorageException {

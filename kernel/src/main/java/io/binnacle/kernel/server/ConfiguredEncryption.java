@@ -90,8 +90,7 @@ final class ConfiguredEncryption {
     }
   }
 
-  private static EncryptionConfiguration read(Path file, Optional<String> keyProvider)
-      throws SpiException {
+  static EncryptionConfiguration read(Path file, Optional<String> keyProvider) throws SpiException {
     try {
       EncryptionConfiguration configuration =
           EncryptionConfiguration.of(ObjectFile.read(file), keyProvider);

@@ -69,6 +69,18 @@ final class NewlyEnforcedObjects {
     }
   }
 
+  /// Has the next start in a data directory log nothing: its objects were in force before.
+  ///
+  /// @throws SpiException when the file cannot be written
+  static void skip(Path dataDirectory) throws SpiException {
+    Path file = dataDirectory.resolve(FILE);
+    try {
+      DurableFile.write(file, ReadAccess.EVERYBODY, POD_SECURITY);
+    } catch (IOException e) {
+      throw SpiException.misconfigured("cannot write " + file + ": " + FileErrors.reason(e, file));
+    }
+  }
+
   private boolean coversLabels() {
     try {
       return Files.exists(file) && Files.readString(file).equals(POD_SECURITY);

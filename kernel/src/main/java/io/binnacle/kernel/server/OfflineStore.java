@@ -109,6 +109,12 @@ public final class OfflineStore implements AutoCloseable {
     storage.maintenance().restore(snapshot, revisionBump);
   }
 
+  /// As [#restore], for objects that come from kube-apiserver, which has acted on all of them.
+  public void restoreImported(InputStream snapshot, long revisionBump) throws SpiException {
+    storage.maintenance().restore(snapshot, revisionBump);
+    NewlyEnforcedObjects.skip(dataDirectory);
+  }
+
   /// Verifies all files of the store.
   ///
   /// @return the problems found

@@ -23,8 +23,8 @@ public final class Pki {
   static final String ADMIN = "admin";
   static final String KUBELET_CLIENT = "apiserver-kubelet-client";
 
-  private static final String TOKEN_KEY = "sa.key";
-  private static final String TOKEN_PUBLIC_KEY = "sa.pub";
+  static final String TOKEN_KEY = "sa.key";
+  static final String TOKEN_PUBLIC_KEY = "sa.pub";
 
   private final Path directory;
   private final CertificateAuthority authority;
@@ -131,7 +131,7 @@ public final class Pki {
     Pem.write(publicKeys, Pem.publicKey(pair.getPublic()), ReadAccess.EVERYBODY);
   }
 
-  private static List<String> servingNames(Collection<String> names) {
+  static List<String> servingNames(Collection<String> names) {
     Set<String> allNames =
         new LinkedHashSet<>(
             List.of(

@@ -1,0 +1,84 @@
+package io.binnacle.kernel.migration;
+
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.metadata.ObjectMetaRules;
+import io.binnacle.kernel.metadata.ObjectNameRule;
+import io.binnacle.kernel.strategy.AllocationSources;
+import io.binnacle.kernel.strategy.ClusterLookups;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.kernel.structural.StructuralSchema;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Validates stored objects by the rules for new ones, without those about other objects or about
+/// who writes. Confined to one thread.
+final class ImportValidation {
+  private final Instant now;
+  private final ClusterLookups lookups;
+
+  /// By the name of the definition and the version.
+  private final Map<List<String>, StructuralSchema> schemas = new HashMap<>();
+
+  ImportValidation(Instant now, RandomGenerator random) {
+    this.now = now;
+    this.lookups =
+        new ClusterLookups(
+            new AllocationSources(List.of(), _ -> List.of(), (_, _) -> false, random),
+            _ -> true,
+            _ -> Optional.empty());
+  }
+
+  List<FieldError> ofBuiltIn(ServedResource resource, ObjectValue stored) {
+    // A Pod gets these only after its creation.
+    ObjectValue object = stored.withoutAt("spec", "ephemeralContainers");
+    WriteContext context =
+        new WriteContext(
+            new UserInfo("", "", List.of(), Map.of()),
+            "create",
+            new ObjectKey(
+                object.text("metadata", "namespace").orElse(""),
+                object.text("metadata", "name").orElse("")),
+            now,
+            /* dryRun= */ true,
+            _ -> {},
+            ObjectValue.empty(),
+            lookups);
+    List<FieldError> errors = resource.validateCreate(object, object, context);
+    return errors.isEmpty() ? resource.validateNameAfterOtherRules(object) : errors;
+  }
+
+  List<FieldError> ofCustom(ObjectValue definition, ObjectValue object) {
+    String apiVersion = object.text("apiVersion").orElse("");
+    String group = definition.text("spec", "group").orElse("");
+    boolean isNamespaced = !definition.text("spec", "scope").orElse("").equals("Cluster");
+    for (Value value : definition.items("spec", "versions")) {
+      if (value instanceof ObjectValue version
+          && apiVersion.equals(group + "/" + version.text("name").orElse(""))) {
+        StructuralSchema schema =
+            schemas.computeIfAbsent(
+                List.of(definition.text("metadata", "name").orElse(""), apiVersion),
+                _ ->
+                    StructuralSchema.of(
+                        version.object("schema", "openAPIV3Schema").orElse(ObjectValue.empty()),
+                        definition.flag("spec", "preserveUnknownFields")));
+        List<FieldError> errors =
+            new ArrayList<>(
+                ObjectMetaRules.errorsOnCreate(ObjectNameRule.PATH_SEGMENT, isNamespaced, object));
+        errors.addAll(schema.validate(schema.decodeStored(object)));
+        return errors;
+      }
+    }
+    return List.of(
+        FieldError.invalid("apiVersion", apiVersion, "the definition has no such version"));
+  }
+}
