@@ -220,6 +220,18 @@ class JoinHandlerTest {
   }
 
   @Test
+  void aStoreOnlyNodeIsRefusedAndLeavesTheTokenUnused() {
+    RawRequest storeOnly =
+        post(
+            "{\"token\":\"%s\",\"name\":\"c\",\"peerAddress\":\"c:1\",\"storeOnly\":true}"
+                .formatted(GOOD));
+
+    assertThat(catchThrowableOfType(ApiException.class, () -> handler.answer(storeOnly)))
+        .hasMessageContaining("join without --store-only");
+    assertThat(handler.answer(join(GOOD, "b", "127.0.0.1:2381"))).isPresent();
+  }
+
+  @Test
   void aRefusedNameLeavesTheTokenUnused() {
     assertThat(statusOf(join(GOOD, "a", "127.0.0.1:2381"))).isEqualTo(409);
     assertThat(handler.answer(join(GOOD, "b", "127.0.0.1:2381"))).isPresent();

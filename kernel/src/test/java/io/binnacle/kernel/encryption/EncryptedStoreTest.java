@@ -17,6 +17,7 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.tck.storage.ReferenceStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -87,6 +88,18 @@ class EncryptedStoreTest {
     assertThat(store.list(KeyRange.prefix(SECRET), ListOptions.latest()).entries())
         .extracting(Entry::value)
         .containsExactly(PLAIN);
+  }
+
+  @Test
+  void anEntryThatCannotBeDecryptedMayBeKeptAsItIsStored() throws Exception {
+    var _ = store("secrets", keys("aesgcm", "one")).commit(Commit.create(SECRET, PLAIN));
+    Entry stored = backend.store().read(SECRET, ReadOptions.latest()).entry().orElseThrow();
+    Encryption withKey = Objects.requireNonNull(encryption.get());
+    var _ = store("secrets", keys("aesgcm", "two"));
+    Encryption withoutKey = Objects.requireNonNull(encryption.get());
+
+    assertThat(withKey.decryptIfPossible(stored).value()).isEqualTo(PLAIN);
+    assertThat(withoutKey.decryptIfPossible(stored)).isEqualTo(stored);
   }
 
   @Test
