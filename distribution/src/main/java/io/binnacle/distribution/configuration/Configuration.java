@@ -53,7 +53,8 @@ public final class Configuration {
       return new SettingValue(flag, setting.flag());
     }
     String variable = environment.get(setting.variable());
-    if (variable != null) {
+    // Kubernetes sets BINNACLE_ETCD_PORT=tcp://... in every container for a Service binnacle-etcd.
+    if (variable != null && !(setting.kind() == Setting.Kind.PORT && variable.contains("://"))) {
       return new SettingValue(variable, setting.variable());
     }
     if (file.isPresent()) {

@@ -117,10 +117,10 @@ class EtcdNodeTest {
           ApiClient user = ApiClient.of(ann);
           ApiClient nobody =
               ApiClient.withoutCredentials(address, admin.authority().orElseThrow())) {
-        for (String path : List.of("/healthz", "/livez", "/readyz", "/readyz/quorum")) {
+        for (String path : List.of("/healthz", "/livez", "/readyz")) {
           assertThat(nobody.get(path).text()).as(path).isEqualTo("ok");
         }
-        for (String path : List.of("/metrics", "/binnacle/status")) {
+        for (String path : List.of("/metrics", "/binnacle/status", "/readyz/quorum")) {
           assertThat(admin.get(path).status()).as(path).isEqualTo(200);
           assertThat(user.get(path).status()).as(path).isEqualTo(403);
           assertThat(nobody.get(path).status()).as(path).isEqualTo(401);

@@ -30,6 +30,13 @@ class ConfigurationTest {
   }
 
   @Test
+  void theVariableForAServiceBinnacleEtcdIsNoPort() throws Exception {
+    Map<String, String> inAPod = Map.of("BINNACLE_ETCD_PORT", "tcp://10.0.0.1:2379");
+    assertThat(Configuration.of(Map.of(), inAPod, Optional.empty()).isSet(Setting.ETCD_PORT))
+        .isFalse();
+  }
+
+  @Test
   void defaultsHoldWhereNobodySaysOtherwise() throws Exception {
     Configuration configuration = Configuration.of(Map.of(), Map.of(), Optional.empty());
     assertThat(configuration.number(Setting.SECURE_PORT)).isEqualTo(6443);

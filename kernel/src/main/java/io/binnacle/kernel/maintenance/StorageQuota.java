@@ -70,20 +70,24 @@ public final class StorageQuota {
     return etcd;
   }
 
-  private long storeLimit(long quota) {
+  private long storeLimit(long quota, StorageStatus status) {
     if (quota == NONE || etcd.filter(share -> share.quotaBytes() == NONE).isPresent()) {
       return NONE;
     }
     if (setting instanceof QuotaSetting.OfEtcd) {
-      return withEtcdReserve(quota);
+      return withEtcdReserve(quota, status.bytesInUse());
     }
     return quota
         + Math.clamp(quota / RESERVE_DIVISOR, SMALLEST_RESERVE, LARGEST_RESERVE)
-        + etcd.map(share -> withEtcdReserve(share.quotaBytes())).orElse(0L);
+        + etcd.map(share -> withEtcdReserve(share.quotaBytes(), share.bytesInUse().getAsLong()))
+            .orElse(0L);
   }
 
-  private static long withEtcdReserve(long quota) {
-    return quota + Math.max(SMALLEST_ETCD_RESERVE, quota / ETCD_RESERVE_DIVISOR);
+  /// Clients whose data is above their quota need the reserve too: deleting a range and clearing an
+  /// alarm are puts for the store.
+  private static long withEtcdReserve(long quota, long bytesInUse) {
+    return Math.max(quota, bytesInUse)
+        + Math.max(SMALLEST_ETCD_RESERVE, quota / ETCD_RESERVE_DIVISOR);
   }
 
   /// Checks the quota until interrupted.
@@ -126,9 +130,10 @@ public final class StorageQuota {
           case QuotaSetting.OfEtcd(long configured) -> configured;
           case QuotaSetting.FitsHeap heap -> heap.bytes(usedBytes(status));
         };
-    if (status.quotaBytes() != storeLimit(quota)) {
+    long limit = storeLimit(quota, status);
+    if (status.quotaBytes() != limit) {
       try {
-        storage.maintenance().quota(storeLimit(quota));
+        storage.maintenance().quota(limit);
       } catch (StorageException e) {
         if (e.reason() != StorageException.Code.UNSUPPORTED
             || setting instanceof QuotaSetting.Fixed) {

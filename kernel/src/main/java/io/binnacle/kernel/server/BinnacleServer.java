@@ -477,10 +477,7 @@ public final class BinnacleServer implements NodeServer {
                 backend, Optional.of(decoder), () -> memoryIsShort.getAsBoolean(), metrics, random);
       }
       progress.enter("loading the watch cache");
-      if (hadStore) {
-        StoreOnlyData.requireNotStoreOnly(backend.store(), options.dataDirectory());
-      }
-      storage.open(components, etcd.map(EtcdEndpointHolder::share));
+      storage.open(components, etcd.map(EtcdEndpointHolder::share), hadStore);
       hooks.markFinished(
           PostStartHook.INFORMERS, PostStartHook.CUSTOM_RESOURCES, PostStartHook.STORAGE_READINESS);
     }

@@ -106,7 +106,8 @@ final class ServerStorage implements AutoCloseable {
   /// quorum.
   ///
   /// @param etcd the part of the store that belongs to etcd's clients; empty without the endpoint
-  void open(RequestComponents components, Optional<EtcdShare> etcd)
+  /// @param hadStore whether the data directory had a store before this start
+  void open(RequestComponents components, Optional<EtcdShare> etcd, boolean hadStore)
       throws SpiException, InterruptedException {
     joinHandler =
         new JoinHandler(
@@ -129,6 +130,10 @@ final class ServerStorage implements AutoCloseable {
             current.requestHandler(),
             current.reencryptionHandler(dependencies.encryption()),
             new MembershipHandler(storage));
+    // From here on a quorum is needed. Operators and metrics can tell by now that there is none.
+    if (hadStore) {
+      StoreOnlyData.requireNotStoreOnly(storage.store(), dependencies.options().dataDirectory());
+    }
     if (!dependencies.options().ephemeral()) {
       runsDefaultControllers =
           StoreRetries.whileUnavailable(() -> ControllerDefaults.areOn(storage.store()));

@@ -56,8 +56,7 @@ final class StoreOnlyRequests implements RequestHandler {
 
   private static boolean isPublic(String path) {
     return path.equals(JoinHandler.PATH)
-        || HealthEndpoint.ALL.stream()
-            .anyMatch(endpoint -> (path + "/").startsWith("/" + endpoint.segment() + "/"));
+        || HealthEndpoint.ALL.stream().anyMatch(endpoint -> path.equals("/" + endpoint.segment()));
   }
 
   /// Returns the error for a client that is no administrator.

@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A server with the store and the etcd endpoint, but without the Kubernetes API. Its HTTPS port is
-/// for operators and for nodes that join. It writes no key by itself.
+/// for operators and for nodes that join. Alone it writes no key by itself.
 final class StoreOnlyServer implements NodeServer {
   private static final Logger LOG = LoggerFactory.getLogger(StoreOnlyServer.class);
 

@@ -83,6 +83,9 @@ class StorageQuotaTest {
     besideEtcd(8000, 0).applyAndCheck();
     assertThat(storage.status().quotaBytes()).isEqualTo(1000 + RESERVE + 8000 + ETCD_RESERVE);
 
+    besideEtcd(8000, 9000).applyAndCheck();
+    assertThat(storage.status().quotaBytes()).isEqualTo(1000 + RESERVE + 9000 + ETCD_RESERVE);
+
     besideEtcd(0, 0).applyAndCheck();
     assertThat(storage.status().quotaBytes()).isZero();
 
