@@ -154,6 +154,7 @@ final class BoltReader {
     private final boolean hasBuckets;
     private final RowVisitor rows;
     private Bytes lastKey = Bytes.empty();
+    private int leafDepth = -1;
 
     /// @param hasBuckets whether all values are buckets, or none
     Tree(boolean hasBuckets, RowVisitor rows) {
@@ -165,6 +166,10 @@ final class BoltReader {
       MemorySegment page = page(number);
       String name = "page " + number;
       if (page.get(U16, 8) == BoltFormat.LEAF_PAGE) {
+        if (leafDepth >= 0 && depth != leafDepth) {
+          throw SnapshotException.damaged(name + " is a leaf at a wrong depth");
+        }
+        leafDepth = depth;
         readLeaf(page, name);
         return;
       }
@@ -180,6 +185,11 @@ final class BoltReader {
 
     void readLeaf(MemorySegment page, String name) throws SnapshotException {
       long end = endOfElements(page, BoltFormat.LEAF_PAGE, name);
+      if (end == PAGE_HEADER_BYTES
+          && page.byteSize() >= end + Long.BYTES
+          && page.get(U64, end) != 0) {
+        throw SnapshotException.damaged(name + " has elements that it does not count");
+      }
       long next = end;
       for (long element = PAGE_HEADER_BYTES; element < end; element += ELEMENT_BYTES) {
         long start = element + unsigned(page, element + 4);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -35,16 +36,22 @@ class DamagedSnapshotTest {
     }
   }
 
-  /// Nothing tells a changed value from the right one, but a lost page is noticed.
+  /// Nothing tells a changed value from the right one, or a part of a tree from the whole. Other
+  /// lost pages are noticed.
   @Test
   void withoutItDamageIsRefusedOrChangesFewKeys() throws Exception {
     byte[] whole = withoutChecksum(state);
+    int root = new String(whole, StandardCharsets.ISO_8859_1).lastIndexOf("key") + "key".length();
     int refused = 0;
     for (int i = 0; i < DAMAGES; i++) {
       try {
-        assertThat(Snapshots.read(damage(whole)).entries())
-            .as("damage %d of seed %d", i, SEED)
-            .hasSizeBetween(state.entries().size() - 1, state.entries().size());
+        byte[] damaged = damage(whole);
+        int keys = Snapshots.read(damaged).entries().size();
+        if (damaged[root] == whole[root]) {
+          assertThat(state.entries().size() - keys)
+              .as("keys lost by damage %d of seed %d", i, SEED)
+              .isBetween(0, 1);
+        }
       } catch (SnapshotException e) {
         refused++;
       } catch (RuntimeException e) {
@@ -55,17 +62,29 @@ class DamagedSnapshotTest {
   }
 
   @Test
+  void aLeafThatHasLostItsCountIsRefused() throws Exception {
+    ByteBuffer file = ByteBuffer.wrap(withoutChecksum(state)).order(ByteOrder.LITTLE_ENDIAN);
+    file.putShort(firstPage(file, BoltFormat.LEAF_PAGE) * PAGE + 10, (short) 0);
+
+    assertThatThrownBy(() -> Snapshots.read(file.array())).hasMessageContaining("does not count");
+  }
+
+  @Test
   void aBranchThatLeadsToItselfIsRefused() throws Exception {
     ByteBuffer file = ByteBuffer.wrap(withoutChecksum(state)).order(ByteOrder.LITTLE_ENDIAN);
-    int page = 0;
-    while (file.getLong(page * PAGE) != page
-        || file.getShort(page * PAGE + 8) != BoltFormat.BRANCH_PAGE) {
-      page++;
-    }
+    int page = firstPage(file, BoltFormat.BRANCH_PAGE);
     file.putLong(page * PAGE + BoltFormat.PAGE_HEADER_BYTES + 8, page);
 
     assertThatThrownBy(() -> Snapshots.read(file.array()))
         .hasMessage("it is damaged: page " + page + " is used twice");
+  }
+
+  private static int firstPage(ByteBuffer file, short type) {
+    int page = 0;
+    while (file.getLong(page * PAGE) != page || file.getShort(page * PAGE + 8) != type) {
+      page++;
+    }
+    return page;
   }
 
   private static byte[] withoutChecksum(EtcdState state) throws Exception {
