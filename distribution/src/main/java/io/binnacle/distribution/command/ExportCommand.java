@@ -32,11 +32,13 @@ final class ExportCommand {
     if (arguments.get(BackupCommand.FILE).equals("-")) {
       throw SpiException.misconfigured("-: a snapshot is not written to standard output");
     }
+    boolean convertsFile = arguments.explicitFlags().contains(BACKUP.name());
+    if (!convertsFile && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {
+      throw SpiException.misconfigured(
+          "--key-file: only decrypts --backup; snapshots are not encrypted");
+    }
     Path file = BackupCommand.outputFile(arguments);
-    Backup backup =
-        arguments.explicitFlags().contains(BACKUP.name())
-            ? readFile(arguments, file)
-            : download(configuration, environment);
+    Backup backup = convertsFile ? readFile(arguments, file) : download(configuration, environment);
     List<Entry> objects = ObjectExport.objects(backup.entries());
     EtcdState state =
         SnapshotExport.fromStore(

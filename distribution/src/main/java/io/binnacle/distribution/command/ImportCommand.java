@@ -110,7 +110,8 @@ final class ImportCommand implements Command {
       // Otherwise Secrets would be stored in plain text against the operator's wish.
       throw SpiException.misconfigured(
           "import encrypts by --encryption-provider-config alone; leave out --encrypt-secrets and"
-              + " key providers, start the server with them, and run \"secrets reencrypt\"");
+              + " key providers. For a cluster without that file, start the server with them"
+              + " afterwards, and run \"secrets reencrypt\"");
     }
     try (OfflineEncryption encryption =
         OfflineEncryption.open(options.configurationFile(), clock)) {

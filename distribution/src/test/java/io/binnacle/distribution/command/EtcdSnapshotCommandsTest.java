@@ -97,6 +97,8 @@ class EtcdSnapshotCommandsTest {
       CommandRun exported =
           CommandRun.of(folder, "export", path("export.db"), "--data-dir", path("data"));
       assertThat(exported.err()).isEmpty();
+      assertThat(CommandRun.of(folder, "export", path("other.db"), "--key-file", path("key")).err())
+          .contains("snapshots are not encrypted");
     }
 
     namesItsIssuerAsThatDoes("apiserver.crt");

@@ -39,6 +39,7 @@ public record MaintenanceService(
   private static final String VERSION = "3.7.0";
 
   public Service service() {
+    SnapshotCall snapshots = new SnapshotCall(keySpace, storage, headers);
     return new Service("etcdserverpb.Maintenance")
         .unary(
             "Alarm",
@@ -70,8 +71,7 @@ public record MaintenanceService(
         .serverStream(
             "Snapshot",
             Empty.getDefaultInstance(),
-            (call, _) ->
-                new SnapshotCall(keySpace, storage, headers).run(call.caller(), call::send))
+            (call, _) -> snapshots.run(call.caller(), call::send))
         .unary(
             "MoveLeader",
             MoveLeaderRequest.getDefaultInstance(),

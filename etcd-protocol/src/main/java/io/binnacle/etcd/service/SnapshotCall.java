@@ -3,9 +3,9 @@ package io.binnacle.etcd.service;
 import com.google.protobuf.ByteString;
 import io.binnacle.etcd.keyspace.Caller;
 import io.binnacle.etcd.keyspace.KeySpace;
-import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.etcd.keyspace.StoreKeys;
 import io.binnacle.etcd.keyspace.View;
+import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.NewerFields;
 import io.binnacle.etcd.message.ResponseHeaders;
@@ -30,13 +30,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 
 /// The call `Snapshot` of the service `Maintenance`.
 ///
-/// It holds on to the entries of one revision, whose values it shares with the store, so that no
-/// compaction ends a slow download. The file is made as the client takes it. Objects are as they
-/// are stored for every caller: a backup must not have Secrets in plain text by accident.
-record SnapshotCall(KeySpace keySpace, StorageBackend storage, ResponseHeaders headers) {
+/// It holds on to the entries of one revision, so that no compaction ends a slow download. It
+/// shares their values with the store, except those of keys with a lease. The file is made as the
+/// client takes it. Objects are as they are stored for every caller: a backup must not have Secrets
+/// in plain text by accident.
+///
+/// @param downloads has a permit for each snapshot that may be held at a time
+record SnapshotCall(
+    KeySpace keySpace, StorageBackend storage, ResponseHeaders headers, Semaphore downloads) {
+  private static final int MAX_DOWNLOADS = 2;
+
   /// As etcd.
   private static final int PART_BYTES = 32 << 10;
 
@@ -46,11 +53,26 @@ record SnapshotCall(KeySpace keySpace, StorageBackend storage, ResponseHeaders h
     void send(SnapshotResponse response) throws EtcdException;
   }
 
+  SnapshotCall(KeySpace keySpace, StorageBackend storage, ResponseHeaders headers) {
+    this(keySpace, storage, headers, new Semaphore(MAX_DOWNLOADS));
+  }
+
   void run(Caller caller, Sender sender) throws EtcdException, StorageException {
-    // As etcd, a member without a quorum answers too: then its data is needed most.
+    if (!downloads.tryAcquire()) {
+      throw EtcdError.TOO_MANY_REQUESTS.exception();
+    }
+    try {
+      send(caller, sender);
+    } finally {
+      downloads.release();
+    }
+  }
+
+  private void send(Caller caller, Sender sender) throws EtcdException, StorageException {
+    // As etcd, a member that has lost its quorum answers too: then its data is needed most.
     Consistency consistency =
         storage.health().leader() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
-    EtcdState state = keySpace.read(caller, consistency, view -> state(caller, view));
+    EtcdState state = keySpace.read(caller, consistency, this::state);
     SnapshotWriter writer = new SnapshotWriter(state);
     SnapshotResponse prototype =
         NewerFields.withVersion(SnapshotResponse.newBuilder(), SnapshotWriter.STORAGE_VERSION)
@@ -66,12 +88,10 @@ record SnapshotCall(KeySpace keySpace, StorageBackend storage, ResponseHeaders h
     }
   }
 
-  private EtcdState state(Caller caller, View view) throws EtcdException, StorageException {
-    view.permissions().requireAdmin();
-    List<Entry> objects = List.of();
-    if (keySpace.sharesStore() && caller.objects() != ObjectAccess.NONE) {
-      objects = list(StoreKeys.OBJECTS, view);
-    }
+  private EtcdState state(View view) throws EtcdException, StorageException {
+    // A backup job with another certificate must fail, and not save a file without the objects.
+    var _ = view.forOperator();
+    List<Entry> objects = keySpace.sharesStore() ? list(StoreKeys.OBJECTS, view) : List.of();
     return SnapshotExport.fromStore(
         new StoreState(view.revision(), list(StoreKeys.ROOT, view), leaseMillis(objects)), objects);
   }

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SnapshotCallTest {
+  private static final Caller ROOT = new Caller("root", ObjectAccess.STORED, "", 0);
   private static final ApiObjects NEVER_DECODED =
       _ -> {
         throw new AssertionError("an object was decoded");
@@ -80,21 +81,38 @@ class SnapshotCallTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void theCertificateDecidesAboutObjects(ObjectAccess access) throws Exception {
+  @EnumSource(names = {"STORED", "DECODED"})
+  void objectsAreAsTheyAreStored(ObjectAccess access) throws Exception {
     call.run(new Caller("someone", access, "", 0), responses::add);
 
-    assertThat(receivedKeys())
-        .isEqualTo(
-            access == ObjectAccess.NONE
-                ? List.of("large")
-                : List.of("/registry/secrets/a/b", "large"));
+    assertThat(receivedKeys()).containsExactly("/registry/secrets/a/b", "large");
+  }
+
+  @Test
+  void nobodyGetsASnapshotThatLacksTheObjects() {
+    assertThatThrownBy(() -> call.run(new Caller("root", ObjectAccess.NONE, "", 0), responses::add))
+        .hasMessage(EtcdError.PERMISSION_DENIED.text());
+  }
+
+  @Test
+  void aThirdDownloadAtATimeIsRefused() {
+    assertThatThrownBy(() -> call.run(ROOT, _ -> download(_ -> download(responses::add))))
+        .hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
+    assertThat(responses).isEmpty();
+  }
+
+  private void download(SnapshotCall.Sender sender) throws EtcdException {
+    try {
+      call.run(ROOT, sender);
+    } catch (StorageException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Test
   void writesAndCompactionsDuringTheDownloadChangeNothing() throws Exception {
     call.run(
-        Caller.SERVER,
+        ROOT,
         response -> {
           responses.add(response);
           try {
@@ -105,7 +123,7 @@ class SnapshotCallTest {
         });
 
     assertThat(responses).hasSizeGreaterThan(3);
-    assertThat(receivedKeys()).containsExactly("large");
+    assertThat(receivedKeys()).containsExactly("/registry/secrets/a/b", "large");
   }
 
   @Test
@@ -132,7 +150,7 @@ class SnapshotCallTest {
                 assertThat(e.status().getDescription())
                     .isEqualTo(EtcdError.PERMISSION_DENIED.text()));
     assertThat(responses).isEmpty();
-    call.run(new Caller("root", ObjectAccess.NONE, "", 0), responses::add);
-    assertThat(receivedKeys()).containsExactly("large");
+    call.run(ROOT, responses::add);
+    assertThat(receivedKeys()).containsExactly("/registry/secrets/a/b", "large");
   }
 }

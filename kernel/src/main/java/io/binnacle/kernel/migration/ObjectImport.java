@@ -33,6 +33,11 @@ public final class ObjectImport {
   private static final String DEFINITIONS =
       RegistryKeys.ROOT + "apiextensions.k8s.io/customresourcedefinitions/";
 
+  private static final String SERVICES = RegistryKeys.ROOT + "services/specs/";
+
+  /// Its address is in the cluster's first range.
+  private static final String API_SERVICE = SERVICES + "default/kubernetes";
+
   /// By it kube-apiservers agree on which of them compacts.
   private static final String COMPACTION_KEY = "compact_rev_key";
 
@@ -51,6 +56,7 @@ public final class ObjectImport {
   private final List<Finding> findings = new ArrayList<>();
   private ObjectValue serviceCidr = ObjectValue.empty();
   private ObjectValue kubeadmConfig = ObjectValue.empty();
+  private String primaryFamily = ServiceUpgrade.IPV4;
   private int objects;
 
   /// What has become of an entry that is not simply a valid object now.
@@ -104,7 +110,7 @@ public final class ObjectImport {
 
   private Result convert(List<Entry> entries, long revision) throws SpiException {
     for (Entry entry : entries) {
-      if (entry.key().utf8().startsWith(DEFINITIONS)) {
+      if (comesFirst(entry.key().utf8())) {
         add(entry);
       }
     }
@@ -115,7 +121,7 @@ public final class ObjectImport {
         findings.add(new Finding(Outcome.DROPPED, entry.key().toString(), ""));
       } else if (!key.startsWith(RegistryKeys.ROOT)) {
         others.add(entry);
-      } else if (!key.startsWith(DEFINITIONS)) {
+      } else if (!comesFirst(key)) {
         add(entry);
       }
     }
@@ -128,6 +134,11 @@ public final class ObjectImport {
         objects,
         findings,
         ClusterSettings.of(serviceCidr, kubeadmConfig));
+  }
+
+  /// Whether the conversion of other objects depends on this one.
+  private static boolean comesFirst(String key) {
+    return key.startsWith(DEFINITIONS) || key.equals(API_SERVICE);
   }
 
   private void add(Entry entry) throws SpiException {
@@ -160,7 +171,11 @@ public final class ObjectImport {
 
   private void addBuiltIn(Entry entry, BuiltInObject decoded) throws SpiException {
     ServedResource resource = decoded.resource();
-    ObjectValue object = decoded.object();
+    String key = entry.key().utf8();
+    ObjectValue object =
+        key.startsWith(SERVICES)
+            ? ServiceUpgrade.withDualStackFields(decoded.object(), primaryFamily)
+            : decoded.object();
     validate(entry, () -> validation.ofBuiltIn(resource, object));
     if (!decoded.unknownFields().isEmpty()) {
       note(Outcome.INVALID, entry, "unknown fields were dropped: " + decoded.unknownFields());
@@ -172,11 +187,12 @@ public final class ObjectImport {
             object.text("metadata", "namespace").orElse(""),
             object.text("metadata", "name").orElse(""));
     resource.strategy().allocations(object).forEach(item -> allocations.putIfAbsent(item, name));
-    String key = entry.key().utf8();
     if (key.startsWith(DEFINITIONS)) {
       String group = object.text("spec", "group").orElse("");
       String plural = object.text("spec", "names", "plural").orElse("");
       definitions.put(RegistryKeys.ROOT + group + "/" + plural + "/", object);
+    } else if (key.equals(API_SERVICE)) {
+      primaryFamily = ServiceUpgrade.family(object);
     } else if (key.equals(ClusterSettings.SERVICE_CIDR_KEY)) {
       serviceCidr = object;
     } else if (key.equals(ClusterSettings.KUBEADM_KEY)) {

@@ -52,7 +52,7 @@ final class UpstreamDecoder {
 
   private UpstreamDecoder() {}
 
-  /// An object of a built-in resource, with the defaults that kube-apiserver sets when it reads it.
+  /// An object of a built-in resource, with the defaults of its version.
   ///
   /// @param resource the version that the object has
   /// @param unknownFields what was dropped from JSON. Protobuf does not name its fields

@@ -66,6 +66,37 @@ class ObjectImportTest {
         .contains("None");
   }
 
+  private static Entry oldService(String namespace, String name, String spec) {
+    return entry(
+        "services/specs/" + namespace + "/" + name,
+        "{'apiVersion': 'v1', 'kind': 'Service', 'metadata': {'name': '"
+            + name
+            + "', 'namespace': '"
+            + namespace
+            + "'}, 'spec': {'ports': [{'port': 80}], "
+            + spec
+            + "}}");
+  }
+
+  @Test
+  void servicesFromBeforeDualStackGetTheirFamilies() throws Exception {
+    ObjectImport.Result result =
+        convert(
+            oldService("a", "headless", "'clusterIP': 'None', 'selector': {'app': 'a'}"),
+            oldService("a", "manual", "'clusterIP': 'None'"),
+            oldService("default", "kubernetes", "'clusterIP': 'fd00::1'"));
+
+    assertThat(result.findings()).isEmpty();
+    assertThat(List.of("a/headless", "a/manual", "default/kubernetes"))
+        .map(name -> object(result, "services/specs/" + name).items("spec", "ipFamilies"))
+        .containsExactly(
+            List.of(Value.of("IPv6")),
+            List.of(Value.of("IPv6"), Value.of("IPv4")),
+            List.of(Value.of("IPv6")));
+    assertThat(object(result, "ipaddresses/fd00::1").text("spec", "parentRef", "name"))
+        .contains("kubernetes");
+  }
+
   @Test
   void anotherServedVersionBecomesTheStoredOne() throws Exception {
     String key = "horizontalpodautoscalers/shop/web";
