@@ -81,11 +81,16 @@ public final class KeyValues {
       throws EtcdException, StorageException {
     RequestValidation.check(request);
     RangeQuery query = new RangeQuery(request);
-    if (!query.isInOrderOfKeys()) {
+    if (!query.isInOrderOfKeys() && request.getSortOrder() != RangeRequest.SortOrder.NONE) {
       throw EtcdException.unimplemented("RangeStream does not support custom sort orders");
     }
     if (query.hasFilters()) {
       throw EtcdException.unimplemented("RangeStream does not support revision filters");
+    }
+    if (!query.isInOrderOfKeys()) {
+      // etcd takes a target without an order. Sorting needs the whole range.
+      sink.send(range(caller, request));
+      return;
     }
     record Start(long newestRevision, Revision keys) {}
     // Only this is repeated after a compaction: chunks that were sent cannot be taken back.

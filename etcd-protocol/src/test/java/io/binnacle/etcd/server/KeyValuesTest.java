@@ -121,6 +121,18 @@ class KeyValuesTest {
   }
 
   @Test
+  void aStreamedRangeIsSortedByATargetWithoutAnOrder() throws Exception {
+    TestClient client = cluster.newMember();
+    client.put("k1", "b");
+    client.put("k2", "a");
+    RangeRequest.Builder sorted = prefix("k").setSortTarget(RangeRequest.SortTarget.VALUE);
+    var stream = client.open("KV/RangeStream", Empty.getDefaultInstance()).send(sorted).halfClose();
+
+    assertThat(stream.next().getUnknownFields().getField(1).getLengthDelimitedList())
+        .containsExactly(client.range(sorted).toByteString());
+  }
+
+  @Test
   void aCompactionDropsTheHistoryOfAStoreThatIsTheClientsAlone() throws Exception {
     TestClient client = cluster.newMember();
     long first = client.put("k", "1");
