@@ -76,6 +76,18 @@ public final class GoProgram {
   /// Specs of the Kubernetes project that drive an API server.
   static final GoProgram SPECS = ofTests("e2e.test", "e2e", ".");
 
+  /// etcd's programs in the release whose protocol is served.
+  static final GoProgram ETCDCTL = ofEtcd("etcdctl", "go.etcd.io/etcd/etcdctl/v3");
+
+  static final GoProgram ETCDUTL = ofEtcd("etcdutl", "go.etcd.io/etcd/etcdutl/v3");
+
+  static final GoProgram NEWEST_ETCD = ofEtcd("newest-etcd", "go.etcd.io/etcd/server/v3");
+
+  /// Checks the guarantees of watches through etcd's protocol.
+  static final GoProgram GUARANTEES = ofEtcd("guarantees", "./guarantees");
+
+  private static final String NO_LIBRARY = "";
+
   private static final Tool GO = new Tool("go", "clients that are built with it");
 
   private static final Duration BUILT_WITHIN = Duration.ofMinutes(15);
@@ -94,7 +106,7 @@ public final class GoProgram {
 
   /// @param module the folder of the module that has the program
   /// @param sources the program's package
-  /// @param library whose release tells the program's
+  /// @param library whose release tells the program's; `NO_LIBRARY` if it is not of Kubernetes
   /// @param building the command that builds it
   private GoProgram(
       String name, String module, String sources, String library, List<String> building) {
@@ -123,6 +135,10 @@ public final class GoProgram {
 
   private static GoProgram ofControlPlane(String name) {
     return new GoProgram(name, "controlplane", "k8s.io/kubernetes/cmd/" + name, "k8s.io/client-go");
+  }
+
+  private static GoProgram ofEtcd(String name, String sources) {
+    return new GoProgram(name, "etcd", sources, NO_LIBRARY);
   }
 
   /// Skips a test where Go is missing.
@@ -182,6 +198,9 @@ public final class GoProgram {
 
   /// Upstream sets the version by the linker too: a program built without says 0.0.0.
   private String versionFlags() throws IOException {
+    if (library.equals(NO_LIBRARY)) {
+      return "-s -w";
+    }
     String release = release();
     String[] numbers = release.substring(1).split("\\.", -1);
     List<String> flags = new ArrayList<>(List.of("-s -w"));

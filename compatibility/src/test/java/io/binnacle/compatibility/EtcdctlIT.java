@@ -1,0 +1,137 @@
+package io.binnacle.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import io.binnacle.distribution.server.Arrangement;
+import io.binnacle.distribution.server.Arrangements;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+
+/// etcdctl and etcdutl. The commands and what they print are in the resources' folder `etcdctl`.
+/// What needs etcdutl or etcd runs only when asked for, since their first build takes minutes; so
+/// does what needs three nodes.
+class EtcdctlIT {
+  /// Leases are listed before locks and elections leave theirs behind.
+  private static final List<String> AS_ETCD =
+      List.of(
+          "keys.txt",
+          "txn.txt",
+          "watch.txt",
+          "lease.txt",
+          "concurrency.txt",
+          "maintenance.txt",
+          "auth.txt");
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void build() throws Exception {
+    GoProgram.ETCDCTL.path();
+  }
+
+  @ParameterizedTest
+  @Arrangements(usual = "raft-mapdb")
+  void aStoreAloneAnswersAsEtcd(Arrangement arrangement) throws Exception {
+    String store = "--store=" + arrangement.store();
+    try (EtcdNode node = EtcdNode.alone(folder, store, "--store-only", "--etcd-quota=100000")) {
+      expectAsEtcd(node.endpoint());
+      transcript(node.endpoint()).expect("binnacle/store-only.txt");
+      transcript(node.endpoint()).with("large", "x".repeat(60_000)).expect("binnacle/quota.txt");
+    }
+  }
+
+  @ParameterizedTest
+  @Arrangements(usual = "raft-mapdb")
+  void aStoreWithObjectsAnswersAsEtcd(Arrangement arrangement) throws Exception {
+    try (EtcdNode node = EtcdNode.alone(folder, "--store=" + arrangement.store())) {
+      expectAsEtcd(node.endpoint());
+      for (String objects : List.of("none", "decoded")) {
+        node.run("certs", "etcd-client", objects, "--out-dir", ".", "--objects", objects);
+      }
+      transcript(node.endpoint()).expect("binnacle/objects.txt");
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+  void etcdPrintsTheSame() throws Exception {
+    try (EtcdNode node = EtcdNode.alone(folder, "--store-only");
+        RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
+      if (Boolean.getBoolean("binnacle.etcdctl.record")) {
+        record(etcd.endpoint());
+      } else {
+        expectAsEtcd(etcd.endpoint());
+      }
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+  void etcdGoesOnFromASnapshot() throws Exception {
+    try (EtcdNode node = EtcdNode.alone(folder, "--store-only")) {
+      Transcript transcript = transcript(node.endpoint());
+      transcript.expect("binnacle/snapshot.txt");
+      try (RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
+        transcript.at(new Etcdctl(etcd.endpoint(), folder)).expect("binnacle/restored.txt");
+      }
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+  void threeNodesAnswerAsEtcd() throws Exception {
+    try (StoreCluster cluster = StoreCluster.ready(folder)) {
+      EtcdEndpoint leader = cluster.leader().endpoint();
+      List<EtcdEndpoint> followers =
+          cluster.endpoints().stream().filter(endpoint -> !endpoint.equals(leader)).toList();
+      for (String name : AS_ETCD) {
+        if (!name.equals("maintenance.txt")) {
+          transcript(followers.getFirst()).expect(name);
+        }
+      }
+      transcript(followers.getFirst())
+          .with("leader", leader.url())
+          .with("other", followers.getLast().url())
+          .expect("binnacle/cluster.txt");
+    }
+  }
+
+  /// Only that the load is carried: whether it is fast enough for etcdctl depends on the machine.
+  @Test
+  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+  void theLoadOfCheckPerfMeetsNoError() throws Exception {
+    try (EtcdNode node = EtcdNode.alone(folder, "--store-only")) {
+      Etcdctl etcdctl = new Etcdctl(node.endpoint(), folder);
+      assertThat(etcdctl.run("check", "perf", "--auto-compact", "--auto-defrag"))
+          .contains("Throughput", "Compacted with revision", "Defragmented")
+          .doesNotContain("too many errors");
+      assertThat(etcdctl.run("get", "", "--prefix")).isEmpty();
+    }
+  }
+
+  private void expectAsEtcd(EtcdEndpoint endpoint) {
+    assertAll(AS_ETCD.stream().<Executable>map(name -> () -> transcript(endpoint).expect(name)));
+  }
+
+  private void record(EtcdEndpoint endpoint) throws Exception {
+    Path files =
+        BuildFolder.toldBy("binnacle.clients.sources")
+            .resolve("src/test/resources/io/binnacle/compatibility/etcdctl");
+    for (String name : AS_ETCD) {
+      Path file = files.resolve(name);
+      Files.writeString(file, transcript(endpoint).play(Files.readString(file)));
+    }
+  }
+
+  private Transcript transcript(EtcdEndpoint endpoint) {
+    return new Transcript(new Etcdctl(endpoint, folder));
+  }
+}

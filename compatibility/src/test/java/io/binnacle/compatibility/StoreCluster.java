@@ -1,0 +1,86 @@
+package io.binnacle.compatibility;
+
+import io.binnacle.distribution.server.ReservedPorts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Three nodes that serve the store alone: `n1`, `n2` and `n3`.
+final class StoreCluster implements AutoCloseable {
+  private static final int SIZE = 3;
+  private static final Pattern LEADS =
+      Pattern.compile("\"MemberID\" : (\\d+)\n.*\"Leader\" : \\1\n", Pattern.DOTALL);
+
+  private final Path folder;
+  private final List<EtcdNode> nodes = new ArrayList<>();
+
+  private StoreCluster(Path folder) {
+    this.folder = folder;
+  }
+
+  /// Starts the nodes, and waits until all serve.
+  static StoreCluster ready(Path folder) throws Exception {
+    StoreCluster cluster = new StoreCluster(folder);
+    try {
+      cluster.start();
+      return cluster;
+    } catch (AssertionError | Exception e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  private void start() throws Exception {
+    int firstPort = ReservedPorts.next();
+    add(firstPort, List.of("--init"));
+    while (nodes.size() < SIZE) {
+      String[] token = nodes.getFirst().run("member", "token").strip().split(" ", -1);
+      String first = "https://127.0.0.1:" + firstPort;
+      add(0, List.of("--join", first, "--token", token[0], "--ca-hash", token[1]));
+    }
+  }
+
+  private void add(int securePort, List<String> entrance) throws Exception {
+    String name = "n" + (nodes.size() + 1);
+    List<String> arguments =
+        List.of(
+            "server",
+            "--store-only",
+            "--name=" + name,
+            "--secure-port=" + securePort,
+            "--peer-port=" + ReservedPorts.next());
+    nodes.add(EtcdNode.ready(folder.resolve(name), arguments, entrance));
+  }
+
+  List<EtcdNode> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  List<EtcdEndpoint> endpoints() {
+    return nodes.stream().map(EtcdNode::endpoint).toList();
+  }
+
+  /// Waits until a node says that it leads. All have to run.
+  EtcdNode leader() throws Exception {
+    List<EtcdNode> found = new ArrayList<>();
+    nodes.getFirst().process().await("a leader", () -> leading().map(found::add).isPresent());
+    return found.getFirst();
+  }
+
+  private Optional<EtcdNode> leading() throws Exception {
+    for (EtcdNode node : nodes) {
+      String status = new Etcdctl(node.endpoint(), folder).run("endpoint", "status", "-w=fields");
+      if (LEADS.matcher(status).find()) {
+        return Optional.of(node);
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    nodes.forEach(EtcdNode::close);
+  }
+}
