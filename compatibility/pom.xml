@@ -19,6 +19,10 @@
     <client-java.prometheus.version>0.16.0</client-java.prometheus.version>
     <!-- Later than the server's own: what the Kubernetes project's client asks for. -->
     <client-java.snakeyaml.version>2.6</client-java.snakeyaml.version>
+    <!-- What jetcd asks for. -->
+    <jetcd.vertx.version>5.1.2</jetcd.vertx.version>
+    <jetcd.grpc.version>1.82.0</jetcd.grpc.version>
+    <jetcd.netty.version>4.2.15.Final</jetcd.netty.version>
   </properties>
 
   <dependencies>
@@ -101,6 +105,62 @@
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- The class path of jetcd/Cases.java: jetcd's Vert.x and Netty cannot share one with fabric8's. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <executions>
+          <execution>
+            <id>jetcd</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <outputDirectory>${project.build.directory}/clients/jetcd</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>${jetcd.version}</version></artifactItem>
+                <artifactItem><groupId>io.etcd</groupId><artifactId>jetcd-api</artifactId><version>${jetcd.version}</version></artifactItem>
+                <artifactItem><groupId>io.etcd</groupId><artifactId>jetcd-common</artifactId><version>${jetcd.version}</version></artifactItem>
+                <artifactItem><groupId>io.etcd</groupId><artifactId>jetcd-grpc</artifactId><version>${jetcd.version}</version></artifactItem>
+                <artifactItem><groupId>io.vertx</groupId><artifactId>vertx-grpc</artifactId><version>${jetcd.vertx.version}</version></artifactItem>
+                <artifactItem><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>${jetcd.vertx.version}</version></artifactItem>
+                <artifactItem><groupId>io.vertx</groupId><artifactId>vertx-core-logging</artifactId><version>${jetcd.vertx.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId><version>${jetcd.grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-core</artifactId><version>${jetcd.grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${jetcd.grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId><version>${jetcd.grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-protobuf-lite</artifactId><version>${jetcd.grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${jetcd.grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-util</artifactId><version>${jetcd.grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-compression</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver-dns</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>${jetcd.netty.version}</version></artifactItem>
+                <artifactItem><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>3.25.8</version></artifactItem>
+                <artifactItem><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.64.1</version></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.6.0-jre</version></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId><version>3.3.2</version></artifactItem>
+                <artifactItem><groupId>io.perfmark</groupId><artifactId>perfmark-api</artifactId><version>0.27.0</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.18</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
