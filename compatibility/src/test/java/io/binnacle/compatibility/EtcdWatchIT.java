@@ -1,0 +1,100 @@
+package io.binnacle.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The guarantees of a store's watches, through etcd's protocol, while nodes are killed and frozen.
+/// The clients and the checks are in `go/etcd/guarantees`. Only when asked for.
+@EnabledIfSystemProperty(named = "binnacle.faults.seconds", matches = "\\d+")
+class EtcdWatchIT {
+  private static final int CHECKS = 13;
+
+  private enum Fault {
+    KILL_LEADER,
+    KILL_FOLLOWER,
+    KILL_ALL,
+    FREEZE_LEADER,
+    FREEZE_FOLLOWER
+  }
+
+  @TempDir Path folder;
+
+  private final long seed = Long.getLong("binnacle.faults.seed", new Random().nextLong());
+  private final Random random = new Random(seed);
+
+  @Test
+  void watchesKeepTheirGuarantees() throws Exception {
+    IO.println("-Dbinnacle.faults.seed=" + seed);
+    List<String> command = new ArrayList<>(List.of(GoProgram.GUARANTEES.path().toString()));
+    try (StoreCluster cluster = StoreCluster.ready(folder)) {
+      command.add(Long.toString(seed));
+      command.add(cluster.endpoints().getFirst().pki().toString());
+      cluster.endpoints().forEach(endpoint -> command.add(endpoint.hostAndPort()));
+      try (Background clients = Background.start(command, folder, Map.of())) {
+        harm(cluster, Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 0)));
+        int status = clients.awaitEnd();
+        IO.println(clients.printed());
+        assertThat(clients.printed().lines())
+            .as("seed %d: %s", seed, clients.printed())
+            .filteredOn(line -> line.startsWith("PASS "))
+            .hasSize(CHECKS);
+        assertThat(status).isZero();
+      }
+    }
+  }
+
+  /// Each fault comes once before one comes again.
+  private void harm(StoreCluster cluster, Duration duration) throws Exception {
+    long deadline = System.nanoTime() + duration.toNanos();
+    List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
+    do {
+      Collections.shuffle(faults, random);
+      for (Fault fault : faults) {
+        letClientsWork();
+        inflict(fault, cluster);
+      }
+    } while (System.nanoTime() - deadline < 0);
+    letClientsWork();
+  }
+
+  private void inflict(Fault fault, StoreCluster cluster) throws Exception {
+    EtcdNode leader = cluster.leader();
+    List<EtcdNode> followers = new ArrayList<>(cluster.nodes());
+    followers.remove(leader);
+    EtcdNode follower = followers.get(random.nextInt(followers.size()));
+    switch (fault) {
+      case KILL_LEADER -> kill(List.of(leader));
+      case KILL_FOLLOWER -> kill(List.of(follower));
+      case KILL_ALL -> kill(cluster.nodes());
+      case FREEZE_LEADER -> freeze(leader);
+      case FREEZE_FOLLOWER -> freeze(follower);
+    }
+  }
+
+  private void kill(List<EtcdNode> nodes) throws Exception {
+    nodes.forEach(EtcdNode::kill);
+    letClientsWork();
+    EtcdNode.revive(nodes);
+  }
+
+  private void freeze(EtcdNode node) throws Exception {
+    node.process().signal("STOP");
+    letClientsWork();
+    node.process().signal("CONT");
+  }
+
+  /// Sometimes longer than an election takes, sometimes shorter.
+  private void letClientsWork() throws InterruptedException {
+    Thread.sleep(random.nextLong(1_000, 6_000));
+  }
+}
