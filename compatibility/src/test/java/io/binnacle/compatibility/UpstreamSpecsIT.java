@@ -28,11 +28,6 @@ class UpstreamSpecsIT {
   @ParameterizedTest
   @Arrangements(usual = {"memory", "h2", "raft-mapdb"})
   void everySpecPasses(Arrangement arrangement) throws Exception {
-    List<String> specs =
-        KubectlTest.resource("specs.txt")
-            .lines()
-            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-            .toList();
     Path program = GoProgram.SPECS.path();
     Path home = Files.createDirectory(folder.resolve("server"));
     // One of them waits for the history to be dropped that it began to read.
@@ -41,20 +36,29 @@ class UpstreamSpecsIT {
             folder.resolve("binnacle.yaml"),
             "storage: {%s: {compaction-interval: 1m}}".formatted(arrangement.store()));
     try (Served server = arrangement.start(home, "--config", settings.toString())) {
-      List<String> command =
-          new ArrayList<>(
-              List.of(
-                  program.toString(),
-                  "-kubeconfig=" + server.kubeconfig(),
-                  // Nobody makes accounts without kube-controller-manager.
-                  "-e2e-verify-service-account=false",
-                  "-ginkgo.no-color"));
-      specs.forEach(spec -> command.add("-ginkgo.focus=" + Pattern.quote(spec)));
-      Ended ended = Ended.of(command, folder, Map.of(), "", ENDS_WITHIN);
-      assertThat(ended.out())
-          .as("specs, of which each line has to mean one; on standard error: %s", ended.err())
-          .contains("-- " + specs.size() + " Passed | 0 Failed");
-      assertThat(ended.status()).isZero();
+      allPass(program, server, folder);
     }
+  }
+
+  static void allPass(Path program, Served server, Path folder) throws Exception {
+    List<String> specs =
+        KubectlTest.resource("specs.txt")
+            .lines()
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .toList();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                program.toString(),
+                "-kubeconfig=" + server.kubeconfig(),
+                // Nobody makes accounts without kube-controller-manager.
+                "-e2e-verify-service-account=false",
+                "-ginkgo.no-color"));
+    specs.forEach(spec -> command.add("-ginkgo.focus=" + Pattern.quote(spec)));
+    Ended ended = Ended.of(command, folder, Map.of(), "", ENDS_WITHIN);
+    assertThat(ended.out())
+        .as("specs, of which each line has to mean one; on standard error: %s", ended.err())
+        .contains("-- " + specs.size() + " Passed | 0 Failed");
+    assertThat(ended.status()).isZero();
   }
 }
