@@ -2,6 +2,7 @@ package io.binnacle.benchmarks;
 
 import io.binnacle.benchmarks.compare.StoreComparison;
 import io.binnacle.benchmarks.embedded.EmbeddedBenchmark;
+import io.binnacle.benchmarks.etcd.EtcdBenchmark;
 import io.binnacle.benchmarks.failover.CapacityBenchmark;
 import io.binnacle.benchmarks.failover.FailoverBenchmark;
 import io.binnacle.benchmarks.load.AdmissionBenchmark;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 ///
 /// - `load`: how much processor time the server in `binnacle.jar` needs for a request
 /// - `compare`: how fast the replicated store is, compared with etcd
+/// - `etcd`: how fast etcd's protocol is served, compared with etcd
 /// - `restart`: how long a server takes to start with a full store
 /// - `failover`: how long writes fail after a cluster has lost its leader or its quorum
 /// - `capacity`: whether a cluster with small heaps holds much data through the loss of a node
@@ -42,6 +44,8 @@ public final class Main {
       LoadBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("compare")) {
       StoreComparison.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else if (arguments.length > 0 && arguments[0].equals("etcd")) {
+      EtcdBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("restart")) {
       RestartBenchmark.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else if (arguments.length > 0 && arguments[0].equals("failover")) {
