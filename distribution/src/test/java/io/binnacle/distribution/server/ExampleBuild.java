@@ -62,10 +62,11 @@ public final class ExampleBuild {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().put("XDG_CACHE_HOME", work.resolve("cache").toString());
+    // Unlike MAVEN_OPTS, this variable also reaches the JVMs of the compiler and of the tests.
     builder
         .environment()
         .merge(
-            "MAVEN_OPTS",
+            "JAVA_TOOL_OPTIONS",
             String.join(" ", JarServer.SHORT_LIVED),
             (given, ours) -> given + " " + ours);
     Process maven = builder.start();
