@@ -15,5 +15,4 @@ if command -v go > /dev/null; then
   compile newest ./helm
   compile newest helm.sh/helm/v3/cmd/helm
   compile newest ./controllers
-  compile etcd go.etcd.io/etcd/etcdctl/v3
 fi

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// etcdctl and etcdutl. The commands and what they print are in the resources' folder `etcdctl`.
-/// What needs etcdutl or etcd runs only when asked for, since their first build takes minutes; so
-/// does what needs three nodes.
+/// It runs only when asked for, since the first build of these programs and of etcd takes minutes.
+@EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
 class EtcdctlIT {
   /// Leases are listed before locks and elections leave theirs behind.
   private static final List<String> AS_ETCD =
@@ -61,7 +61,6 @@ class EtcdctlIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   void etcdPrintsTheSame() throws Exception {
     try (EtcdNode node = EtcdNode.alone(folder, "--store-only");
         RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
@@ -74,7 +73,6 @@ class EtcdctlIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   void etcdGoesOnFromASnapshot() throws Exception {
     try (EtcdNode node = EtcdNode.alone(folder, "--store-only")) {
       Transcript transcript = transcript(node.endpoint());
@@ -86,7 +84,6 @@ class EtcdctlIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   void threeNodesAnswerAsEtcd() throws Exception {
     try (StoreCluster cluster = StoreCluster.ready(folder)) {
       EtcdEndpoint leader = cluster.leader().endpoint();
@@ -106,7 +103,6 @@ class EtcdctlIT {
 
   /// Only that the load is carried: whether it is fast enough for etcdctl depends on the machine.
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   void theLoadOfCheckPerfMeetsNoError() throws Exception {
     try (EtcdNode node = EtcdNode.alone(folder, "--store-only")) {
       Etcdctl etcdctl = new Etcdctl(node.endpoint(), folder);
