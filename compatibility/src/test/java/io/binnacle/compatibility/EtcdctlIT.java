@@ -15,8 +15,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/// etcdctl and etcdutl. The commands and what they print are in the resources' folder `etcdctl`.
-/// It runs only when asked for, since the first build of these programs and of etcd takes minutes.
+/// etcdctl and etcdutl. The commands and what they print are in the resources' folder `etcdctl`. It
+/// runs only when asked for, since the first build of these programs and of etcd takes minutes.
 @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
 class EtcdctlIT {
   /// Leases are listed before locks and elections leave theirs behind.
