@@ -33,7 +33,11 @@ public final class Call<Q> {
   private @Nullable Q request;
   private boolean halfClosed;
   private boolean headersSent;
+  private boolean closed;
   private boolean ended;
+
+  /// The first reason for the end. The call's own thread then fails too, with a lesser one.
+  private volatile Status endStatus = Status.OK;
 
   Call(ServerCall<Q, MessageLite> call, Caller caller, boolean requiresLeader) {
     this.call = call;
@@ -137,35 +141,30 @@ public final class Call<Q> {
 
   /// Ends the call with a status, unless it has ended. Any thread may call it.
   public void end(Status status) {
-    if (markEnded()) {
-      sending.lock();
-      try {
-        call.close(status, new Metadata());
-      } finally {
-        sending.unlock();
-      }
-    }
-  }
-
-  void canceled() {
-    var _ = markEnded();
-  }
-
-  /// @return false if it had ended before
-  private boolean markEnded() {
-    lock.lock();
+    stopWaiting(status);
+    sending.lock();
     try {
-      if (ended) {
-        return false;
+      // Also after a cancellation: only this frees the buffer of a response that was not flushed.
+      if (!closed) {
+        closed = true;
+        call.close(endStatus, new Metadata());
       }
-      ended = true;
-      changed.signalAll();
-      // Not on this thread, which may be one that reads from the network.
-      endActions.forEach(action -> Thread.ofVirtual().name("etcd-call-end").start(action));
-      return true;
     } finally {
-      lock.unlock();
+      sending.unlock();
     }
+  }
+
+  /// Marks the call as ended, and wakes whoever waits for it.
+  void stopWaiting(Status reason) {
+    update(
+        () -> {
+          if (!ended) {
+            ended = true;
+            endStatus = reason;
+            // Not on this thread, which may be one that reads from the network.
+            endActions.forEach(action -> Thread.ofVirtual().name("etcd-call-end").start(action));
+          }
+        });
   }
 
   void received(Q next) {

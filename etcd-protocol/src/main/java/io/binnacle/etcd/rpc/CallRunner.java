@@ -141,7 +141,7 @@ final class CallRunner {
 
     @Override
     public void onCancel() {
-      call.canceled();
+      call.stopWaiting(Status.CANCELLED);
     }
 
     @Override
