@@ -37,6 +37,11 @@
           <groupId>com.google.guava</groupId>
           <artifactId>guava</artifactId>
         </exclusion>
+        <!-- Ratis has a copy of these classes. -->
+        <exclusion>
+          <groupId>com.google.android</groupId>
+          <artifactId>annotations</artifactId>
+        </exclusion>
         <!-- Service configurations and load balancing, for clients. -->
         <exclusion>
           <groupId>com.google.code.gson</groupId>
