@@ -2,7 +2,7 @@ package io.binnacle.distribution.command;
 
 import io.binnacle.distribution.client.ApiClient;
 import io.binnacle.distribution.configuration.Configuration;
-import io.binnacle.etcd.snapshot.EtcdState;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotExport;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
 import io.binnacle.etcd.snapshot.StoreState;
@@ -40,7 +40,7 @@ final class ExportCommand {
     Path file = BackupCommand.outputFile(arguments);
     Backup backup = convertsFile ? readFile(arguments, file) : download(configuration, environment);
     List<Entry> objects = ObjectExport.objects(backup.entries());
-    EtcdState state =
+    EtcdSnapshot state =
         SnapshotExport.fromStore(
             new StoreState(backup.revision(), backup.entries(), backup.leases()), objects);
     try {

@@ -2,7 +2,7 @@ package io.binnacle.distribution.command;
 
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
-import io.binnacle.etcd.snapshot.EtcdState;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotException;
 import io.binnacle.etcd.snapshot.SnapshotImport;
 import io.binnacle.etcd.snapshot.SnapshotReader;
@@ -69,14 +69,14 @@ final class ImportCommand implements Command {
       if (!snapshot.hasChecksum()) {
         environment.warn(file + ": it has no checksum, so damage within values goes unnoticed");
       }
-      EtcdState all = snapshot.state();
+      EtcdSnapshot all = snapshot.state();
       Optional<ObjectImport.Result> objects =
           isStoreOnly ? Optional.empty() : Optional.of(convertObjects(all, configuration));
-      EtcdState ofClients =
+      EtcdSnapshot ofClients =
           objects
               .map(
                   result ->
-                      new EtcdState(all.revision(), result.others(), all.leases(), all.auth()))
+                      new EtcdSnapshot(all.revision(), result.others(), all.leases(), all.auth()))
               .orElse(all);
       List<Entry> ofServer = objects.map(ObjectImport.Result::entries).orElse(List.of());
       StoreState contents = SnapshotImport.toStore(ofClients, ofServer, random);
@@ -103,7 +103,7 @@ final class ImportCommand implements Command {
         isStoreOnly ? ImportedPki.readOfEtcd(directory) : ImportedPki.read(directory));
   }
 
-  private ObjectImport.Result convertObjects(EtcdState etcd, Configuration configuration)
+  private ObjectImport.Result convertObjects(EtcdSnapshot etcd, Configuration configuration)
       throws SpiException {
     EncryptionOptions options = EncryptionSettings.of(configuration);
     if (options.encryptsSecrets() || options.keyProvider().isPresent()) {

@@ -2,7 +2,7 @@ package io.binnacle.distribution.command;
 
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
-import io.binnacle.etcd.snapshot.EtcdState;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.kernel.migration.ClusterSettings;
 import io.binnacle.kernel.migration.ObjectImport;
 import io.binnacle.kernel.tls.ImportedPki;
@@ -28,7 +28,10 @@ final class ImportReport {
   /// @param ofClients what etcd's clients have now
   /// @param objects empty for a store without an API server
   void print(
-      String store, long revisionBump, EtcdState ofClients, Optional<ObjectImport.Result> objects) {
+      String store,
+      long revisionBump,
+      EtcdSnapshot ofClients,
+      Optional<ObjectImport.Result> objects) {
     objects.ifPresent(result -> result.findings().forEach(this::printFinding));
     pki.ifPresent(
         files -> out.println("taken over into pki: " + String.join(" ", files.fileNames())));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.client.ApiClient;
 import io.binnacle.distribution.client.ApiResponse;
 import io.binnacle.distribution.release.ServerHere;
-import io.binnacle.etcd.snapshot.EtcdState;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotReader;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.tls.PemFile;
@@ -53,7 +53,7 @@ class EtcdSnapshotCommandsTest {
 
   @Test
   void aClusterGoesOnHereAndBackInEtcd() throws Exception {
-    EtcdState before = read("snapshot.db");
+    EtcdSnapshot before = read("snapshot.db");
 
     CommandRun imported =
         importSample("--pki", path("pki"), "--encryption-provider-config", path("encryption.yaml"));
@@ -151,7 +151,7 @@ class EtcdSnapshotCommandsTest {
         .endsWith(subjectKey.substring(subjectKey.length() - 40));
   }
 
-  private static void hasAllOf(EtcdState before, EtcdState after) {
+  private static void hasAllOf(EtcdSnapshot before, EtcdSnapshot after) {
     assertThat(after.revision()).isGreaterThan(before.revision() + BUMP);
     assertThat(after.auth()).isEqualTo(before.auth());
     assertThat(after.leases()).containsEntry(77L, 3600L);
@@ -239,20 +239,20 @@ class EtcdSnapshotCommandsTest {
     return ApiClient.of(Files.writeString(folder.resolve("kubeconfig"), kubeconfig));
   }
 
-  private EtcdState read(String name) throws Exception {
+  private EtcdSnapshot read(String name) throws Exception {
     try (SnapshotReader reader = SnapshotReader.open(folder.resolve(name))) {
-      EtcdState state = reader.state();
+      EtcdSnapshot state = reader.state();
       assertThat(reader.hasChecksum()).isTrue();
-      return new EtcdState(
+      return new EtcdSnapshot(
           state.revision(), List.copyOf(state.entries()), state.leases(), state.auth());
     }
   }
 
-  private static List<String> keys(EtcdState state) {
+  private static List<String> keys(EtcdSnapshot state) {
     return state.entries().stream().map(entry -> entry.key().utf8()).toList();
   }
 
-  private static Entry entry(EtcdState state, String key) {
+  private static Entry entry(EtcdSnapshot state, String key) {
     return state.entries().stream()
         .filter(entry -> entry.key().equals(Bytes.utf8(key)))
         .findFirst()

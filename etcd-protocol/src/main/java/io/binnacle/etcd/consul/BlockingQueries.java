@@ -1,6 +1,6 @@
 package io.binnacle.etcd.consul;
 
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.View;
 import io.binnacle.etcd.message.EtcdError;
@@ -26,7 +26,7 @@ final class BlockingQueries {
     this.changes = changes;
   }
 
-  Result run(Caller caller, KvQuery query) throws EtcdException, StorageException {
+  Result run(ClientIdentity caller, KvQuery query) throws EtcdException, StorageException {
     Deadline deadline = Deadline.after(query.maxWait());
     try (ChangeSignal signal = new ChangeSignal(changes, query.range())) {
       while (true) {

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.binnacle.etcd.auth.AccessControl;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.View;
 import io.binnacle.etcd.message.EtcdError;
@@ -164,9 +164,9 @@ public final class ConsulServer implements AutoCloseable {
     };
   }
 
-  private Caller caller(HttpsExchange exchange)
+  private ClientIdentity caller(HttpsExchange exchange)
       throws IOException, EtcdException, StorageException {
-    Caller caller = Caller.of(exchange.getSSLSession()).withoutObjects();
+    ClientIdentity caller = ClientIdentity.of(exchange.getSSLSession()).withoutObjects();
     String token = exchange.getRequestHeaders().getFirst("X-Consul-Token");
     if (token != null) {
       return caller.withToken(token);

@@ -8,14 +8,12 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
-import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageLimits;
 import io.binnacle.spi.storage.Store;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -26,6 +24,7 @@ import java.util.concurrent.Future;
 /// members may do it at once: each commit has the condition that the state is still the same.
 final class DeletedRangeSweep {
   private static final int COMMITS_AT_ONCE = 16;
+  private static final int PAGE_KEYS = COMMITS_AT_ONCE * StorageLimits.COMMIT_CHANGES;
 
   private final Store store;
   private final List<Condition> sameState;
@@ -39,20 +38,12 @@ final class DeletedRangeSweep {
   /// @return false if the state has changed, so that nothing is left to do
   boolean run(List<KeyRange> deletedRanges) throws StorageException {
     for (KeyRange deleted : deletedRanges) {
-      KeyRange range = StoreKeys.range(deleted);
-      Optional<KeyRange> rest = Optional.of(range);
-      while (rest.isPresent()) {
-        Page page =
-            store.list(
-                rest.get(),
-                new ListOptions(
-                    ReadOptions.latest(),
-                    COMMITS_AT_ONCE * StorageLimits.COMMIT_CHANGES,
-                    /* keysOnly= */ true));
-        if (!delete(page.entries())) {
+      Pages pages = new Pages(store, StoreKeys.range(deleted));
+      while (pages.hasNext()) {
+        if (!delete(
+            pages.next(new ListOptions(ReadOptions.latest(), PAGE_KEYS, /* keysOnly= */ true)))) {
           return false;
         }
-        rest = page.next().map(range::from);
       }
     }
     return true;

@@ -65,7 +65,7 @@ public final class KeySpace {
   /// Makes the result of a write. Called once.
   @FunctionalInterface
   public interface Completion<T> {
-    T complete(Applied applied) throws EtcdException, StorageException;
+    T complete(MutationResult applied) throws EtcdException, StorageException;
   }
 
   private final Store store;
@@ -96,7 +96,7 @@ public final class KeySpace {
   }
 
   /// Runs a query on the newest revision. It runs again if that is compacted under it.
-  public <T> T read(Caller caller, Consistency consistency, Query<T> query)
+  public <T> T read(ClientIdentity caller, Consistency consistency, Query<T> query)
       throws EtcdException, StorageException {
     Deadline deadline = Deadline.after(REQUEST_TIMEOUT);
     while (true) {
@@ -112,7 +112,7 @@ public final class KeySpace {
 
   /// Runs a query on this member's newest revision, and once more on a linearizable one if it
   /// refuses: this member may not know a new lease or permission yet.
-  public <T> T readLocalFirst(Caller caller, Query<T> query)
+  public <T> T readLocalFirst(ClientIdentity caller, Query<T> query)
       throws EtcdException, StorageException {
     try {
       return read(caller, Consistency.LOCAL, query);
@@ -122,13 +122,14 @@ public final class KeySpace {
   }
 
   /// Plans and commits a write. It does not see the API server's objects.
-  public <T> T write(Caller caller, Planner<T> planner) throws EtcdException, StorageException {
+  public <T> T write(ClientIdentity caller, Planner<T> planner)
+      throws EtcdException, StorageException {
     try (Write<T> write = new Write<>(caller.withoutObjects(), planner)) {
       return write.run();
     }
   }
 
-  private View view(Caller caller, Consistency consistency, Deadline deadline)
+  private View view(ClientIdentity caller, Consistency consistency, Deadline deadline)
       throws StorageException {
     Consistency needed = hasCaughtUp ? consistency : Consistency.LINEARIZABLE;
     ReadResult read =
@@ -161,7 +162,7 @@ public final class KeySpace {
 
   /// The attempts of one write.
   private final class Write<T> implements AutoCloseable {
-    private final Caller caller;
+    private final ClientIdentity caller;
     private final Planner<T> planner;
     private final Deadline deadline = Deadline.after(REQUEST_TIMEOUT);
     private Consistency consistency = Consistency.LOCAL;
@@ -173,9 +174,9 @@ public final class KeySpace {
     private long ownStateRevision;
 
     /// What the last attempt has applied, and how it makes the result.
-    private record Outcome<T>(Completion<T> completion, Applied applied) {}
+    private record Outcome<T>(Completion<T> completion, MutationResult applied) {}
 
-    Write(Caller caller, Planner<T> planner) {
+    Write(ClientIdentity caller, Planner<T> planner) {
       this.caller = caller;
       this.planner = planner;
     }
@@ -221,7 +222,7 @@ public final class KeySpace {
       Completion<T> completion = planner.plan(view, mutation);
       if (mutation.changesNothing()) {
         return consistency == Consistency.LINEARIZABLE
-            ? Optional.of(new Outcome<>(completion, Applied.nothing(view)))
+            ? Optional.of(new Outcome<>(completion, MutationResult.nothing(view)))
             : Optional.empty();
       }
       boolean holdsLock = ownState != null && view.stateRevision() == ownStateRevision;
@@ -235,7 +236,8 @@ public final class KeySpace {
       }
       ownState = prepared.state().isOpen() ? null : prepared.state();
       ownStateRevision = committed.revision();
-      Applied applied = new Applied(view.keys(), prepared.commit().changes(), committed);
+      MutationResult applied =
+          new MutationResult(view.keys(), prepared.commit().changes(), committed);
       return Optional.of(new Outcome<>(completion, applied));
     }
 
@@ -302,7 +304,7 @@ public final class KeySpace {
       } catch (StorageException e) {
         LOG.atWarn()
             .addKeyValue("reason", e.getMessage())
-            .log("cannot finish a transaction on a range of etcd keys; the next write will");
+            .log("cannot clean up after a transaction on etcd keys; the next write tries again");
       } finally {
         endTurn();
       }

@@ -2,9 +2,7 @@ package io.binnacle.etcd.keyspace;
 
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
-import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
@@ -41,11 +39,9 @@ public final class KeySpaceUsage {
     KeySpaceUsage loaded = new KeySpaceUsage();
     ListOptions onePage =
         new ListOptions(Revision.localAt(revision), PAGE_ENTRIES, /* keysOnly= */ false);
-    Optional<KeyRange> rest = Optional.of(StoreKeys.ROOT);
-    while (rest.isPresent()) {
-      Page page = store.list(rest.get(), onePage);
-      page.entries().forEach(loaded::add);
-      rest = page.next().map(StoreKeys.ROOT::from);
+    Pages pages = new Pages(store, StoreKeys.ROOT);
+    while (pages.hasNext()) {
+      pages.next(onePage).forEach(loaded::add);
     }
     keysByStoreLease = loaded.keysByStoreLease;
     bytes.set(loaded.bytes());

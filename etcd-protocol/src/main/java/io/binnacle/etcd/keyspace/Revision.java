@@ -120,15 +120,13 @@ public final class Revision {
       throws EtcdException, StorageException {
     ListOptions onePage = new ListOptions(options, StorageLimits.COMMIT_CHANGES, keysOnly);
     for (Segment segment : segments(range)) {
-      Optional<KeyRange> rest = Optional.of(segment.storeRange());
-      while (rest.isPresent()) {
-        Page page = store.list(rest.get(), onePage);
-        for (Entry entry : page.entries()) {
+      Pages pages = new Pages(store, segment.storeRange());
+      while (pages.hasNext()) {
+        for (Entry entry : pages.next(onePage)) {
           if (!visitor.visit(segment.toClient().apply(entry))) {
             return false;
           }
         }
-        rest = page.next().map(segment.storeRange()::from);
       }
     }
     return true;

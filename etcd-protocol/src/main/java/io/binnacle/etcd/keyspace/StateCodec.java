@@ -76,10 +76,10 @@ public final class StateCodec {
                 Optional.of(Messages.bytes(range.getRangeEnd())).filter(end -> end.length() > 0)));
       }
       return new KeySpaceState(
-          number(fields, COMPACTED_REVISION),
-          number(fields, AUTH_REVISION),
+          Messages.number(fields, COMPACTED_REVISION),
+          Messages.number(fields, AUTH_REVISION),
           alarms,
-          number(fields, LOCKED) != 0,
+          Messages.number(fields, LOCKED) != 0,
           deleted);
     } catch (InvalidProtocolBufferException e) {
       throw damaged(stored.get(), e);
@@ -118,7 +118,7 @@ public final class StateCodec {
       }
       ByteString tokenKey =
           ByteString.copyFrom(fields.getField(TOKEN_KEY).getLengthDelimitedList());
-      return new AuthState(number(fields, ENABLED) != 0, tokenKey, users, roles);
+      return new AuthState(Messages.number(fields, ENABLED) != 0, tokenKey, users, roles);
     } catch (InvalidProtocolBufferException e) {
       throw damaged(stored.get(), e);
     }
@@ -132,7 +132,7 @@ public final class StateCodec {
 
   private static UnknownFieldSet fieldsOf(Entry stored) throws InvalidProtocolBufferException {
     UnknownFieldSet fields = UnknownFieldSet.parseFrom(stored.value().unsafeArray());
-    if (number(fields, FORMAT_FIELD) != FORMAT) {
+    if (Messages.number(fields, FORMAT_FIELD) != FORMAT) {
       throw new InvalidProtocolBufferException("a later release wrote it; upgrade this node");
     }
     return fields;
@@ -140,11 +140,6 @@ public final class StateCodec {
 
   private static void put(UnknownFieldSet.Builder fields, int field, long value) {
     fields.addField(field, UnknownFieldSet.Field.newBuilder().addVarint(value).build());
-  }
-
-  private static long number(UnknownFieldSet fields, int field) {
-    List<Long> values = fields.getField(field).getVarintList();
-    return values.isEmpty() ? 0 : values.getLast();
   }
 
   private static StorageException damaged(Entry stored, InvalidProtocolBufferException cause) {

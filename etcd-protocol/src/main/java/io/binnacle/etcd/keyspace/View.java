@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /// What one request works with: the newest revision that it has seen, with the state and the users
 /// of that revision. Confined to the request's thread.
 public final class View {
-  private final Caller caller;
+  private final ClientIdentity caller;
   private final Revision keys;
   private final StateCache.Loaded loaded;
   private @Nullable Permissions permissions;
 
-  View(Caller caller, Revision keys, StateCache.Loaded loaded) {
+  View(ClientIdentity caller, Revision keys, StateCache.Loaded loaded) {
     this.caller = caller;
     this.keys = keys;
     this.loaded = loaded;

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.kv;
 
 import io.binnacle.etcd.auth.Permissions;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.KeySpaceUsage;
 import io.binnacle.etcd.keyspace.Mutation;
@@ -71,7 +71,8 @@ public final class Alarms {
   /// as etcd does.
   ///
   /// @param authorization throws if the caller may not make the write, which then raises no alarm
-  <T> T withinQuota(Caller caller, long growth, Authorization authorization, GrowingWrite<T> write)
+  <T> T withinQuota(
+      ClientIdentity caller, long growth, Authorization authorization, GrowingWrite<T> write)
       throws EtcdException, StorageException {
     if (memoryIsShort.getAsBoolean()) {
       throw EtcdError.TOO_MANY_REQUESTS.exception();
@@ -88,7 +89,7 @@ public final class Alarms {
     }
   }
 
-  private void raiseNoSpace(Caller caller, Authorization authorization)
+  private void raiseNoSpace(ClientIdentity caller, Authorization authorization)
       throws EtcdException, StorageException {
     AlarmMember alarm =
         AlarmMember.newBuilder().setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build();
@@ -121,7 +122,7 @@ public final class Alarms {
   }
 
   /// Lists, raises or clears alarms.
-  public AlarmResponse handle(Caller caller, AlarmRequest request, ResponseHeaders headers)
+  public AlarmResponse handle(ClientIdentity caller, AlarmRequest request, ResponseHeaders headers)
       throws EtcdException, StorageException {
     AlarmMember alarm =
         AlarmMember.newBuilder()

@@ -2,7 +2,7 @@ package io.binnacle.etcd.kv;
 
 import com.google.protobuf.Message;
 import io.binnacle.etcd.auth.Permissions;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.LeaseRecord;
 import io.binnacle.etcd.keyspace.StoreKeys;
@@ -66,7 +66,7 @@ public final class ClientLeases {
     this.random = random;
   }
 
-  public LeaseGrantResponse grant(Caller caller, LeaseGrantRequest request)
+  public LeaseGrantResponse grant(ClientIdentity caller, LeaseGrantRequest request)
       throws EtcdException, StorageException {
     if (request.getTTL() > MAX_SECONDS) {
       throw EtcdError.LEASE_TTL_TOO_LARGE.exception();
@@ -108,14 +108,15 @@ public final class ClientLeases {
     }
   }
 
-  public LeaseRevokeResponse revoke(Caller caller, long id) throws EtcdException, StorageException {
+  public LeaseRevokeResponse revoke(ClientIdentity caller, long id)
+      throws EtcdException, StorageException {
     LeaseRecord lease = keySpace.read(caller, Consistency.LINEARIZABLE, view -> writable(view, id));
     storage.leases().revoke(lease.storeLeaseId());
     return LeaseRevokeResponse.newBuilder().setHeader(header()).build();
   }
 
   /// Renews a lease. The response for one that does not exist has the time to live 0.
-  public LeaseKeepAliveResponse keepAlive(Caller caller, long id)
+  public LeaseKeepAliveResponse keepAlive(ClientIdentity caller, long id)
       throws EtcdException, StorageException {
     LeaseKeepAliveResponse.Builder response = LeaseKeepAliveResponse.newBuilder().setID(id);
     // A client gives up a lease that it is told has ended, so a stale read must not say that.
@@ -137,7 +138,7 @@ public final class ClientLeases {
   }
 
   /// Tells what is left of a lease: -1 of one that does not exist.
-  public LeaseTimeToLiveResponse timeToLive(Caller caller, LeaseTimeToLiveRequest request)
+  public LeaseTimeToLiveResponse timeToLive(ClientIdentity caller, LeaseTimeToLiveRequest request)
       throws EtcdException, StorageException {
     return keySpace.read(caller, Consistency.LINEARIZABLE, view -> describe(view, request));
   }
@@ -170,7 +171,7 @@ public final class ClientLeases {
     return response.build();
   }
 
-  public Message list(Caller caller) throws EtcdException, StorageException {
+  public Message list(ClientIdentity caller) throws EtcdException, StorageException {
     return keySpace.read(
         caller,
         Consistency.LINEARIZABLE,

@@ -1,9 +1,9 @@
 package io.binnacle.etcd.kv;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.etcd.keyspace.Applied;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
+import io.binnacle.etcd.keyspace.MutationResult;
 import io.binnacle.etcd.keyspace.Revision;
 import io.binnacle.etcd.keyspace.View;
 import io.binnacle.etcd.message.EtcdError;
@@ -62,7 +62,7 @@ public final class KeyValues {
     this.headers = headers;
   }
 
-  public RangeResponse range(Caller caller, RangeRequest request)
+  public RangeResponse range(ClientIdentity caller, RangeRequest request)
       throws EtcdException, StorageException {
     RequestValidation.check(request);
     RangeQuery query = new RangeQuery(request);
@@ -77,7 +77,7 @@ public final class KeyValues {
   }
 
   /// Sends a range in chunks. The last has the header, the count and whether there is more.
-  public void streamRange(Caller caller, RangeRequest request, ChunkSink sink)
+  public void streamRange(ClientIdentity caller, RangeRequest request, ChunkSink sink)
       throws EtcdException, StorageException {
     RequestValidation.check(request);
     RangeQuery query = new RangeQuery(request);
@@ -130,23 +130,24 @@ public final class KeyValues {
     return view.keysAt(revision);
   }
 
-  public PutResponse put(Caller caller, PutRequest request) throws EtcdException, StorageException {
+  public PutResponse put(ClientIdentity caller, PutRequest request)
+      throws EtcdException, StorageException {
     return alone(caller, RequestOp.newBuilder().setRequestPut(request)).getResponsePut();
   }
 
-  public DeleteRangeResponse delete(Caller caller, DeleteRangeRequest request)
+  public DeleteRangeResponse delete(ClientIdentity caller, DeleteRangeRequest request)
       throws EtcdException, StorageException {
     return alone(caller, RequestOp.newBuilder().setRequestDeleteRange(request))
         .getResponseDeleteRange();
   }
 
-  private ResponseOp alone(Caller caller, RequestOp.Builder operation)
+  private ResponseOp alone(ClientIdentity caller, RequestOp.Builder operation)
       throws EtcdException, StorageException {
     return transaction(caller, TxnRequest.newBuilder().addSuccess(operation).build())
         .getResponses(0);
   }
 
-  public TxnResponse transaction(Caller caller, TxnRequest request)
+  public TxnResponse transaction(ClientIdentity caller, TxnRequest request)
       throws EtcdException, StorageException {
     if (!RequestValidation.check(request)) {
       return keySpace.read(
@@ -155,7 +156,7 @@ public final class KeyValues {
           view -> {
             authorize(view, request);
             return new TransactionPlan(request, view, Optional.empty())
-                .response(Applied.nothing(view), headers);
+                .response(MutationResult.nothing(view), headers);
           });
     }
     long growth = growth(request);
@@ -250,7 +251,7 @@ public final class KeyValues {
 
   /// Refuses reads and watches below a revision from now on. The store drops that history too,
   /// unless an API server has its own in it.
-  public CompactionResponse compact(Caller caller, long revision)
+  public CompactionResponse compact(ClientIdentity caller, long revision)
       throws EtcdException, StorageException {
     long newest =
         keySpace.write(
@@ -264,7 +265,7 @@ public final class KeyValues {
                 throw EtcdError.FUTURE_REVISION.exception();
               }
               mutation.setState(view.state().withCompactedRevision(revision));
-              return Applied::revision;
+              return MutationResult::revision;
             });
     if (!keySpace.sharesStore() && revision > 1) {
       // A watch may begin with the compacted revision, for which the store needs the one before.

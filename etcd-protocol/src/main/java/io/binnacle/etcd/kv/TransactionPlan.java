@@ -1,8 +1,8 @@
 package io.binnacle.etcd.kv;
 
-import io.binnacle.etcd.keyspace.Applied;
 import io.binnacle.etcd.keyspace.LeaseRecord;
 import io.binnacle.etcd.keyspace.Mutation;
+import io.binnacle.etcd.keyspace.MutationResult;
 import io.binnacle.etcd.keyspace.Revision;
 import io.binnacle.etcd.keyspace.View;
 import io.binnacle.etcd.message.EtcdError;
@@ -132,7 +132,7 @@ final class TransactionPlan {
     return new Deletion(range, request.getPrevKv());
   }
 
-  TxnResponse response(Applied applied, ResponseHeaders headers) throws StorageException {
+  TxnResponse response(MutationResult applied, ResponseHeaders headers) throws StorageException {
     return new Replay(applied, headers)
         .branch(path)
         .setHeader(headers.at(applied.revision()))
@@ -142,12 +142,12 @@ final class TransactionPlan {
   /// Makes the responses, by doing the operations once more on the keys as they were before the
   /// commit.
   private static final class Replay {
-    private final Applied applied;
+    private final MutationResult applied;
     private final ResponseHeaders headers;
     private final List<Put> puts = new ArrayList<>();
     private final List<KeyRange> deleted = new ArrayList<>();
 
-    Replay(Applied applied, ResponseHeaders headers) {
+    Replay(MutationResult applied, ResponseHeaders headers) {
       this.applied = applied;
       this.headers = headers;
     }

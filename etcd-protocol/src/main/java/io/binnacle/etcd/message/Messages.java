@@ -1,11 +1,13 @@
 package io.binnacle.etcd.message;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import io.etcd.jetcd.api.KeyValue;
+import java.util.List;
 import java.util.Optional;
 
 /// Converts between the types of the storage SPI and those of etcd's messages.
@@ -40,5 +42,11 @@ public final class Messages {
         .setVersion(entry.version())
         .setLease(entry.leaseId())
         .build();
+  }
+
+  /// Returns a field that is a number; 0 if it is missing.
+  public static long number(UnknownFieldSet fields, int field) {
+    List<Long> values = fields.getField(field).getVarintList();
+    return values.isEmpty() ? 0 : values.getLast();
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.etcd.message;
 
+import static io.binnacle.etcd.message.Messages.number;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -117,11 +119,6 @@ public final class NewerFields {
       response.bytes(2, new Builder().number(1, id).build().toByteString());
     }
     return response.message();
-  }
-
-  private static long number(UnknownFieldSet fields, int field) {
-    List<Long> values = fields.getField(field).getVarintList();
-    return values.isEmpty() ? 0 : values.getLast();
   }
 
   private static ByteString bytes(UnknownFieldSet fields, int field) {

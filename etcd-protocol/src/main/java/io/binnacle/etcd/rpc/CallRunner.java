@@ -2,7 +2,7 @@ package io.binnacle.etcd.rpc;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.spi.Meters;
@@ -31,7 +31,7 @@ final class CallRunner {
   private static final Logger LOG = LoggerFactory.getLogger(CallRunner.class);
 
   /// The client of a connection.
-  static final Attributes.Key<Caller> CALLER = Attributes.Key.create("caller");
+  static final Attributes.Key<ClientIdentity> CALLER = Attributes.Key.create("caller");
 
   private static final Metadata.Key<String> TOKEN = header("token");
   private static final Metadata.Key<String> AUTHORIZATION = header("authorization");
@@ -46,7 +46,7 @@ final class CallRunner {
   private final Meters meters;
   private final ThreadFactory threads = Thread.ofVirtual().name("etcd-call").factory();
   private final AtomicLong bytesInFlight = new AtomicLong();
-  private final Set<Call<?>> streams = ConcurrentHashMap.newKeySet();
+  private final Set<GrpcCall<?>> streams = ConcurrentHashMap.newKeySet();
 
   CallRunner(BooleanSupplier hasLeader, Meters meters) {
     this.hasLeader = hasLeader;
@@ -93,10 +93,10 @@ final class CallRunner {
         });
   }
 
-  private static <Q> Call<Q> callOf(ServerCall<Q, MessageLite> call, Metadata headers) {
-    Caller caller = Objects.requireNonNull(call.getAttributes().get(CALLER));
+  private static <Q> GrpcCall<Q> callOf(ServerCall<Q, MessageLite> call, Metadata headers) {
+    ClientIdentity caller = Objects.requireNonNull(call.getAttributes().get(CALLER));
     String token = headers.containsKey(TOKEN) ? headers.get(TOKEN) : headers.get(AUTHORIZATION);
-    return new Call<>(
+    return new GrpcCall<>(
         call,
         token == null ? caller : caller.withToken(token),
         "true".equals(headers.get(REQUIRE_LEADER)));
@@ -108,18 +108,18 @@ final class CallRunner {
 
   void endStreamsThatRequireLeader() {
     streams.stream()
-        .filter(Call::requiresLeader)
+        .filter(GrpcCall::requiresLeader)
         .forEach(call -> call.end(EtcdError.NO_LEADER.status()));
   }
 
   /// Called on the threads that read from the network, so nothing here blocks.
   private final class Listener<Q extends MessageLite> extends ServerCall.Listener<Q> {
-    private final Call<Q> call;
+    private final GrpcCall<Q> call;
     private final Service.Method<Q> method;
     private final Consumer<Status.Code> count;
     private int requestBytes;
 
-    Listener(Call<Q> call, Service.Method<Q> method, Consumer<Status.Code> count) {
+    Listener(GrpcCall<Q> call, Service.Method<Q> method, Consumer<Status.Code> count) {
       this.call = call;
       this.method = method;
       this.count = count;

@@ -28,8 +28,8 @@ final class GrpcLogging extends Handler {
   public void publish(LogRecord record) {
     (record.getLevel().equals(Level.SEVERE) ? LOG.atError() : LOG.atDebug())
         .setCause(record.getThrown())
-        .addKeyValue("message", record.getMessage())
-        .log("message of gRPC");
+        .addKeyValue("reason", record.getMessage())
+        .log("gRPC reports a problem with a connection to the etcd endpoint");
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.binnacle.etcd.rpc;
 
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.storage.Deadline;
@@ -155,7 +155,7 @@ public final class GrpcServer implements AutoCloseable {
     public Attributes transportReady(Attributes connection) {
       SSLSession session = Objects.requireNonNull(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
       try {
-        return connection.toBuilder().set(CallRunner.CALLER, Caller.of(session)).build();
+        return connection.toBuilder().set(CallRunner.CALLER, ClientIdentity.of(session)).build();
       } catch (SSLPeerUnverifiedException e) {
         throw new UncheckedIOException(e);
       }

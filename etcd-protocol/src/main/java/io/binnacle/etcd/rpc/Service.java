@@ -13,19 +13,19 @@ public final class Service {
   /// Answers a request.
   @FunctionalInterface
   public interface Unary<Q> {
-    MessageLite handle(Call<Q> call, Q request) throws EtcdException, StorageException;
+    MessageLite handle(GrpcCall<Q> call, Q request) throws EtcdException, StorageException;
   }
 
-  /// Answers a request by [Call#send].
+  /// Answers a request by [GrpcCall#send].
   @FunctionalInterface
   public interface ServerStream<Q> {
-    void handle(Call<Q> call, Q request) throws EtcdException, StorageException;
+    void handle(GrpcCall<Q> call, Q request) throws EtcdException, StorageException;
   }
 
-  /// Takes requests by [Call#receive] and answers by [Call#send].
+  /// Takes requests by [GrpcCall#receive] and answers by [GrpcCall#send].
   @FunctionalInterface
   public interface Bidirectional<Q> {
-    void handle(Call<Q> call) throws EtcdException, StorageException;
+    void handle(GrpcCall<Q> call) throws EtcdException, StorageException;
   }
 
   /// @param prototype an instance of the requests' type
@@ -76,7 +76,7 @@ public final class Service {
     return this;
   }
 
-  private static <Q> Q onlyRequest(Call<Q> call) throws EtcdException {
+  private static <Q> Q onlyRequest(GrpcCall<Q> call) throws EtcdException {
     return call.receive()
         .orElseThrow(
             () -> new EtcdException(Status.INTERNAL.withDescription("no request was sent")));

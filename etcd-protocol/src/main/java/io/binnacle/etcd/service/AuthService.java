@@ -11,7 +11,7 @@ import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.NewerFields;
 import io.binnacle.etcd.message.ResponseHeaders;
-import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.GrpcCall;
 import io.binnacle.etcd.rpc.Service;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageException;
@@ -127,14 +127,14 @@ public record AuthService(KeySpace keySpace, ResponseHeaders headers, RandomGene
                             request.getRole(), request.getKey(), request.getRangeEnd())));
   }
 
-  private Message read(Call<?> call, KeySpace.Query<Message> query)
+  private Message read(GrpcCall<?> call, KeySpace.Query<Message> query)
       throws EtcdException, StorageException {
     return keySpace.read(call.caller(), Consistency.LINEARIZABLE, query);
   }
 
   /// Changes users or roles for an admin. The responses of all changes have a header and nothing
   /// else, so one type serves for all.
-  private AuthEnableResponse change(Call<?> call, AuthChange change)
+  private AuthEnableResponse change(GrpcCall<?> call, AuthChange change)
       throws EtcdException, StorageException {
     return keySpace.write(
         call.caller(),
@@ -162,7 +162,7 @@ public record AuthService(KeySpace keySpace, ResponseHeaders headers, RandomGene
         view.state().authRevision() + 1);
   }
 
-  private Message authenticate(Call<?> call, AuthenticateRequest request)
+  private Message authenticate(GrpcCall<?> call, AuthenticateRequest request)
       throws EtcdException, StorageException {
     return read(
         call,
@@ -175,7 +175,7 @@ public record AuthService(KeySpace keySpace, ResponseHeaders headers, RandomGene
                 .build());
   }
 
-  private Message addUser(Call<?> call, AuthUserAddRequest request)
+  private Message addUser(GrpcCall<?> call, AuthUserAddRequest request)
       throws EtcdException, StorageException {
     User.Builder user = User.newBuilder().setName(request.getNameBytes());
     User added =
@@ -187,14 +187,14 @@ public record AuthService(KeySpace keySpace, ResponseHeaders headers, RandomGene
     return change(call, auth -> auth.addUser(added));
   }
 
-  private Message changePassword(Call<?> call, AuthUserChangePasswordRequest request)
+  private Message changePassword(GrpcCall<?> call, AuthUserChangePasswordRequest request)
       throws EtcdException, StorageException {
     ByteString hash = hash(call, request.getPasswordBytes(), NewerFields.hashedPassword(request));
     return change(call, auth -> auth.changePassword(request.getName(), hash));
   }
 
   /// @param hashed a hash that the client has made, in Base64; empty for none
-  private ByteString hash(Call<?> call, ByteString password, String hashed)
+  private ByteString hash(GrpcCall<?> call, ByteString password, String hashed)
       throws EtcdException, StorageException {
     // Only admins get to use the processor for it.
     var _ = keySpace.readLocalFirst(call.caller(), AuthService::forAdmin);
@@ -208,7 +208,7 @@ public record AuthService(KeySpace keySpace, ResponseHeaders headers, RandomGene
     }
   }
 
-  private Message grantPermission(Call<?> call, AuthRoleGrantPermissionRequest request)
+  private Message grantPermission(GrpcCall<?> call, AuthRoleGrantPermissionRequest request)
       throws EtcdException, StorageException {
     if (!request.hasPerm()) {
       throw EtcdError.PERMISSION_NOT_GIVEN.exception();

@@ -6,7 +6,7 @@ import io.binnacle.etcd.keyspace.View;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.NewerFields;
 import io.binnacle.etcd.message.ResponseHeaders;
-import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.GrpcCall;
 import io.binnacle.etcd.rpc.Service;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageException;
@@ -64,7 +64,7 @@ public record ClusterService(KeySpace keySpace, ClusterMembers members, Response
             });
   }
 
-  private MemberListResponse list(Call<?> call, MemberListRequest request)
+  private MemberListResponse list(GrpcCall<?> call, MemberListRequest request)
       throws EtcdException, StorageException {
     Consistency consistency =
         NewerFields.linearizable(request) ? Consistency.LINEARIZABLE : Consistency.LOCAL;
@@ -75,7 +75,7 @@ public record ClusterService(KeySpace keySpace, ClusterMembers members, Response
         .build();
   }
 
-  private long authorize(Call<?> call) throws EtcdException, StorageException {
+  private long authorize(GrpcCall<?> call) throws EtcdException, StorageException {
     return keySpace.read(call.caller(), Consistency.LINEARIZABLE, View::forOperator).revision();
   }
 }

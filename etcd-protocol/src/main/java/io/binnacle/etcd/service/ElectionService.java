@@ -4,7 +4,7 @@ import io.binnacle.etcd.kv.ClientLeases;
 import io.binnacle.etcd.kv.KeyValues;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
-import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.GrpcCall;
 import io.binnacle.etcd.rpc.Service;
 import io.binnacle.etcd.watch.ChangeDispatcher;
 import io.binnacle.etcd.watch.ChangeSignal;
@@ -38,7 +38,7 @@ public record ElectionService(KeyValues keys, ClientLeases leases, ChangeDispatc
         .unary("Resign", ResignRequest.getDefaultInstance(), this::resign);
   }
 
-  private CampaignResponse campaign(Call<?> call, CampaignRequest request)
+  private CampaignResponse campaign(GrpcCall<?> call, CampaignRequest request)
       throws EtcdException, StorageException {
     long lease = WaitQueue.leaseOrNew(leases, call, request.getLease());
     WaitQueue.Place place =
@@ -54,7 +54,7 @@ public record ElectionService(KeyValues keys, ClientLeases leases, ChangeDispatc
         .build();
   }
 
-  private ProclaimResponse proclaim(Call<?> call, ProclaimRequest request)
+  private ProclaimResponse proclaim(GrpcCall<?> call, ProclaimRequest request)
       throws EtcdException, StorageException {
     requireLeaderKey(request.hasLeader());
     LeaderKey leader = request.getLeader();
@@ -75,7 +75,7 @@ public record ElectionService(KeyValues keys, ClientLeases leases, ChangeDispatc
     return ProclaimResponse.newBuilder().setHeader(response.getHeader()).build();
   }
 
-  private ResignResponse resign(Call<?> call, ResignRequest request)
+  private ResignResponse resign(GrpcCall<?> call, ResignRequest request)
       throws EtcdException, StorageException {
     requireLeaderKey(request.hasLeader());
     TxnRequest deletion =
@@ -91,7 +91,7 @@ public record ElectionService(KeyValues keys, ClientLeases leases, ChangeDispatc
     }
   }
 
-  private LeaderResponse leader(Call<?> call, LeaderRequest request)
+  private LeaderResponse leader(GrpcCall<?> call, LeaderRequest request)
       throws EtcdException, StorageException {
     return leaderIn(new WaitQueue(keys, changes, call, request.getName()).first(0))
         .orElseThrow(() -> EtcdException.unknown("election: no leader"));
@@ -106,7 +106,8 @@ public record ElectionService(KeyValues keys, ClientLeases leases, ChangeDispatc
   }
 
   /// Sends the leader, then each new one and each of their proclamations.
-  private void observe(Call<?> call, LeaderRequest request) throws EtcdException, StorageException {
+  private void observe(GrpcCall<?> call, LeaderRequest request)
+      throws EtcdException, StorageException {
     WaitQueue queue = new WaitQueue(keys, changes, call, request.getName());
     try (ChangeSignal signal = new ChangeSignal(changes, queue.range())) {
       var _ = call.onEnd(signal::wake);

@@ -3,7 +3,7 @@ package io.binnacle.etcd.service;
 import com.google.protobuf.Empty;
 import io.binnacle.etcd.kv.ClientLeases;
 import io.binnacle.etcd.message.EtcdException;
-import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.GrpcCall;
 import io.binnacle.etcd.rpc.Service;
 import io.binnacle.spi.storage.StorageException;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -36,7 +36,7 @@ public final class LeaseService {
         .unary("LeaseLeases", Empty.getDefaultInstance(), (call, _) -> leases.list(call.caller()));
   }
 
-  private static void keepAlive(ClientLeases leases, Call<LeaseKeepAliveRequest> call)
+  private static void keepAlive(ClientLeases leases, GrpcCall<LeaseKeepAliveRequest> call)
       throws EtcdException, StorageException {
     for (var request = call.receive(); request.isPresent(); request = call.receive()) {
       call.send(leases.keepAlive(call.caller(), request.get().getID()));

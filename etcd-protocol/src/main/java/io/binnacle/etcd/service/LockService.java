@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.binnacle.etcd.kv.ClientLeases;
 import io.binnacle.etcd.kv.KeyValues;
 import io.binnacle.etcd.message.EtcdException;
-import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.GrpcCall;
 import io.binnacle.etcd.rpc.Service;
 import io.binnacle.etcd.watch.ChangeDispatcher;
 import io.binnacle.spi.storage.StorageException;
@@ -23,7 +23,7 @@ public record LockService(KeyValues keys, ClientLeases leases, ChangeDispatcher 
         .unary("Unlock", UnlockRequest.getDefaultInstance(), this::unlock);
   }
 
-  private LockResponse lock(Call<?> call, LockRequest request)
+  private LockResponse lock(GrpcCall<?> call, LockRequest request)
       throws EtcdException, StorageException {
     long lease = WaitQueue.leaseOrNew(leases, call, request.getLease());
     WaitQueue.Place place =
@@ -31,7 +31,7 @@ public record LockService(KeyValues keys, ClientLeases leases, ChangeDispatcher 
     return LockResponse.newBuilder().setHeader(place.header()).setKey(place.key()).build();
   }
 
-  private UnlockResponse unlock(Call<?> call, UnlockRequest request)
+  private UnlockResponse unlock(GrpcCall<?> call, UnlockRequest request)
       throws EtcdException, StorageException {
     DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
     return UnlockResponse.newBuilder()

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.service;
 
 import com.google.protobuf.Empty;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.Revision;
 import io.binnacle.etcd.keyspace.View;
@@ -91,7 +91,7 @@ public record MaintenanceService(
             });
   }
 
-  private StatusResponse status(Caller caller) throws EtcdException, StorageException {
+  private StatusResponse status(ClientIdentity caller) throws EtcdException, StorageException {
     View view = keySpace.readLocalFirst(caller, View::forUser);
     long inUse = alarms.bytesInUse();
     // The files of a shared store say nothing of the clients' quota.
@@ -126,7 +126,8 @@ public record MaintenanceService(
   /// Hashes the clients' keys at a revision, so that members can be compared.
   ///
   /// @param revision 0 for the newest
-  private HashKVResponse hash(Caller caller, long revision) throws EtcdException, StorageException {
+  private HashKVResponse hash(ClientIdentity caller, long revision)
+      throws EtcdException, StorageException {
     return keySpace.readLocalFirst(
         caller.withoutObjects(),
         view -> {

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.service;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.StoreKeys;
 import io.binnacle.etcd.keyspace.View;
@@ -9,7 +9,7 @@ import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.NewerFields;
 import io.binnacle.etcd.message.ResponseHeaders;
-import io.binnacle.etcd.snapshot.EtcdState;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotExport;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
 import io.binnacle.etcd.snapshot.StoreState;
@@ -57,7 +57,7 @@ record SnapshotCall(
     this(keySpace, storage, headers, new Semaphore(MAX_DOWNLOADS));
   }
 
-  void run(Caller caller, Sender sender) throws EtcdException, StorageException {
+  void run(ClientIdentity caller, Sender sender) throws EtcdException, StorageException {
     if (!downloads.tryAcquire()) {
       throw EtcdError.TOO_MANY_REQUESTS.exception();
     }
@@ -68,11 +68,11 @@ record SnapshotCall(
     }
   }
 
-  private void send(Caller caller, Sender sender) throws EtcdException, StorageException {
+  private void send(ClientIdentity caller, Sender sender) throws EtcdException, StorageException {
     // As etcd, a member that has lost its quorum answers too: then its data is needed most.
     Consistency consistency =
         storage.health().leader() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
-    EtcdState state = keySpace.read(caller, consistency, this::state);
+    EtcdSnapshot state = keySpace.read(caller, consistency, this::state);
     SnapshotWriter writer = new SnapshotWriter(state);
     SnapshotResponse prototype =
         NewerFields.withVersion(SnapshotResponse.newBuilder(), SnapshotWriter.STORAGE_VERSION)
@@ -88,7 +88,7 @@ record SnapshotCall(
     }
   }
 
-  private EtcdState state(View view) throws EtcdException, StorageException {
+  private EtcdSnapshot state(View view) throws EtcdException, StorageException {
     // A backup job with another certificate must fail, and not save a file without the objects.
     var _ = view.forOperator();
     List<Entry> objects = keySpace.sharesStore() ? list(StoreKeys.OBJECTS, view) : List.of();

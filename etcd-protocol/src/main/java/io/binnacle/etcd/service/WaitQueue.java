@@ -5,7 +5,7 @@ import io.binnacle.etcd.kv.ClientLeases;
 import io.binnacle.etcd.kv.KeyValues;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.Messages;
-import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.GrpcCall;
 import io.binnacle.etcd.watch.ChangeDispatcher;
 import io.binnacle.etcd.watch.ChangeSignal;
 import io.binnacle.spi.storage.KeyRange;
@@ -36,7 +36,7 @@ final class WaitQueue {
 
   private final KeyValues keys;
   private final ChangeDispatcher changes;
-  private final Call<?> call;
+  private final GrpcCall<?> call;
   private final ByteString prefix;
 
   /// A key in the queue.
@@ -44,7 +44,7 @@ final class WaitQueue {
   /// @param header that of the last read, at which the key was the first
   record Place(ByteString key, long createRevision, ResponseHeader header) {}
 
-  WaitQueue(KeyValues keys, ChangeDispatcher changes, Call<?> call, ByteString name) {
+  WaitQueue(KeyValues keys, ChangeDispatcher changes, GrpcCall<?> call, ByteString name) {
     this.keys = keys;
     this.changes = changes;
     this.call = call;
@@ -52,7 +52,7 @@ final class WaitQueue {
   }
 
   /// Returns the lease of a request; for none, a new one that nobody renews, as etcd does.
-  static long leaseOrNew(ClientLeases leases, Call<?> call, long lease)
+  static long leaseOrNew(ClientLeases leases, GrpcCall<?> call, long lease)
       throws EtcdException, StorageException {
     LeaseGrantRequest oneMinute = LeaseGrantRequest.newBuilder().setTTL(60).build();
     return lease != 0 ? lease : leases.grant(call.caller(), oneMinute).getID();
@@ -164,7 +164,9 @@ final class WaitQueue {
     try {
       var _ = keys.transaction(call.caller(), deletion(key, createRevision));
     } catch (EtcdException | StorageException e) {
-      LOG.atDebug().setCause(e).log("cannot leave the queue of a lock; the lease's end will");
+      LOG.atDebug()
+          .setCause(e)
+          .log("cannot delete the key of a waiter for a lock; it expires with its lease");
     }
   }
 

@@ -4,7 +4,7 @@ import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.message.ResponseHeaders;
-import io.binnacle.etcd.rpc.Call;
+import io.binnacle.etcd.rpc.GrpcCall;
 import io.binnacle.etcd.rpc.Service;
 import io.binnacle.etcd.watch.ChangeDispatcher;
 import io.binnacle.etcd.watch.WatchStream;
@@ -30,7 +30,7 @@ public record WatchService(
         .bidirectional("Watch", WatchRequest.getDefaultInstance(), this::watch);
   }
 
-  private void watch(Call<WatchRequest> call) throws EtcdException, StorageException {
+  private void watch(GrpcCall<WatchRequest> call) throws EtcdException, StorageException {
     try (WatchStream stream = new WatchStream(keySpace, changes, headers, call.caller())) {
       var _ = call.onEnd(stream::close);
       start("etcd-watch-send", call, () -> stream.send(call::send, progressInterval));
@@ -50,7 +50,7 @@ public record WatchService(
   }
 
   /// Runs a task whose failure ends the call.
-  private static void start(String name, Call<?> call, StreamTask task) {
+  private static void start(String name, GrpcCall<?> call, StreamTask task) {
     Thread.ofVirtual()
         .name(name)
         .start(

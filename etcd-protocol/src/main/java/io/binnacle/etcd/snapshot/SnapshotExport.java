@@ -21,7 +21,8 @@ public final class SnapshotExport {
   /// @param store of its entries only the clients' are taken
   /// @param objects the API server's entries to add, with store leases
   /// @throws StorageException `CORRUPT` when the clients' state cannot be decoded
-  public static EtcdState fromStore(StoreState store, List<Entry> objects) throws StorageException {
+  public static EtcdSnapshot fromStore(StoreState store, List<Entry> objects)
+      throws StorageException {
     KeySpaceState state = StateCodec.decodeState(find(store, StoreKeys.STATE));
     Map<Bytes, Entry> keys = new TreeMap<>();
     Map<Long, Long> leases = new HashMap<>();
@@ -50,7 +51,8 @@ public final class SnapshotExport {
               object.version(),
               lease));
     }
-    return new EtcdState(store.revision(), List.copyOf(keys.values()), leases, auth(store, state));
+    return new EtcdSnapshot(
+        store.revision(), List.copyOf(keys.values()), leases, auth(store, state));
   }
 
   /// Adds a store lease under an id that no client has chosen, and returns that.
@@ -65,7 +67,7 @@ public final class SnapshotExport {
     return id;
   }
 
-  private static EtcdState.Auth auth(StoreState store, KeySpaceState state)
+  private static EtcdSnapshot.Auth auth(StoreState store, KeySpaceState state)
       throws StorageException {
     AuthState auth = StateCodec.decodeAuth(find(store, StoreKeys.AUTH));
     Map<Bytes, Bytes> users = new HashMap<>();
@@ -74,7 +76,7 @@ public final class SnapshotExport {
         .forEach((name, user) -> users.put(Bytes.utf8(name), Bytes.wrap(user.toByteArray())));
     auth.roles()
         .forEach((name, role) -> roles.put(Bytes.utf8(name), Bytes.wrap(role.toByteArray())));
-    return new EtcdState.Auth(auth.enabled(), state.authRevision() + 1, users, roles);
+    return new EtcdSnapshot.Auth(auth.enabled(), state.authRevision() + 1, users, roles);
   }
 
   private static Optional<Entry> find(StoreState store, Bytes key) {

@@ -33,18 +33,18 @@ import java.util.stream.Collectors;
 /// Makes the contents of a new store from those of etcd. Keys keep their revisions and versions;
 /// leases begin their time anew, as after a restart of etcd. Confined to one thread.
 public final class SnapshotImport {
-  private final EtcdState etcd;
+  private final EtcdSnapshot etcd;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Long, Long> leaseMillis = new HashMap<>();
 
-  private SnapshotImport(EtcdState etcd) {
+  private SnapshotImport(EtcdSnapshot etcd) {
     this.etcd = etcd;
   }
 
   /// @param etcd its keys become the clients'
   /// @param objects the API server's entries under their keys in the store, with etcd's leases
   /// @throws SnapshotException naming a key that is too large for a store
-  public static StoreState toStore(EtcdState etcd, List<Entry> objects, RandomGenerator random)
+  public static StoreState toStore(EtcdSnapshot etcd, List<Entry> objects, RandomGenerator random)
       throws SnapshotException {
     SnapshotImport conversion = new SnapshotImport(etcd);
     conversion.addKeys(conversion.addObjects(objects));
@@ -93,7 +93,7 @@ public final class SnapshotImport {
   }
 
   private void addAuth(RandomGenerator random) throws SnapshotException {
-    EtcdState.Auth auth = etcd.auth();
+    EtcdSnapshot.Auth auth = etcd.auth();
     if (!auth.isEnabled() && auth.users().isEmpty() && auth.roles().isEmpty()) {
       return;
     }

@@ -51,7 +51,7 @@ public final class SnapshotReader implements AutoCloseable {
 
   private final Arena mapping;
   private final boolean hasChecksum;
-  private final EtcdState state;
+  private final EtcdSnapshot state;
 
   private SnapshotReader(Arena mapping, MemorySegment file) throws SnapshotException {
     this.mapping = mapping;
@@ -103,7 +103,7 @@ public final class SnapshotReader implements AutoCloseable {
   }
 
   /// Returns the state at the last revision. Its entries can be read until this reader is closed.
-  public EtcdState state() {
+  public EtcdSnapshot state() {
     return state;
   }
 
@@ -178,7 +178,7 @@ public final class SnapshotReader implements AutoCloseable {
       };
     }
 
-    EtcdState state() throws SnapshotException {
+    EtcdSnapshot state() throws SnapshotException {
       for (String name :
           List.of(
               EtcdSchema.KEYS,
@@ -191,11 +191,11 @@ public final class SnapshotReader implements AutoCloseable {
           throw SnapshotException.notASnapshot("it has no bucket \"" + name + "\"");
         }
       }
-      return new EtcdState(
+      return new EtcdSnapshot(
           revision,
           new Entries(List.copyOf(live.values())),
           leases,
-          new EtcdState.Auth(isAuthEnabled, authRevision, users, roles));
+          new EtcdSnapshot.Auth(isAuthEnabled, authRevision, users, roles));
     }
 
     private void change(Bytes key, MemorySegment value) throws SnapshotException {

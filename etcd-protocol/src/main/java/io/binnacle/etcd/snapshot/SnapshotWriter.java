@@ -29,11 +29,11 @@ public final class SnapshotWriter {
 
   private final BoltWriter file;
 
-  public SnapshotWriter(EtcdState state) {
+  public SnapshotWriter(EtcdSnapshot state) {
     this(state, PAGE_SIZE);
   }
 
-  SnapshotWriter(EtcdState state, int pageSize) {
+  SnapshotWriter(EtcdSnapshot state, int pageSize) {
     Map<String, List<Row>> buckets = new HashMap<>();
     EtcdSchema.OF_MEMBERS.forEach(name -> buckets.put(name, List.of()));
     buckets.put(EtcdSchema.KEYS, keys(state));
@@ -58,7 +58,7 @@ public final class SnapshotWriter {
     out.flush();
   }
 
-  private static List<Row> keys(EtcdState state) {
+  private static List<Row> keys(EtcdSnapshot state) {
     List<Entry> entries = new ArrayList<>(state.entries());
     entries.sort(Comparator.comparingLong(Entry::modRevision));
     List<Row> rows = new ArrayList<>(entries.size() + 1);
@@ -134,7 +134,7 @@ public final class SnapshotWriter {
     return UnknownFieldSet.Field.newBuilder().addVarint(number).build();
   }
 
-  private static List<Row> auth(EtcdState.Auth auth) {
+  private static List<Row> auth(EtcdSnapshot.Auth auth) {
     return rows(
         Map.of(
             Bytes.utf8(EtcdSchema.AUTH_ENABLED),

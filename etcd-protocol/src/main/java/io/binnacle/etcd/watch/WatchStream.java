@@ -1,7 +1,7 @@
 package io.binnacle.etcd.watch;
 
 import com.google.common.base.CaseFormat;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.View;
 import io.binnacle.etcd.message.EtcdError;
@@ -52,7 +52,7 @@ public final class WatchStream implements AutoCloseable {
   private final KeySpace keySpace;
   private final ChangeDispatcher dispatcher;
   private final ResponseHeaders headers;
-  private final Caller caller;
+  private final ClientIdentity caller;
   private final ReentrantLock lock = new ReentrantLock();
   private final java.util.concurrent.locks.Condition changed = lock.newCondition();
   private final java.util.concurrent.locks.Condition mayCatchUp = lock.newCondition();
@@ -64,7 +64,10 @@ public final class WatchStream implements AutoCloseable {
   private boolean closed;
 
   public WatchStream(
-      KeySpace keySpace, ChangeDispatcher dispatcher, ResponseHeaders headers, Caller caller) {
+      KeySpace keySpace,
+      ChangeDispatcher dispatcher,
+      ResponseHeaders headers,
+      ClientIdentity caller) {
     this.keySpace = keySpace;
     this.dispatcher = dispatcher;
     this.headers = headers;

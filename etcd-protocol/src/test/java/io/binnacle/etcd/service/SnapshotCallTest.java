@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.binnacle.etcd.auth.AuthState;
 import io.binnacle.etcd.keyspace.ApiObjects;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.etcd.message.EtcdError;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SnapshotCallTest {
-  private static final Caller ROOT = new Caller("root", ObjectAccess.STORED, "", 0);
+  private static final ClientIdentity ROOT = new ClientIdentity("root", ObjectAccess.STORED, "", 0);
   private static final ApiObjects NEVER_DECODED =
       _ -> {
         throw new AssertionError("an object was decoded");
@@ -83,14 +83,15 @@ class SnapshotCallTest {
   @ParameterizedTest
   @EnumSource(names = {"STORED", "DECODED"})
   void objectsAreAsTheyAreStored(ObjectAccess access) throws Exception {
-    call.run(new Caller("someone", access, "", 0), responses::add);
+    call.run(new ClientIdentity("someone", access, "", 0), responses::add);
 
     assertThat(receivedKeys()).containsExactly("/registry/secrets/a/b", "large");
   }
 
   @Test
   void nobodyGetsASnapshotThatLacksTheObjects() {
-    assertThatThrownBy(() -> call.run(new Caller("root", ObjectAccess.NONE, "", 0), responses::add))
+    assertThatThrownBy(
+            () -> call.run(new ClientIdentity("root", ObjectAccess.NONE, "", 0), responses::add))
         .hasMessage(EtcdError.PERMISSION_DENIED.text());
   }
 
@@ -136,14 +137,14 @@ class SnapshotCallTest {
             .enable(new Random(1));
     var _ =
         keySpace.write(
-            Caller.SERVER,
+            ClientIdentity.SERVER,
             (_, mutation) -> {
               mutation.setAuth(auth);
               return applied -> applied;
             });
 
     assertThatThrownBy(
-            () -> call.run(new Caller("app", ObjectAccess.STORED, "", 0), responses::add))
+            () -> call.run(new ClientIdentity("app", ObjectAccess.STORED, "", 0), responses::add))
         .isInstanceOfSatisfying(
             EtcdException.class,
             e ->

@@ -20,7 +20,7 @@ class DamagedSnapshotTest {
   private static final int DAMAGES = Integer.getInteger("binnacle.damages", 1500);
   private static final long SEED = Long.getLong("binnacle.test.seed", 1);
 
-  private final EtcdState state = Snapshots.state(100);
+  private final EtcdSnapshot state = Snapshots.state(100);
   private final Random random = new Random(SEED);
 
   @Test
@@ -87,7 +87,7 @@ class DamagedSnapshotTest {
     return page;
   }
 
-  private static byte[] withoutChecksum(EtcdState state) throws Exception {
+  private static byte[] withoutChecksum(EtcdSnapshot state) throws Exception {
     byte[] file = Snapshots.file(state, PAGE);
     return Arrays.copyOf(file, file.length - EtcdSchema.CHECKSUM_BYTES);
   }

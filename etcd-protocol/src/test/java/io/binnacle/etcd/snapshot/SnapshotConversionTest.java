@@ -21,13 +21,13 @@ class SnapshotConversionTest {
     return new Entry(Bytes.utf8(key), Bytes.utf8("value"), 2, 3, 2, lease);
   }
 
-  private static EtcdState state(Map<Long, Long> leases, Entry... entries) {
-    return new EtcdState(5, List.of(entries), leases, EtcdState.Auth.NONE);
+  private static EtcdSnapshot state(Map<Long, Long> leases, Entry... entries) {
+    return new EtcdSnapshot(5, List.of(entries), leases, EtcdSnapshot.Auth.NONE);
   }
 
   @Test
   void keysLeasesAndUsersComeBackAsTheyWere() throws Exception {
-    EtcdState state = Snapshots.state(60);
+    EtcdSnapshot state = Snapshots.state(60);
 
     StoreState store = SnapshotImport.toStore(state, List.of(), random);
 
@@ -37,11 +37,11 @@ class SnapshotConversionTest {
   @Test
   void objectsShareNoLeaseWithClients() throws Exception {
     // The objects get the store leases 1 and 2, and a client has chosen the id 1.
-    EtcdState etcd = state(Map.of(1L, 30L, 8L, 60L), entry("/key", 1));
+    EtcdSnapshot etcd = state(Map.of(1L, 30L, 8L, 60L), entry("/key", 1));
     List<Entry> objects = List.of(entry("/registry/a", 1), entry("/registry/b", 8));
 
     StoreState store = SnapshotImport.toStore(etcd, objects, random);
-    EtcdState back =
+    EtcdSnapshot back =
         SnapshotExport.fromStore(
             store,
             store.entries().stream().filter(e -> StoreKeys.OBJECTS.contains(e.key())).toList());
@@ -72,7 +72,7 @@ class SnapshotConversionTest {
 
   @Test
   void aKeyThatNoStoreHoldsIsNamed() {
-    EtcdState etcd = state(Map.of(), entry("/long/" + "x".repeat(5000), 0));
+    EtcdSnapshot etcd = state(Map.of(), entry("/long/" + "x".repeat(5000), 0));
 
     assertThatThrownBy(() -> SnapshotImport.toStore(etcd, List.of(), random))
         .isInstanceOf(SnapshotException.class)

@@ -27,7 +27,7 @@ class SnapshotFileTest {
   @ParameterizedTest
   @CsvSource({"0, 4096", "1, 4096", "3000, 512", "3000, 4096", "300, 65536"})
   void whatIsWrittenIsRead(int keys, int pageSize) throws Exception {
-    EtcdState state = Snapshots.state(keys);
+    EtcdSnapshot state = Snapshots.state(keys);
     Path file = Files.write(folder.resolve("snapshot"), Snapshots.file(state, pageSize));
 
     assertThat(file).hasSize(new SnapshotWriter(state, pageSize).size());
@@ -51,7 +51,7 @@ class SnapshotFileTest {
                 put(5, 0, "again", 5, 1)),
             List.of());
 
-    EtcdState state = Snapshots.read(file);
+    EtcdSnapshot state = Snapshots.read(file);
 
     assertThat(state.revision()).isEqualTo(5);
     assertThat(state.entries())
@@ -70,8 +70,8 @@ class SnapshotFileTest {
         Row.of(Bytes.utf8("scheduledCompactRev").toArray(), EtcdSchema.revision(9, 0, false));
     Row raised = Row.of(EtcdSchema.revision(1000, 0, false), new byte[0]);
 
-    EtcdState compacted = Snapshots.read(withoutChecksum(List.of(key), List.of(compaction)));
-    EtcdState restored = Snapshots.read(withoutChecksum(List.of(key, raised), List.of()));
+    EtcdSnapshot compacted = Snapshots.read(withoutChecksum(List.of(key), List.of(compaction)));
+    EtcdSnapshot restored = Snapshots.read(withoutChecksum(List.of(key, raised), List.of()));
 
     assertThat(compacted.revision()).isEqualTo(9);
     assertThat(restored.revision()).isEqualTo(1000);

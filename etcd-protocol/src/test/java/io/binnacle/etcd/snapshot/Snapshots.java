@@ -18,7 +18,7 @@ final class Snapshots {
 
   /// Returns a state in which keys share revisions, and some values are empty or longer than a
   /// page.
-  static EtcdState state(int keys) {
+  static EtcdSnapshot state(int keys) {
     Random random = new Random(keys);
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < keys; i++) {
@@ -37,27 +37,27 @@ final class Snapshots {
     ByteString name = ByteString.copyFromUtf8("root");
     Bytes user = Bytes.wrap(User.newBuilder().setName(name).addRoles("root").build().toByteArray());
     Bytes role = Bytes.wrap(Role.newBuilder().setName(name).build().toByteArray());
-    return new EtcdState(
+    return new EtcdSnapshot(
         keys + 10L,
         entries,
         Map.of(7L, 60L, -2L, 5L),
-        new EtcdState.Auth(
+        new EtcdSnapshot.Auth(
             /* isEnabled= */ true,
             4,
             Map.of(Bytes.utf8("root"), user),
             Map.of(Bytes.utf8("root"), role)));
   }
 
-  static byte[] file(EtcdState state, int pageSize) throws IOException {
+  static byte[] file(EtcdSnapshot state, int pageSize) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     new SnapshotWriter(state, pageSize).writeTo(out);
     return out.toByteArray();
   }
 
-  static EtcdState read(byte[] file) throws SnapshotException {
+  static EtcdSnapshot read(byte[] file) throws SnapshotException {
     try (SnapshotReader reader = SnapshotReader.of(file)) {
-      EtcdState state = reader.state();
-      return new EtcdState(
+      EtcdSnapshot state = reader.state();
+      return new EtcdSnapshot(
           state.revision(), List.copyOf(state.entries()), state.leases(), state.auth());
     }
   }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /// Rewrites the objects that are not encrypted as the current configuration says, as after a key
 /// rotation. Thread-safe.
 public final class Reencryption {
-  private static final KeyRange OBJECTS = KeyRange.prefix(Bytes.utf8("/registry/"));
+  private static final KeyRange OBJECTS = KeyRange.prefix(Bytes.utf8(StorageResources.ROOT));
   private static final int PAGE = 500;
 
   /// Less than clients wait for a response.

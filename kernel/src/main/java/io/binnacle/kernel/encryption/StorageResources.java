@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// Finds the resource of a key in the store. Immutable.
 public final class StorageResources {
-  private static final String ROOT = "/registry/";
+  static final String ROOT = "/registry/";
 
   /// The built-in resources by the part of their keys below the root, with a slash at the end.
   private final Map<String, ResourceName> builtIn;

@@ -1,10 +1,10 @@
 package io.binnacle.kernel.flowcontrol;
 
+import io.binnacle.kernel.crypto.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /// Assigns flows to queues by shuffle sharding: each flow gets a hand of queues, and hardly two
 /// flows get the same hand. So a busy flow that fills its queues leaves nearly every other flow an
@@ -14,15 +14,11 @@ final class ShuffleSharding {
 
   /// Returns a hash that nobody can choose, not even who chooses the names of users or namespaces.
   static long hash(String schema, String flow) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(schema.getBytes(StandardCharsets.UTF_8));
-      digest.update((byte) 0);
-      digest.update(flow.getBytes(StandardCharsets.UTF_8));
-      return ByteBuffer.wrap(digest.digest()).order(ByteOrder.LITTLE_ENDIAN).getLong();
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(schema.getBytes(StandardCharsets.UTF_8));
+    digest.update((byte) 0);
+    digest.update(flow.getBytes(StandardCharsets.UTF_8));
+    return ByteBuffer.wrap(digest.digest()).order(ByteOrder.LITTLE_ENDIAN).getLong();
   }
 
   /// Returns different numbers below `queues`, chosen by the hash.

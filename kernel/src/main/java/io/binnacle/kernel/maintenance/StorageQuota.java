@@ -33,7 +33,7 @@ public final class StorageQuota {
   private static final long SMALLEST_ETCD_RESERVE = 16L << 20;
 
   private final StorageBackend storage;
-  private final Optional<EtcdShare> etcd;
+  private final Optional<EtcdQuota> etcd;
   private final QuotaSetting setting;
   private volatile long bytes = NONE;
   private boolean applied;
@@ -44,7 +44,7 @@ public final class StorageQuota {
   }
 
   /// @param etcd the part of the store that does not count for this quota
-  public StorageQuota(StorageBackend storage, QuotaSetting setting, Optional<EtcdShare> etcd) {
+  public StorageQuota(StorageBackend storage, QuotaSetting setting, Optional<EtcdQuota> etcd) {
     this.storage = storage;
     this.etcd = etcd;
     this.setting = setting;
@@ -66,7 +66,7 @@ public final class StorageQuota {
         0, status.bytesInUse() - etcd.map(share -> share.bytesInUse().getAsLong()).orElse(0L));
   }
 
-  Optional<EtcdShare> etcdShare() {
+  Optional<EtcdQuota> etcdQuota() {
     return etcd;
   }
 

@@ -109,7 +109,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
         .put("fsyncSeconds", seconds(status.fsync()))
         .put("commitSeconds", seconds(status.commit()));
     quota
-        .etcdShare()
+        .etcdQuota()
         .ifPresent(
             etcd ->
                 store

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.migration;
 
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import java.util.Arrays;
@@ -8,7 +9,7 @@ import java.util.Optional;
 
 /// The keys that are no objects, or not where their objects belong.
 final class RegistryKeys {
-  static final String ROOT = "/registry/";
+  static final String ROOT = StorageKeys.ROOT;
 
   /// Below it are, with their whole keys, the values that no object could be made of. The server
   /// never reads them.

@@ -8,8 +8,8 @@ import java.time.Duration;
 
 /// The keys of objects in the store: kube-apiserver's layout, so that a copy of its data can be
 /// read.
-final class StorageKeys {
-  static final String ROOT = "/registry/";
+public final class StorageKeys {
+  public static final String ROOT = "/registry/";
 
   private static final Duration EVENT_TTL = Duration.ofHours(1);
 

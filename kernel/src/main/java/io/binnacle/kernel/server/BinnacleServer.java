@@ -477,7 +477,7 @@ public final class BinnacleServer implements NodeServer {
                 backend, Optional.of(decoder), () -> memoryIsShort.getAsBoolean(), metrics, random);
       }
       progress.enter("loading the watch cache");
-      storage.open(components, etcd.map(EtcdEndpointHolder::share), hadStore);
+      storage.open(components, etcd.map(EtcdEndpointHolder::quota), hadStore);
       hooks.markFinished(
           PostStartHook.INFORMERS, PostStartHook.CUSTOM_RESOURCES, PostStartHook.STORAGE_READINESS);
     }

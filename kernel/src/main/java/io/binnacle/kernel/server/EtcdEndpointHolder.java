@@ -1,7 +1,7 @@
 package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.file.FileWatcher;
-import io.binnacle.kernel.maintenance.EtcdShare;
+import io.binnacle.kernel.maintenance.EtcdQuota;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.tls.EtcdPki;
 import io.binnacle.kernel.tls.PeerSettings;
@@ -104,8 +104,8 @@ final class EtcdEndpointHolder implements AutoCloseable {
   }
 
   /// Returns the part of the store that belongs to the endpoint's clients.
-  EtcdShare share() {
-    return new EtcdShare(options.quotaBytes(), this::bytesInUse);
+  EtcdQuota quota() {
+    return new EtcdQuota(options.quotaBytes(), this::bytesInUse);
   }
 
   private long bytesInUse() {

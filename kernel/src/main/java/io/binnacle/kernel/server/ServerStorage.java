@@ -13,7 +13,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;
-import io.binnacle.kernel.maintenance.EtcdShare;
+import io.binnacle.kernel.maintenance.EtcdQuota;
 import io.binnacle.kernel.maintenance.MembershipHandler;
 import io.binnacle.kernel.maintenance.ServerIdentity;
 import io.binnacle.kernel.metrics.Metrics;
@@ -107,7 +107,7 @@ final class ServerStorage implements AutoCloseable {
   ///
   /// @param etcd the part of the store that belongs to etcd's clients; empty without the endpoint
   /// @param hadStore whether the data directory had a store before this start
-  void open(RequestComponents components, Optional<EtcdShare> etcd, boolean hadStore)
+  void open(RequestComponents components, Optional<EtcdQuota> etcd, boolean hadStore)
       throws SpiException, InterruptedException {
     joinHandler =
         new JoinHandler(

@@ -4,7 +4,7 @@ import io.binnacle.kernel.encryption.EncryptedBackend;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.Reencryption;
 import io.binnacle.kernel.maintenance.BackupSchedule;
-import io.binnacle.kernel.maintenance.EtcdShare;
+import io.binnacle.kernel.maintenance.EtcdQuota;
 import io.binnacle.kernel.maintenance.HistoryPurge;
 import io.binnacle.kernel.maintenance.LeaderChangeCounter;
 import io.binnacle.kernel.maintenance.MaintenanceOptions;
@@ -42,7 +42,7 @@ final class StoreMaintenance {
   StoreMaintenance(
       StorageBackend storage,
       MaintenanceOptions options,
-      Optional<EtcdShare> etcd,
+      Optional<EtcdQuota> etcd,
       ServerIdentity identity,
       Clock clock,
       RandomGenerator random,

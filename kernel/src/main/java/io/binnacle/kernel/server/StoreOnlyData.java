@@ -4,6 +4,7 @@ import io.binnacle.kernel.cluster.StoredJoinTokens;
 import io.binnacle.kernel.file.DurableFile;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.file.ReadAccess;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.KeyRange;
@@ -24,7 +25,6 @@ import java.util.function.Supplier;
 /// store tell whose it is.
 public final class StoreOnlyData {
   private static final String MARK = "store-only";
-  private static final String OBJECTS = "/registry/";
   private static final String CLIENT_KEYS = "/etcd/keys/";
 
   private StoreOnlyData() {}
@@ -71,8 +71,8 @@ public final class StoreOnlyData {
   /// Checks that a started store has no objects of the API. Waits for a quorum, unless this member
   /// has some already.
   static void requireNoObjects(Store store, Path data) throws SpiException, InterruptedException {
-    if (hasKeys(store, OBJECTS, ReadOptions::local)
-        || hasKeys(store, OBJECTS, ReadOptions::latest)) {
+    if (hasKeys(store, StorageKeys.ROOT, ReadOptions::local)
+        || hasKeys(store, StorageKeys.ROOT, ReadOptions::latest)) {
       throw new StartException(
           ErrorKind.CALLER,
           "--store-only: "
@@ -86,7 +86,7 @@ public final class StoreOnlyData {
   /// join tokens, and without objects. Waits for a quorum.
   static void requireNotStoreOnly(Store store, Path data)
       throws SpiException, InterruptedException {
-    if (!hasKeys(store, OBJECTS, ReadOptions::latest)
+    if (!hasKeys(store, StorageKeys.ROOT, ReadOptions::latest)
         && (hasKeys(store, CLIENT_KEYS, ReadOptions::latest)
             || hasKeys(store, StoredJoinTokens.PREFIX, ReadOptions::latest))) {
       throw needsStoreOnly(data);

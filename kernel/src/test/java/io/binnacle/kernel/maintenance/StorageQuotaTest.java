@@ -75,7 +75,7 @@ class StorageQuotaTest {
     return new StorageQuota(
         storage,
         new QuotaSetting.Fixed(1000),
-        Optional.of(new EtcdShare(etcdQuota, () -> etcdBytes)));
+        Optional.of(new EtcdQuota(etcdQuota, () -> etcdBytes)));
   }
 
   @Test

@@ -47,7 +47,7 @@ final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
       firstChunkDigest = ByteString.copyFrom(digest.digest());
       checksum = new SnapshotChecksum();
       checksum.add(0, part.getData().asReadOnlyByteBuffer(), chunk.getTotalSize());
-      ratis.install(request, DigestWaiver.addTo(answer));
+      ratis.install(request, SnapshotDigestOptOut.addTo(answer));
       return;
     }
     Path file =

@@ -138,7 +138,7 @@ final class SnapshotSender implements AutoCloseable {
           || reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
         return reply;
       }
-      if (DigestWaiver.isIn(reply)) {
+      if (SnapshotDigestOptOut.isIn(reply)) {
         chunks.omitDigest();
       }
       chunks.advance();

@@ -51,7 +51,7 @@ class SnapshotChunksTest {
 
   /// Members of earlier releases pass the chunks to Ratis as they are, which checks the digest.
   @Test
-  void withoutAWaiverTheChunksAreThoseOfRatis() throws Exception {
+  void withoutOptOutTheChunksAreThoseOfRatis() throws Exception {
     byte[] content = new byte[5 << 20];
     new Random(1).nextBytes(content);
     Path path = Files.write(directory.resolve("snapshot"), content);

@@ -6,4 +6,4 @@ import java.util.function.LongSupplier;
 ///
 /// @param quotaBytes its limit, which the endpoint enforces; 0 for none
 /// @param bytesInUse returns its current size
-public record EtcdShare(long quotaBytes, LongSupplier bytesInUse) {}
+public record EtcdQuota(long quotaBytes, LongSupplier bytesInUse) {}

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
-import io.binnacle.etcd.keyspace.Caller;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.grpc.Metadata;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// Code that waits for long registers with [#onEnd] instead.
 ///
 /// @param <Q> the type of the requests
-public final class Call<Q> {
+public final class GrpcCall<Q> {
   private final ServerCall<Q, MessageLite> call;
-  private final Caller caller;
+  private final ClientIdentity caller;
   private final boolean requiresLeader;
 
   /// Held while a response is encoded. The threads that read from the network never take it.
@@ -39,13 +39,13 @@ public final class Call<Q> {
   /// The first reason for the end. The call's own thread then fails too, with a lesser one.
   private volatile Status endStatus = Status.OK;
 
-  Call(ServerCall<Q, MessageLite> call, Caller caller, boolean requiresLeader) {
+  GrpcCall(ServerCall<Q, MessageLite> call, ClientIdentity caller, boolean requiresLeader) {
     this.call = call;
     this.caller = caller;
     this.requiresLeader = requiresLeader;
   }
 
-  public Caller caller() {
+  public ClientIdentity caller() {
     return caller;
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What became of a [Mutation]. Confined to the request's thread.
-public final class Applied {
+public final class MutationResult {
   private final Revision planned;
   private final List<Change> changes;
   private final List<Optional<Entry>> replaced;
@@ -18,7 +18,7 @@ public final class Applied {
   private final long revisionBefore;
   private @Nullable Revision before;
 
-  Applied(Revision planned, List<Change> changes, CommitResult.Committed result) {
+  MutationResult(Revision planned, List<Change> changes, CommitResult.Committed result) {
     this.planned = planned;
     this.changes = changes;
     this.replaced = result.previous();
@@ -31,8 +31,8 @@ public final class Applied {
   }
 
   /// For a request that has changed nothing in its view.
-  public static Applied nothing(View view) {
-    return new Applied(
+  public static MutationResult nothing(View view) {
+    return new MutationResult(
         view.keys(), List.of(), new CommitResult.Committed(view.revision(), List.of()));
   }
 

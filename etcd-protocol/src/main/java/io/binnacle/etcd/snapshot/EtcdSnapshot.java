@@ -10,8 +10,8 @@ import java.util.Map;
 /// @param entries the keys that exist at the revision, in their order. The list is not copied: it
 ///   may read them from a file
 /// @param leases the time to live of each lease in seconds, by its id
-public record EtcdState(long revision, List<Entry> entries, Map<Long, Long> leases, Auth auth) {
-  public EtcdState {
+public record EtcdSnapshot(long revision, List<Entry> entries, Map<Long, Long> leases, Auth auth) {
+  public EtcdSnapshot {
     leases = Map.copyOf(leases);
   }
 

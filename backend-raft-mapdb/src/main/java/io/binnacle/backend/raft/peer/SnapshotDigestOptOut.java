@@ -6,8 +6,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
 /// Tells the leader that the receiver of a snapshot does not need its MD5 digest. Members of
-/// earlier releases need it, and never say so; as leaders they ignore the waiver.
-final class DigestWaiver {
+/// earlier releases need it, and never say so; as leaders they ignore it.
+final class SnapshotDigestOptOut {
   /// A field of the reply to a chunk that Ratis does not use. It must never change, since members
   /// of different versions call each other.
   private static final int FIELD = 1000;
@@ -18,9 +18,9 @@ final class DigestWaiver {
           .build()
           .toByteArray();
 
-  private DigestWaiver() {}
+  private SnapshotDigestOptOut() {}
 
-  /// Returns an answer that appends the waiver to the reply of Ratis.
+  /// Returns an answer that appends the opt-out to the reply of Ratis.
   static Answer addTo(Answer answer) {
     return new Answer() {
       @Override

@@ -14,12 +14,13 @@ import javax.net.ssl.SSLSession;
 /// @param objects what the certificate lets the client read of the API server's objects
 /// @param token the token that came with the request; empty for none
 /// @param tokenReceivedAt when the token came, as `System.nanoTime` counts
-public record Caller(String commonName, ObjectAccess objects, String token, long tokenReceivedAt) {
+public record ClientIdentity(
+    String commonName, ObjectAccess objects, String token, long tokenReceivedAt) {
   /// The server itself, for work that checks no permissions.
-  public static final Caller SERVER = new Caller("", ObjectAccess.NONE, "", 0);
+  public static final ClientIdentity SERVER = new ClientIdentity("", ObjectAccess.NONE, "", 0);
 
   /// Returns the client of a connection, whose certificate TLS has verified.
-  public static Caller of(SSLSession session) throws SSLPeerUnverifiedException {
+  public static ClientIdentity of(SSLSession session) throws SSLPeerUnverifiedException {
     String commonName = "";
     List<String> organizations = new ArrayList<>();
     try {
@@ -33,25 +34,25 @@ public record Caller(String commonName, ObjectAccess objects, String token, long
     } catch (InvalidNameException e) {
       throw new SSLPeerUnverifiedException("the certificate's subject is malformed: " + e);
     }
-    return new Caller(commonName, ObjectAccess.ofOrganizations(organizations), "", 0);
+    return new ClientIdentity(commonName, ObjectAccess.ofOrganizations(organizations), "", 0);
   }
 
   /// @param credential a token, which may follow `Bearer `
-  public Caller withToken(String credential) {
+  public ClientIdentity withToken(String credential) {
     String scheme = "Bearer ";
-    return new Caller(
+    return new ClientIdentity(
         commonName,
         objects,
         credential.startsWith(scheme) ? credential.substring(scheme.length()) : credential,
         System.nanoTime());
   }
 
-  public Caller withoutObjects() {
-    return new Caller(commonName, ObjectAccess.NONE, token, tokenReceivedAt);
+  public ClientIdentity withoutObjects() {
+    return new ClientIdentity(commonName, ObjectAccess.NONE, token, tokenReceivedAt);
   }
 
   @Override
   public String toString() {
-    return "Caller[" + commonName + "]";
+    return "ClientIdentity[" + commonName + "]";
   }
 }
