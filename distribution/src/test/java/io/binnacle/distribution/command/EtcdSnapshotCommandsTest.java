@@ -14,6 +14,7 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The snapshot is one that etcd wrote under kube-apiserver; see the README beside it.
 class EtcdSnapshotCommandsTest {
   private static final String SAMPLE = "/io/binnacle/distribution/etcdsnapshot/cluster.zip";
+  private static final String FORMAT_1 = "/io/binnacle/distribution/etcdsnapshot/format-1.backup";
   private static final String CANDIDATE = "/registry/leasecandidates/shop/candidate";
   private static final String SECRET = "/registry/secrets/shop/database";
   private static final long BUMP = 1_000_000_000;
@@ -105,6 +108,28 @@ class EtcdSnapshotCommandsTest {
     assertThat(Files.getPosixFilePermissions(folder.resolve("export.db")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     hasAllOf(before, read("export.db"));
+  }
+
+  @Test
+  void keysLeasesAndUsersInFormat1AreRead() throws Exception {
+    try (InputStream backup = Objects.requireNonNull(getClass().getResourceAsStream(FORMAT_1))) {
+      Files.copy(backup, folder.resolve("backup"));
+    }
+
+    CommandRun exported =
+        CommandRun.of(folder, "export", path("export.db"), "--backup", path("backup"));
+
+    assertThat(exported.err()).isEmpty();
+    EtcdSnapshot snapshot = read("export.db");
+    long lease = 0x032ad4acf7fc578eL;
+    assertThat(snapshot.entries())
+        .containsExactly(
+            new Entry(Bytes.utf8("leased"), Bytes.utf8("three"), 7, 7, 1, lease),
+            new Entry(Bytes.utf8("plain"), Bytes.utf8("two"), 2, 3, 2, 0));
+    assertThat(snapshot.leases()).isEqualTo(Map.of(lease, 3600L));
+    assertThat(snapshot.auth().isEnabled()).isTrue();
+    assertThat(snapshot.auth().users()).containsOnlyKeys(Bytes.utf8("ann"), Bytes.utf8("root"));
+    assertThat(snapshot.auth().roles()).containsKey(Bytes.utf8("reader"));
   }
 
   private void servesTheSameObjects(ApiClient client) throws Exception {
