@@ -11,7 +11,8 @@ public sealed interface Entrance {
   /// The server joins a cluster, first as a learner, which receives all data but does not vote.
   ///
   /// @param cluster the id of the cluster, as `Membership#cluster` returns it on the members
-  /// @param members the members' peer addresses, `host:port`, by their names; not empty
+  /// @param members the members' peer addresses, `host:port`, by their names; empty only if the
+  ///   servers share a store that has no members
   /// @param learner whether it is to stay a learner; otherwise it becomes a voter when it has
   ///   caught up
   record Join(String cluster, Map<String, String> members, boolean learner) implements Entrance {

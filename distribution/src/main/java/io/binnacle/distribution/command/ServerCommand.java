@@ -68,13 +68,13 @@ final class ServerCommand implements Command {
         .anyMatch(setting -> !configuration.text(setting).equals(setting.defaultValue()));
   }
 
-  /// Checks that the store is replicated, which joining a cluster requires.
+  /// Checks that the store is replicated or shared, which joining a cluster requires.
   static void checkStore(
       Configuration configuration, ExtensionChoice storage, PluginRegistry plugins)
       throws SpiException {
     Path data = Path.of(configuration.text(Setting.DATA_DIR));
     if (configuration.isSet(Setting.JOIN)
-        && !OfflineStore.supportsReplication(data, storage, plugins, peerSettings(configuration))) {
+        && !OfflineStore.supportsJoining(data, storage, plugins, peerSettings(configuration))) {
       throw error(
           configuration,
           Setting.STORE,

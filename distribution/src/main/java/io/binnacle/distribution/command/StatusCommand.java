@@ -9,6 +9,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Locale;
 
 /// Prints the status of a server, and defragments its store.
@@ -54,9 +55,22 @@ final class StatusCommand {
           "health:   %s%s%n",
           readable ? writable ? "serving" : "reading only" : "not serving",
           message.isEmpty() ? "" : ": " + message);
+      printServers(status, out);
       MemberCommands.print(status, out);
       out.flush();
       return readable ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+    }
+  }
+
+  /// Prints the servers of a shared store, and its leader.
+  private static void printServers(ObjectValue status, PrintStream out) {
+    List<String> names =
+        status.items("servers").stream()
+            .map(server -> server instanceof TextValue name ? name.text() : "?")
+            .toList();
+    if (!names.isEmpty()) {
+      out.printf("servers:  %s%n", String.join(", ", names));
+      out.printf("leader:   %s%n", text(status, "leader"));
     }
   }
 

@@ -200,7 +200,8 @@ public final class ClusterJoin {
       throws JoinException {
     Map<String, String> members = texts(responseBody, "members");
     String cluster = responseBody.text("cluster").orElse("");
-    if (cluster.isEmpty() || members.isEmpty()) {
+    // The list of members is empty if the servers share a store.
+    if (cluster.isEmpty() || responseBody.object("members").isEmpty()) {
       throw new JoinException("--join: the response names no cluster or no members");
     }
     return new Entrance.Join(cluster, members, learner);

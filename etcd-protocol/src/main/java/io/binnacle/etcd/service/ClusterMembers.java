@@ -7,6 +7,7 @@ import io.binnacle.etcd.message.ResponseHeaders;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.ReadOptions;
@@ -33,14 +34,14 @@ public final class ClusterMembers {
   /// Known once the server listens.
   private volatile String clientUrl = "";
 
-  /// @param nodeName the name of this node, if the store has no members
+  /// @param nodeName the name of this node, if the store has no name for it
   public ClusterMembers(StorageBackend storage, String nodeName) {
     this.storage = storage;
-    this.self = storage.membership().map(Membership::self).orElse(nodeName);
+    this.self = storage.leadership().map(Leadership::self).orElse(nodeName);
   }
 
   public ResponseHeaders headers() {
-    String cluster = storage.membership().map(Membership::cluster).orElse(self);
+    String cluster = storage.leadership().map(Leadership::cluster).orElse(self);
     return new ResponseHeaders(
         ResponseHeaders.idOf("cluster/" + cluster), ResponseHeaders.idOf(self));
   }
@@ -106,8 +107,8 @@ public final class ClusterMembers {
   /// Returns the id of the leader; 0 if this member knows none.
   long leaderId() {
     return storage
-        .membership()
-        .map(Membership::leader)
+        .leadership()
+        .map(Leadership::leader)
         .orElse(Optional.of(self))
         .map(ResponseHeaders::idOf)
         .orElse(0L);

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /// Handles `/binnacle/join`, where a new node asks to join the cluster. A node with a valid token
 /// receives the cluster's id, the members and the files that all nodes share. The node becomes a
-/// member when its store starts. Thread-safe.
+/// member when its store starts; a shared store has no members. Thread-safe.
 ///
 /// A token is valid for one node. Before the response, the node's name is written into the token's
 /// Secret, and only if the Secret is unchanged: if several nodes use a token at the same time, only
@@ -42,32 +42,51 @@ public final class JoinHandler implements PathHandler {
   private static final int MAX_ATTEMPTS = 5;
 
   private final Optional<Membership> membership;
+  private final Optional<String> cluster;
   private final JoinTokenStore store;
   private final boolean storeOnly;
   private final JoinTokenSecrets tokens;
   private final Path certificates;
 
   /// @param membership the store's members; empty for a store that is not replicated
+  /// @param cluster the id of the store, which counts if it has no members; empty for a store that
+  ///   only one server can use
   /// @param client reads and writes objects with the server's own permissions
   /// @param certificates `DATA/pki`
   public JoinHandler(
-      Optional<Membership> membership, ControllerClient client, Path certificates, Clock clock) {
-    this(membership, new ApiJoinTokens(client), /* storeOnly= */ false, certificates, clock);
+      Optional<Membership> membership,
+      Optional<String> cluster,
+      ControllerClient client,
+      Path certificates,
+      Clock clock) {
+    this(
+        membership,
+        cluster,
+        new ApiJoinTokens(client),
+        /* storeOnly= */ false,
+        certificates,
+        clock);
   }
 
   /// Returns the handler of a node without the Kubernetes API, which admits only such nodes.
   public static JoinHandler ofStoreOnlyNode(
-      Optional<Membership> membership, StoredJoinTokens tokens, Path certificates, Clock clock) {
-    return new JoinHandler(membership, tokens, /* storeOnly= */ true, certificates, clock);
+      Optional<Membership> membership,
+      Optional<String> cluster,
+      StoredJoinTokens tokens,
+      Path certificates,
+      Clock clock) {
+    return new JoinHandler(membership, cluster, tokens, /* storeOnly= */ true, certificates, clock);
   }
 
   private JoinHandler(
       Optional<Membership> membership,
+      Optional<String> cluster,
       JoinTokenStore store,
       boolean storeOnly,
       Path certificates,
       Clock clock) {
     this.membership = membership;
+    this.cluster = cluster;
     this.store = store;
     this.storeOnly = storeOnly;
     this.tokens = new JoinTokenSecrets(clock);
@@ -90,17 +109,20 @@ public final class JoinHandler implements PathHandler {
     if (join.storeOnly() != storeOnly) {
       throw new ApiException(Status.failure(409, "Conflict", otherSort(storeOnly)));
     }
-    Membership members =
-        membership.orElseThrow(
-            () ->
-                new ApiException(
-                    Status.failure(
-                        404,
-                        "NotFound",
-                        "the store of this server is not replicated: there is no cluster to"
-                            + " join")));
+    String clusterId =
+        membership
+            .map(Membership::cluster)
+            .or(() -> cluster)
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        Status.failure(
+                            404,
+                            "NotFound",
+                            "the store of this server is not replicated: there is no cluster to"
+                                + " join")));
     try {
-      return Optional.of(admit(join, members, request));
+      return Optional.of(admit(join, clusterId, request));
     } catch (StorageException e) {
       throw ApiErrors.unavailable("cannot read the members now: " + e.getMessage(), RETRY_SECONDS);
     } catch (SpiException e) {
@@ -183,9 +205,9 @@ public final class JoinHandler implements PathHandler {
     throw ApiErrors.unavailable("too many conflicting updates of the token", RETRY_SECONDS);
   }
 
-  private Response admit(JoinRequest join, Membership membership, RawRequest request)
+  private Response admit(JoinRequest join, String clusterId, RawRequest request)
       throws SpiException {
-    List<Member> members = membership.members();
+    List<Member> members = membership.isPresent() ? membership.get().members() : List.of();
     ObjectValue.Builder addresses = ObjectValue.builder();
     for (Member member : members) {
       if (member.id().equals(join.name())) {
@@ -221,7 +243,7 @@ public final class JoinHandler implements PathHandler {
         "application/json",
         JsonWriter.write(
             ObjectValue.builder()
-                .put("cluster", membership.cluster())
+                .put("cluster", clusterId)
                 .put("members", addresses.build())
                 .put("files", files.build())
                 .put("storeOnly", storeOnly)

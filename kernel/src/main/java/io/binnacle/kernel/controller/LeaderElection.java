@@ -165,7 +165,7 @@ final class LeaderElection {
     if (state.holder().isEmpty() || lease.isOwn(state)) {
       return true;
     }
-    return (state.isHeldByServer() && leadership.hasMembers())
+    return (state.isHeldByServer() && leadership.choosesLeader())
         ? now - leaderSince >= HANDOVER.toNanos()
         : now - seenAt > state.duration().toNanos();
   }

@@ -4,7 +4,7 @@ package io.binnacle.kernel.controller;
 public interface StoreLeadership {
   boolean isLeader();
 
-  /// Whether the store has members, of which one is the leader. Otherwise every server that uses it
+  /// Whether the store chooses a leader among its servers. Otherwise every server that uses it
   /// counts as the leader.
-  boolean hasMembers();
+  boolean choosesLeader();
 }

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.encryption;
 
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
@@ -36,6 +37,11 @@ public record EncryptedBackend(StorageBackend backend, Store store) implements S
   @Override
   public Optional<Membership> membership() {
     return backend.membership();
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return backend.leadership();
   }
 
   @Override

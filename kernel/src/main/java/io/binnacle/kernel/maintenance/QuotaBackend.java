@@ -1,6 +1,7 @@
 package io.binnacle.kernel.maintenance;
 
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
@@ -34,6 +35,11 @@ public record QuotaBackend(StorageBackend backend, Store store) implements Stora
   @Override
   public Optional<Membership> membership() {
     return backend.membership();
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return backend.leadership();
   }
 
   @Override

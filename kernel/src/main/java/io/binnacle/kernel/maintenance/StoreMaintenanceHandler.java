@@ -9,13 +9,16 @@ import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.StorageStatus;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -93,8 +96,16 @@ public final class StoreMaintenanceHandler implements PathHandler {
       } catch (StorageException e) {
         LOG.atDebug().setCause(e).log("cannot read the members");
       }
+    } else {
+      storage.leadership().ifPresent(leadership -> addServers(leadership, response));
     }
     return JsonResponses.of(response.build());
+  }
+
+  private static void addServers(Leadership leadership, ObjectValue.Builder response) {
+    leadership.leader().ifPresent(name -> response.put("leader", name));
+    List<Value> servers = leadership.servers().stream().sorted().<Value>map(Value::of).toList();
+    response.put("servers", new ListValue(servers));
   }
 
   private void addFigures(StorageStatus status, ObjectValue.Builder store) {

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.maintenance;
 
 import io.binnacle.spi.Meters;
-import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
@@ -61,12 +61,9 @@ public final class StoreMetrics {
     meters.gauge("lag_seconds", () -> storage.health().lag().toNanos() / 1e9);
   }
 
-  /// Whether this server's member of the store is the leader; always true for a store that is not
-  /// replicated.
+  /// Whether this server leads the store; always true for a store of one server.
   static boolean isLeader(StorageBackend storage) {
-    Optional<Membership> membership = storage.membership();
-    return membership.isEmpty()
-        || membership.get().leader().equals(Optional.of(membership.get().self()));
+    return storage.leadership().map(Leadership::isLeader).orElse(true);
   }
 
   private void statusGauge(Meters meters, String name, ToDoubleFunction<StorageStatus> value) {

@@ -470,6 +470,7 @@ public final class BinnacleServer implements NodeServer {
     try (StartProgress progress = new StartProgress("starting the store", storage::quorumFailure)) {
       extensions.startStore(backend);
       components = await(componentsWhenListening);
+      SharedStoreAuthority.enforce(backend, options.dataDirectory(), background);
       if (etcd.isPresent()) {
         UnaryOperator<Entry> decoder = stored -> encryption.get().decryptIfPossible(stored);
         etcd.get()

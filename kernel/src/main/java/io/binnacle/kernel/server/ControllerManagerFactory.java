@@ -73,8 +73,8 @@ final class ControllerManagerFactory {
       }
 
       @Override
-      public boolean hasMembers() {
-        return storage.hasMembers();
+      public boolean choosesLeader() {
+        return storage.choosesLeader();
       }
     };
   }

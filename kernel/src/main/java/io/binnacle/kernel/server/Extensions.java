@@ -7,6 +7,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.policy.CompiledMatchConditions;
+import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.kernel.webhook.AdmissionWebhookClient;
 import io.binnacle.kernel.webhook.CertificateDefectReporter;
@@ -25,6 +26,8 @@ import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -134,14 +137,31 @@ final class Extensions implements AutoCloseable {
     synchronized (started) {
       started.addLast(store);
     }
-    store.start();
-    boolean joins =
-        options.peers().filter(own -> own.entrance() instanceof Entrance.Join).isPresent();
-    if (joins && store.membership().isEmpty()) {
-      throw new StartException(
-          ErrorKind.CALLER,
-          "--join: the store \"" + options.storage().name() + "\" is not replicated");
+    Optional<Entrance> entrance = options.peers().map(PeerSettings::entrance);
+    if (entrance.isPresent() && entrance.get() instanceof Entrance.Join join) {
+      startJoinedStore(store, join);
+    } else {
+      store.start();
     }
+  }
+
+  /// Starts the store of a node that has joined a cluster, and checks that it is that cluster's.
+  private void startJoinedStore(StorageBackend store, Entrance.Join join) throws SpiException {
+    if (join.members().isEmpty() && store.capabilities().contains(Capability.REPLICATED)) {
+      throw wrongStore("is not the one that the servers of the cluster share; name it by --store");
+    }
+    store.start();
+    Leadership leadership = store.leadership().orElseThrow(() -> wrongStore("is not replicated"));
+    if (store.membership().isEmpty() && !leadership.cluster().equals(join.cluster())) {
+      throw wrongStore(
+          "has other data than the cluster that this node has joined; configure it as on the"
+              + " other nodes, or join again with an empty --data-dir");
+    }
+  }
+
+  private StartException wrongStore(String why) {
+    return new StartException(
+        ErrorKind.CALLER, "--join: the store \"" + options.storage().name() + "\" " + why);
   }
 
   private void start(Object extension) throws SpiException {

@@ -65,18 +65,19 @@ public final class OfflineStore implements AutoCloseable {
     return new OfflineStore(dataDirectory, choice, plugins, Optional.empty());
   }
 
-  /// Whether this kind of store can replicate to other members. Neither starts the store nor writes
-  /// anything.
+  /// Whether this kind of store is replicated or shared, so that a node can join others. Neither
+  /// starts the store nor writes anything.
   ///
   /// @throws SpiException when no plugin provides the store that `choice` names, or its
   ///   configuration is invalid
-  public static boolean supportsReplication(
+  public static boolean supportsJoining(
       Path dataDirectory, ExtensionChoice choice, PluginRegistry plugins, PeerSettings self)
       throws SpiException {
     try (OfflineStore store =
         new OfflineStore(
             dataDirectory, choice, plugins, Optional.of(new UnstartedPeerNetwork(self)))) {
-      return store.storage.capabilities().contains(Capability.REPLICATED);
+      return store.storage.capabilities().contains(Capability.REPLICATED)
+          || store.storage.leadership().isPresent();
     }
   }
 

@@ -41,7 +41,7 @@ import io.binnacle.kernel.webhook.WebhookUsers;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.util.ArrayList;
@@ -112,6 +112,7 @@ final class ServerStorage implements AutoCloseable {
     joinHandler =
         new JoinHandler(
             storage.membership(),
+            storage.leadership().map(Leadership::cluster),
             dependencies.client(),
             dependencies.options().dataDirectory().resolve("pki"),
             dependencies.time().clock());
@@ -371,15 +372,12 @@ final class ServerStorage implements AutoCloseable {
   /// both consider themselves the leader. That is harmless: their writes are conditional, and only
   /// one of them has a quorum.
   boolean isLeader() {
-    return storage
-        .membership()
-        .map(membership -> membership.leader().equals(Optional.of(membership.self())))
-        .orElse(true);
+    return storage.leadership().map(Leadership::isLeader).orElse(true);
   }
 
-  /// Whether the store has members, of which one is the leader.
-  boolean hasMembers() {
-    return storage.membership().isPresent();
+  /// Whether the store chooses a leader among its servers.
+  boolean choosesLeader() {
+    return storage.leadership().isPresent();
   }
 
   /// The master leases of the servers that share the store.
@@ -394,7 +392,7 @@ final class ServerStorage implements AutoCloseable {
   static ServerIdentity identity(StorageBackend storage, ServerOptions options) {
     String version = ServerStorage.class.getPackage().getImplementationVersion();
     return new ServerIdentity(
-        storage.membership().map(Membership::self).orElseGet(ServerNames::hostName),
+        storage.leadership().map(Leadership::self).orElseGet(ServerNames::hostName),
         version == null ? "unpackaged" : version,
         options.storage().name());
   }

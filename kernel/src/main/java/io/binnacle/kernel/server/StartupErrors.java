@@ -29,7 +29,7 @@ final class StartupErrors {
   ApiException error() {
     StorageHealth health = storage.health();
     boolean isLeaderOverdue = nanoTime.getAsLong() - startNanos > LEADER_SEARCH.toNanos();
-    if (storage.membership().isEmpty() || !isLeaderOverdue || health.message().isEmpty()) {
+    if (storage.leadership().isEmpty() || !isLeaderOverdue || health.message().isEmpty()) {
       return error("the store is not open yet", ServerStorage.RETRY_SECONDS);
     }
     return error(

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// The health checks of the store. The checks of a replicated store do not affect `/livez`: a
-/// restart of this process would not restore a quorum. Thread-safe.
+/// The health checks of the store. The checks of a replicated or shared store do not affect
+/// `/livez`: a restart of this process would not restore a quorum or a database. Thread-safe.
 final class StorageHealthChecks {
   /// With a larger lag, consistent reads would time out.
   static final Duration LARGEST_LAG = Duration.ofSeconds(5);
@@ -40,9 +40,9 @@ final class StorageHealthChecks {
         new HealthCheck("etcd-readiness", Set.of(HealthEndpoint.READYZ), this::quorumFailure));
   }
 
-  /// Why a store that is not replicated has failed. A restart of this process may repair it.
+  /// Why a store that only this server uses has failed. A restart of this process may repair it.
   private Optional<String> localFailure() {
-    return open.getAsBoolean() && storage.membership().isEmpty()
+    return open.getAsBoolean() && storage.leadership().isEmpty()
         ? storageFailure()
         : Optional.empty();
   }

@@ -18,6 +18,7 @@ import io.binnacle.kernel.maintenance.StoreMaintenanceHandler;
 import io.binnacle.kernel.maintenance.StoreMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Clock;
@@ -58,7 +59,12 @@ final class StoreMaintenance {
     StoreMetrics.register(
         storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);
     this.leaderChanges =
-        storage.membership().map(members -> new LeaderChangeCounter(members::leader));
+        storage
+            .leadership()
+            .map(
+                _ ->
+                    new LeaderChangeCounter(
+                        () -> storage.leadership().flatMap(Leadership::leader)));
     metrics.registerLeaderMetrics(
         () -> storage.health().leader(),
         () -> leaderChanges.map(LeaderChangeCounter::count).orElse(0L));

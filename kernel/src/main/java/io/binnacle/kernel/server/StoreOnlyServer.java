@@ -22,6 +22,7 @@ import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import java.net.URI;
 import java.nio.file.Path;
@@ -145,6 +146,7 @@ final class StoreOnlyServer implements NodeServer {
             "starting the store", () -> StorageHealthChecks.quorumFailure(backend.health()))) {
       extensions.startStore(backend);
       startedStore = Optional.of(backend);
+      SharedStoreAuthority.enforce(backend, data, background);
       if (!StoreOnlyData.isMarked(data)) {
         StoreOnlyData.requireNoObjects(backend.store(), data);
         StoreOnlyData.mark(data);
@@ -163,7 +165,12 @@ final class StoreOnlyServer implements NodeServer {
       StoredJoinTokens tokens = new StoredJoinTokens(backend.store(), clock);
       requests.open(
           List.of(
-              JoinHandler.ofStoreOnlyNode(backend.membership(), tokens, data.resolve("pki"), clock),
+              JoinHandler.ofStoreOnlyNode(
+                  backend.membership(),
+                  backend.leadership().map(Leadership::cluster),
+                  tokens,
+                  data.resolve("pki"),
+                  clock),
               tokens,
               maintenance.requestHandler(),
               new MembershipHandler(backend)));

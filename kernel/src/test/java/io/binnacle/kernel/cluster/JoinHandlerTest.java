@@ -69,7 +69,8 @@ class JoinHandlerTest {
   }
 
   private JoinHandler handler(Optional<Membership> membership) {
-    return new JoinHandler(membership, secrets, certificates, clock);
+    return new JoinHandler(
+        membership, /* cluster= */ Optional.empty(), secrets, certificates, clock);
   }
 
   private static Map<String, String> token(String id, String secret, String expiration) {
@@ -130,6 +131,21 @@ class JoinHandlerTest {
             "pki/sa.key",
             "pki/sa.pub");
     assertThat(files.text("pki/ca.key")).contains(Files.readString(certificates.resolve("ca.key")));
+  }
+
+  @Test
+  void aServerOfASharedStoreGivesItsFilesAndNamesNoMembers() throws Exception {
+    handler =
+        new JoinHandler(
+            Optional.empty(), Optional.of("the-database"), secrets, certificates, clock);
+    Response.Content answer =
+        (Response.Content) handler.answer(join(GOOD, "b", "127.0.0.1:2380")).orElseThrow();
+    ObjectValue told = (ObjectValue) JsonReader.read(answer.body().toArray());
+    assertThat(told.text("cluster")).contains("the-database");
+    assertThat(told.object("members")).contains(ObjectValue.empty());
+    assertThat(told.text("files", "pki/sa.key"))
+        .contains(Files.readString(certificates.resolve("sa.key")));
+    assertThat(statusOf(join(GOOD, "c", "127.0.0.1:2380"))).as("a used token").isEqualTo(409);
   }
 
   @Test

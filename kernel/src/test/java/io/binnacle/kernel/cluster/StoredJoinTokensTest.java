@@ -79,7 +79,12 @@ class StoredJoinTokensTest {
 
   private int join(String token, String name, boolean storeOnly) {
     return post(
-        JoinHandler.ofStoreOnlyNode(Optional.of(new FakeMembership()), tokens, certificates, clock),
+        JoinHandler.ofStoreOnlyNode(
+            Optional.of(new FakeMembership()),
+            /* cluster= */ Optional.empty(),
+            tokens,
+            certificates,
+            clock),
         JoinHandler.PATH,
         ObjectValue.builder()
             .put("token", token)

@@ -4,6 +4,7 @@ import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tck.storage.ReferenceStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -15,6 +16,9 @@ final class SharedStore implements AutoCloseable {
 
   final ReferenceStore state = new ReferenceStore(System::nanoTime, Duration.ZERO);
   volatile Optional<String> leader = Optional.of("a");
+
+  /// The servers that the store names if it has no members.
+  volatile List<String> servers = List.of("a", "b");
 
   SharedStore() {
     state.start();

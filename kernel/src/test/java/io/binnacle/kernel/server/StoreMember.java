@@ -7,6 +7,7 @@ import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.Maintenance;
@@ -45,6 +46,10 @@ final class StoreMember implements StorageBackend, Store, Membership {
 
   /// Whether it starts only until it is interrupted, and then fails.
   volatile boolean startsForever;
+
+  /// Whether the store is replicated. Otherwise it is like a database: it has a leader among its
+  /// servers, but no members.
+  volatile boolean replicated = true;
 
   final CountDownLatch startBegun = new CountDownLatch(1);
 
@@ -138,7 +143,15 @@ final class StoreMember implements StorageBackend, Store, Membership {
 
   @Override
   public Optional<Membership> membership() {
-    return Optional.of(this);
+    return replicated ? Optional.of(this) : Optional.empty();
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return replicated
+        ? StorageBackend.super.leadership()
+        : Optional.of(
+            new Leadership(cluster(), name, leader(), cutOff ? List.of() : shared.servers));
   }
 
   @Override
@@ -151,7 +164,7 @@ final class StoreMember implements StorageBackend, Store, Membership {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.REPLICATED);
+    return replicated ? Set.of(Capability.REPLICATED) : Set.of();
   }
 
   @Override

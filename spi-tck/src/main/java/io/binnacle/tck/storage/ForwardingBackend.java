@@ -2,6 +2,7 @@ package io.binnacle.tck.storage;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
@@ -50,6 +51,11 @@ public class ForwardingBackend extends ForwardingStore implements StorageBackend
   @Override
   public Optional<Membership> membership() {
     return delegate.membership();
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return delegate.leadership();
   }
 
   @Override

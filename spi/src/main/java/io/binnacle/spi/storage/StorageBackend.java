@@ -2,10 +2,11 @@ package io.binnacle.spi.storage;
 
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.Ticker;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// A revisioned store, on one machine or replicated.
+/// A revisioned store: on one machine, replicated, or shared by several servers.
 ///
 /// Thread-safe. All calls block; callers are virtual threads. An interrupt ends the wait, but not a
 /// commit that has begun: the caller then gets [StorageException.Code#INDETERMINATE].
@@ -36,6 +37,24 @@ public interface StorageBackend extends Lifecycle {
 
   /// The members of a replicated store; empty for a store on one machine.
   Optional<Membership> membership();
+
+  /// Tells which server leads, if several can use this store at once. Never blocks and never
+  /// throws. Present or empty for the whole life of the backend, also before `start`.
+  ///
+  /// A *shared* store overrides this method: one that keeps its data outside the servers, in a
+  /// database for instance, and so has no [#membership]. Otherwise each of its servers would do the
+  /// work of the leader. With it they can also join one another to get the same keys, and report
+  /// that they are alive while the store is down.
+  ///
+  /// @return empty for a store that only one server uses, which then leads; by default what
+  ///   [#membership] tells
+  /// @since 1.2
+  default Optional<Leadership> leadership() {
+    return membership()
+        .map(
+            members ->
+                new Leadership(members.cluster(), members.self(), members.leader(), List.of()));
+  }
 
   /// The health of the store. Never blocks and never throws: readiness probes call it.
   StorageHealth health();
