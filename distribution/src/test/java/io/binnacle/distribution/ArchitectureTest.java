@@ -423,7 +423,7 @@ class ArchitectureTest {
                               "io.binnacle.distribution.jvm..",
                               "io.binnacle.distribution.envtest..",
                               "io.binnacle.distribution.process..")))
-                  // Their threads end before the call returns, or by the timeout of a key service.
+                  // Their threads end before the call returns, or by a timeout.
                   .and(
                       DescribedPredicate.not(
                           simpleName("LargeStackThread")
@@ -431,6 +431,7 @@ class ArchitectureTest {
                               .or(simpleName("SeparateThread"))
                               .or(simpleName("DeletedRangeSweep"))
                               .or(simpleName("WatchService"))
+                              .or(simpleName("MemberList"))
                               .or(simpleName("EnvelopeCipher")))))
           .should()
           .accessTargetWhere(startsThreads())

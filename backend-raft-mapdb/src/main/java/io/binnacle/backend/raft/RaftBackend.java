@@ -18,6 +18,7 @@ import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
@@ -52,6 +53,7 @@ final class RaftBackend implements StorageBackend {
   private final HistoryCompaction compaction;
   private final AtomicReference<Optional<RaftMember>> running =
       new AtomicReference<>(Optional.empty());
+  private volatile Optional<Release> release = Optional.empty();
 
   /// Creates a backend whose store is not open yet.
   ///
@@ -124,6 +126,7 @@ final class RaftBackend implements StorageBackend {
       RaftMember member =
           new RaftMember(
               directory, limits, electionTimeout, network, hashInterval, whenFailed, meters);
+      release.ifPresent(member.releases()::setOwn);
       running.set(Optional.of(member));
       member.start();
       compaction.start();
@@ -169,6 +172,11 @@ final class RaftBackend implements StorageBackend {
   @Override
   public Optional<Membership> membership() {
     return network.isEmpty() ? Optional.empty() : Optional.of(new RaftMembership(this));
+  }
+
+  /// Sets the release that the member tells from its start on.
+  void setRelease(Release own) {
+    release = Optional.of(own);
   }
 
   @Override

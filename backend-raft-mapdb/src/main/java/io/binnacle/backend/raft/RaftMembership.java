@@ -4,10 +4,12 @@ import io.binnacle.backend.raft.peer.MemberChange;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -89,5 +91,15 @@ final class RaftMembership implements Membership {
   @Override
   public Optional<String> leader() {
     return backend.runningMember().flatMap(RaftMember::leader);
+  }
+
+  @Override
+  public void setRelease(Release release) {
+    backend.setRelease(release);
+  }
+
+  @Override
+  public Map<String, Optional<Release>> releases() {
+    return backend.runningMember().map(member -> member.releases().askAll()).orElse(Map.of());
   }
 }

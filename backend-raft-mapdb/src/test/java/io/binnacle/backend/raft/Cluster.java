@@ -7,6 +7,7 @@ import io.binnacle.backend.raft.tls.TestNetwork;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
@@ -114,6 +116,7 @@ final class Cluster implements AutoCloseable {
             Optional.ofNullable(networks.get(name)),
             (reason, cause) -> failures.put(name, reason),
             new MemberMeters(meters));
+    backend.setRelease(new Release("of " + name, Set.of("old", "new")));
     running.put(name, backend);
     return backend;
   }

@@ -17,6 +17,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
@@ -24,7 +25,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -66,6 +70,17 @@ class ClusterTest {
     Cluster.await(() -> meters.count("etcd_network_peer_round_trip_time") > 0);
     cluster.stop("b");
     Cluster.await(() -> meters.count("etcd_network_peer_sent_failures") > 0);
+  }
+
+  @Test
+  void membersTellTheirReleases() throws Exception {
+    Membership members = cluster.begin("a").membership().orElseThrow();
+    cluster.join("b", true);
+    Optional<Release> ofA = Optional.of(new Release("of a", Set.of("old", "new")));
+    Optional<Release> ofB = Optional.of(new Release("of b", Set.of("old", "new")));
+    Cluster.await(() -> members.releases().equals(Map.of("a", ofA, "b", ofB)));
+    cluster.stop("b");
+    assertThat(members.releases()).isEqualTo(Map.of("a", ofA, "b", Optional.empty()));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.binnacle.kernel.file.DurableDirectory;
 import io.binnacle.kernel.file.DurableFile;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.file.ReadAccess;
+import io.binnacle.kernel.release.ThisRelease;
 import io.binnacle.kernel.server.OfflineStore;
 import io.binnacle.kernel.server.StartException;
 import io.binnacle.kernel.tls.AuthorityDiscovery;
@@ -18,7 +19,9 @@ import io.binnacle.kernel.tls.AuthorityHash;
 import io.binnacle.kernel.tls.SharedPkiFiles;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -173,6 +176,10 @@ public final class ClusterJoin {
               .put("peerAddress", applicant.peerAddress())
               .put("nodeKey", nodeKey)
               .put("storeOnly", applicant.storeOnly())
+              .put(
+                  "features",
+                  new ListValue(
+                      ThisRelease.get().features().stream().<Value>map(Value::of).toList()))
               .build());
     } catch (ClientException e) {
       throw new JoinException("--join: " + e.getMessage(), e);

@@ -43,10 +43,17 @@ public final class JoinHandler implements PathHandler {
 
   private final Optional<Membership> membership;
   private final Optional<String> cluster;
+  private final FeaturesInUse features;
   private final JoinTokenStore store;
   private final boolean storeOnly;
   private final JoinTokenSecrets tokens;
   private final Path certificates;
+
+  /// Returns the ids of the features that a node must know to join.
+  @FunctionalInterface
+  public interface FeaturesInUse {
+    List<String> get() throws StorageException;
+  }
 
   /// @param membership the store's members; empty for a store that is not replicated
   /// @param cluster the id of the store, which counts if it has no members; empty for a store that
@@ -56,12 +63,14 @@ public final class JoinHandler implements PathHandler {
   public JoinHandler(
       Optional<Membership> membership,
       Optional<String> cluster,
+      FeaturesInUse features,
       ControllerClient client,
       Path certificates,
       Clock clock) {
     this(
         membership,
         cluster,
+        features,
         new ApiJoinTokens(client),
         /* storeOnly= */ false,
         certificates,
@@ -75,18 +84,21 @@ public final class JoinHandler implements PathHandler {
       StoredJoinTokens tokens,
       Path certificates,
       Clock clock) {
-    return new JoinHandler(membership, cluster, tokens, /* storeOnly= */ true, certificates, clock);
+    return new JoinHandler(
+        membership, cluster, List::of, tokens, /* storeOnly= */ true, certificates, clock);
   }
 
   private JoinHandler(
       Optional<Membership> membership,
       Optional<String> cluster,
+      FeaturesInUse features,
       JoinTokenStore store,
       boolean storeOnly,
       Path certificates,
       Clock clock) {
     this.membership = membership;
     this.cluster = cluster;
+    this.features = features;
     this.store = store;
     this.storeOnly = storeOnly;
     this.tokens = new JoinTokenSecrets(clock);
@@ -122,11 +134,26 @@ public final class JoinHandler implements PathHandler {
                             "the store of this server is not replicated: there is no cluster to"
                                 + " join")));
     try {
+      requireFeatures(join);
       return Optional.of(admit(join, clusterId, request));
     } catch (StorageException e) {
       throw ApiErrors.unavailable("cannot read the members now: " + e.getMessage(), RETRY_SECONDS);
     } catch (SpiException e) {
       throw ApiErrors.internal(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private void requireFeatures(JoinRequest join) throws StorageException {
+    List<String> unknown =
+        features.get().stream().filter(feature -> !join.features().contains(feature)).toList();
+    if (!unknown.isEmpty()) {
+      throw new ApiException(
+          Status.failure(
+              409,
+              "Conflict",
+              "the cluster uses features that the release of this node does not know ("
+                  + String.join(", ", unknown)
+                  + "): join with the release of the other nodes"));
     }
   }
 

@@ -4,7 +4,10 @@ import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The request of a node that wants to join.
 ///
@@ -14,8 +17,14 @@ import java.util.regex.Pattern;
 /// @param nodeKey a secret of the node, by which it is recognized when it repeats the request;
 ///   empty for nodes of earlier releases
 /// @param storeOnly whether the node runs without the Kubernetes API
+/// @param features the ids of the features that the node's release knows
 record JoinRequest(
-    String token, String name, String peerAddress, String nodeKey, boolean storeOnly) {
+    String token,
+    String name,
+    String peerAddress,
+    String nodeKey,
+    boolean storeOnly,
+    List<String> features) {
   private static final Pattern ADDRESS =
       Pattern.compile("([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+]):[1-9][0-9]{0,4}");
 
@@ -27,7 +36,10 @@ record JoinRequest(
             object.text("name").orElse(""),
             object.text("peerAddress").orElse(""),
             object.text("nodeKey").orElse(""),
-            object.flag("storeOnly"));
+            object.flag("storeOnly"),
+            object.items("features").stream()
+                .flatMap(item -> item instanceof TextValue id ? Stream.of(id.text()) : Stream.of())
+                .toList());
       }
     } catch (MalformedException e) {
       throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());

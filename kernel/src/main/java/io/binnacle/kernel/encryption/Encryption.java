@@ -37,7 +37,7 @@ public final class Encryption {
   }
 
   /// Whether no resource has a rule, so that all values stay as they are.
-  boolean isOff() {
+  public boolean isOff() {
     return ciphers.isEmpty();
   }
 

@@ -336,16 +336,27 @@ public final class HttpServer implements AutoCloseable {
     return address;
   }
 
-  /// Refuses new requests, ends watches and other long-running ones, waits a few seconds for the
-  /// rest, and stops.
+  /// Refuses new connections and requests, ends watches and other long-running ones, waits a few
+  /// seconds for the rest, and stops.
   @Override
   public void close() {
+    // First, or a client that is told to leave could come back through a load balancer, and lose
+    // its new connection with a write on it.
+    stopListening();
     shutdown.refuseRequests();
     endHttp2Connections();
     shutdown.drain();
     closeConnections();
     javalin.stop();
     timeoutChecks.shutdownNow();
+  }
+
+  private void stopListening() {
+    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
+      if (connector instanceof VirtualThreadConnector own) {
+        own.close();
+      }
+    }
   }
 
   /// Tells HTTP/2 clients to send no further requests on their connections, by a GOAWAY frame.

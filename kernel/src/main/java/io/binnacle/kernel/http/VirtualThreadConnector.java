@@ -55,6 +55,12 @@ final class VirtualThreadConnector extends ServerConnector {
     accepting.release();
   }
 
+  /// Ends the acceptor once the connector is closed. Jetty would log a warning and try again.
+  @Override
+  protected boolean handleAcceptFailure(Throwable failure) {
+    return isOpen() && super.handleAcceptFailure(failure);
+  }
+
   @Override
   protected void doStop() throws Exception {
     try {

@@ -6,6 +6,7 @@ import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
+import io.binnacle.kernel.release.ClusterFeatures;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Consistency;
@@ -93,6 +94,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
     if (storage.membership().isPresent()) {
       try {
         response.putAll(MemberList.of(storage.membership().get()));
+        response.put("featuresInUse", MemberList.sorted(new ClusterFeatures(storage).inUse()));
       } catch (StorageException e) {
         LOG.atDebug().setCause(e).log("cannot read the members");
       }

@@ -310,6 +310,7 @@ public final class BinnacleServer implements NodeServer {
             ? origin.get().store()
             : extensions.create(ExtensionPoint.STORAGE, options.storage());
     store = backend;
+    FeatureSettings features = FeatureSettings.of(options);
     Supplier<Encryption> encryption = openEncryption();
     ServerStorage storage =
         new ServerStorage(
@@ -319,7 +320,8 @@ public final class BinnacleServer implements NodeServer {
     startedStorage = storage;
     CompletableFuture<RequestComponents> components = new CompletableFuture<>();
     lifecycle.finishInBackground(
-        () -> startStoreAndDependents(backend, hadStore, storage, encryption, components));
+        () ->
+            startStoreAndDependents(backend, hadStore, storage, encryption, features, components));
 
     Optional<AuditLog> auditLog = openAuditLog();
     auditLog.ifPresent(runningParts::add);
@@ -431,7 +433,6 @@ public final class BinnacleServer implements NodeServer {
       }
       if (http == null) {
         http = HttpServer.start(httpSettings, requestHandler);
-        runningParts.add(http);
         address = names.url(http.address().getPort());
       }
       return address;
@@ -460,6 +461,7 @@ public final class BinnacleServer implements NodeServer {
       boolean hadStore,
       ServerStorage storage,
       Supplier<Encryption> encryption,
+      FeatureSettings features,
       Future<RequestComponents> componentsWhenListening)
       throws SpiException, InterruptedException {
     if (options.peers().isPresent()) {
@@ -471,6 +473,7 @@ public final class BinnacleServer implements NodeServer {
       extensions.startStore(backend);
       components = await(componentsWhenListening);
       SharedStoreAuthority.enforce(backend, options.dataDirectory(), background);
+      features.turnOn(new FeatureCheck(backend, progress::enter), encryption.get());
       if (etcd.isPresent()) {
         UnaryOperator<Entry> decoder = stored -> encryption.get().decryptIfPossible(stored);
         etcd.get()
@@ -712,12 +715,17 @@ public final class BinnacleServer implements NodeServer {
   private void stopParts() {
     ServerLifecycle.close(background);
     ServerStorage storage = startedStorage;
-    if (storage != null) {
-      storage.endWatches();
-    }
     synchronized (runningParts) {
       // Nobody can listen from now on.
       httpSettings = null;
+      // First, so that no client can watch here again when its watch ends. An informer lists
+      // again if its watch ends at once.
+      if (http != null) {
+        ServerLifecycle.close(http);
+      }
+      if (storage != null) {
+        storage.endWatches();
+      }
       runningParts.reversed().forEach(ServerLifecycle::close);
     }
     ServerLifecycle.close(objects);

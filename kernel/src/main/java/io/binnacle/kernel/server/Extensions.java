@@ -7,6 +7,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.policy.CompiledMatchConditions;
+import io.binnacle.kernel.release.ThisRelease;
 import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.kernel.webhook.AdmissionWebhookClient;
@@ -136,6 +137,9 @@ final class Extensions implements AutoCloseable {
   void startStore(StorageBackend store) throws SpiException {
     synchronized (started) {
       started.addLast(store);
+    }
+    if (options.peers().isPresent()) {
+      store.membership().ifPresent(members -> members.setRelease(ThisRelease.get()));
     }
     Optional<Entrance> entrance = options.peers().map(PeerSettings::entrance);
     if (entrance.isPresent() && entrance.get() instanceof Entrance.Join join) {

@@ -28,6 +28,8 @@ import io.binnacle.kernel.registry.MasterLeases;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.StoredResource;
+import io.binnacle.kernel.release.ClusterFeatures;
+import io.binnacle.kernel.release.ThisRelease;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.ServiceIpRange;
@@ -113,6 +115,7 @@ final class ServerStorage implements AutoCloseable {
         new JoinHandler(
             storage.membership(),
             storage.leadership().map(Leadership::cluster),
+            new ClusterFeatures(storage)::inUse,
             dependencies.client(),
             dependencies.options().dataDirectory().resolve("pki"),
             dependencies.time().clock());
@@ -141,7 +144,11 @@ final class ServerStorage implements AutoCloseable {
     }
     ObjectStore store = startObjectStore(current.storageForObjects(dependencies.encryption()));
     servedDefinitions = serveDefinitions(store);
-    operations = dispatcher(store, components);
+    OperationDispatcher dispatcher = dispatcher(store, components);
+    operations =
+        storage.membership().isPresent()
+            ? new CustomResourceGate(dispatcher, new ClusterFeatures(storage))
+            : dispatcher;
   }
 
   /// Whether the default controllers run on this store.
@@ -390,10 +397,9 @@ final class ServerStorage implements AutoCloseable {
   }
 
   static ServerIdentity identity(StorageBackend storage, ServerOptions options) {
-    String version = ServerStorage.class.getPackage().getImplementationVersion();
     return new ServerIdentity(
         storage.leadership().map(Leadership::self).orElseGet(ServerNames::hostName),
-        version == null ? "unpackaged" : version,
+        ThisRelease.version(),
         options.storage().name());
   }
 

@@ -50,6 +50,7 @@ class JoinHandlerTest {
 
   private final Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
   private final FakeSecrets secrets = new FakeSecrets();
+  private final List<String> featuresInUse = new ArrayList<>();
   private JoinHandler handler;
 
   @BeforeEach
@@ -70,7 +71,12 @@ class JoinHandlerTest {
 
   private JoinHandler handler(Optional<Membership> membership) {
     return new JoinHandler(
-        membership, /* cluster= */ Optional.empty(), secrets, certificates, clock);
+        membership,
+        /* cluster= */ Optional.empty(),
+        () -> featuresInUse,
+        secrets,
+        certificates,
+        clock);
   }
 
   private static Map<String, String> token(String id, String secret, String expiration) {
@@ -112,6 +118,21 @@ class JoinHandlerTest {
   }
 
   @Test
+  void aNodeMustKnowTheFeaturesInUse() {
+    featuresInUse.add("encryption");
+    assertThat(
+            catchThrowableOfType(
+                ApiException.class, () -> handler.answer(join(GOOD, "b", "127.0.0.1:2381"))))
+        .hasMessageContaining("the release of this node does not know (encryption)");
+    String newer =
+        """
+        {"token": "%s", "name": "c", "peerAddress": "127.0.0.1:2382", "features": ["encryption"]}
+        """
+            .formatted(GOOD);
+    assertThat(handler.answer(post(newer)).orElseThrow().status()).isEqualTo(200);
+  }
+
+  @Test
   void aGoodTokenGetsTheClusterItsMembersAndTheSharedFiles() throws Exception {
     Response.Content answer =
         (Response.Content) handler.answer(join(GOOD, "b", "127.0.0.1:2381")).orElseThrow();
@@ -137,7 +158,7 @@ class JoinHandlerTest {
   void aServerOfASharedStoreGivesItsFilesAndNamesNoMembers() throws Exception {
     handler =
         new JoinHandler(
-            Optional.empty(), Optional.of("the-database"), secrets, certificates, clock);
+            Optional.empty(), Optional.of("the-database"), List::of, secrets, certificates, clock);
     Response.Content answer =
         (Response.Content) handler.answer(join(GOOD, "b", "127.0.0.1:2380")).orElseThrow();
     ObjectValue told = (ObjectValue) JsonReader.read(answer.body().toArray());

@@ -2,9 +2,11 @@ package io.binnacle.kernel.http;
 
 import static io.binnacle.kernel.http.ServedFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.http.Http2Socket.Frame;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -108,6 +110,8 @@ class StoppingTest {
       await(running);
       Thread stop = Thread.startVirtualThread(served::close);
       assertThat(client.read().type()).isEqualTo(Http2Socket.GO_AWAY);
+      // Or a load balancer could send the client here again.
+      assertThatThrownBy(served::socket).isInstanceOf(ConnectException.class);
       client.get(3, "/");
       assertThat(client.readData(3).text()).isEqualTo(REFUSAL);
       finish.countDown();

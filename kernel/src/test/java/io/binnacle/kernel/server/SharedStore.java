@@ -1,10 +1,12 @@
 package io.binnacle.kernel.server;
 
 import io.binnacle.spi.storage.Leases;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tck.storage.ReferenceStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -16,6 +18,7 @@ final class SharedStore implements AutoCloseable {
 
   final ReferenceStore state = new ReferenceStore(System::nanoTime, Duration.ZERO);
   volatile Optional<String> leader = Optional.of("a");
+  volatile Map<String, Optional<Release>> releases = Map.of();
 
   /// The servers that the store names if it has no members.
   volatile List<String> servers = List.of("a", "b");

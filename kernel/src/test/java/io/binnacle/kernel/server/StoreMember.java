@@ -16,6 +16,7 @@ import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.ReadResult;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
@@ -25,6 +26,7 @@ import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -189,6 +191,11 @@ final class StoreMember implements StorageBackend, Store, Membership {
   @Override
   public void moveLeadership(String id) {
     shared.leader = Optional.of(id);
+  }
+
+  @Override
+  public Map<String, Optional<Release>> releases() {
+    return shared.releases;
   }
 
   @Override

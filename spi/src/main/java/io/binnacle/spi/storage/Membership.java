@@ -1,6 +1,7 @@
 package io.binnacle.spi.storage;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The members of a replicated store. Thread-safe; any member accepts changes of the membership and
@@ -44,4 +45,18 @@ public interface Membership {
 
   /// The leader's id, as far as this member knows.
   Optional<String> leader();
+
+  /// Sets what this member answers when others ask for its release. Called before the store starts.
+  ///
+  /// @since 1.2
+  default void setRelease(Release release) {}
+
+  /// Asks all members for their releases, and waits about a second at most. Needs no quorum.
+  ///
+  /// @return the releases by the members' ids, empty for a member that did not answer. No entry at
+  ///   all if the store cannot tell; servers then use new features without asking
+  /// @since 1.2
+  default Map<String, Optional<Release>> releases() {
+    return Map.of();
+  }
 }

@@ -27,7 +27,9 @@ enum CallKind {
   /// transfer, how much of the snapshot has arrived.
   PROGRESS(22),
   /// Asks for the hash of the state at a revision.
-  STATE_HASH(23);
+  STATE_HASH(23),
+  /// Asks a member for the release that it runs.
+  RELEASE(24);
 
   private final byte code;
 

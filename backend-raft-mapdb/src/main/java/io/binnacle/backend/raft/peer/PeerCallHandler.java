@@ -28,7 +28,8 @@ record PeerCallHandler(
     LeaseManager leases,
     MembershipCoordinator coordinator,
     MembershipClient membership,
-    CorruptionChecker corruption)
+    CorruptionChecker corruption,
+    MemberReleases releases)
     implements CallHandler {
   private static final Map<Byte, CallKind> KINDS = new HashMap<>();
 
@@ -81,6 +82,7 @@ record PeerCallHandler(
       case PROGRESS ->
           answer.send(snapshots.answerProgress(new String(body, StandardCharsets.UTF_8)));
       case STATE_HASH -> answerFromThread(() -> corruption.ownHash(decodeLong(body)), answer);
+      case RELEASE -> answer.send(releases.answer());
     }
   }
 

@@ -47,6 +47,7 @@ public final class RaftMember {
   private final ReadBarrier barrier;
   private final LeaseManager leases;
   private final MembershipClient membership;
+  private final MemberReleases releases;
   private final CatchUpProgress catchUp;
   private final CorruptionChecker corruption;
   private final Optional<PeerCommunication> peers;
@@ -163,6 +164,7 @@ public final class RaftMember {
             members::registry);
     membership =
         new MembershipClient(status, coordinator, connections, barrier, failure::reason, catchUp);
+    releases = new MemberReleases(name, status::others, members::name, connections);
     PeerCallHandler calls =
         new PeerCallHandler(
             raft,
@@ -173,7 +175,8 @@ public final class RaftMember {
             leases,
             coordinator,
             membership,
-            corruption);
+            corruption,
+            releases);
     peers =
         network.isEmpty()
             ? Optional.empty()
@@ -303,6 +306,10 @@ public final class RaftMember {
   /// Returns the leader's list of the members, or this member's own list if no leader answers.
   public List<Member> members() {
     return membership.members();
+  }
+
+  public MemberReleases releases() {
+    return releases;
   }
 
   /// Changes the members through the leader.

@@ -1,0 +1,68 @@
+package io.binnacle.kernel.server;
+
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.release.ClusterFeatures;
+import io.binnacle.kernel.release.Feature;
+import io.binnacle.spi.storage.StorageException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Refuses the first custom resource of a cluster while a member does not know them. A member that
+/// does not answer is no obstacle, since a cluster must serve while a node is down. Thread-safe.
+final class CustomResourceGate implements OperationDispatcher {
+  private static final Logger LOG = LoggerFactory.getLogger(CustomResourceGate.class);
+  private static final int CREATED = 201;
+
+  private final OperationDispatcher next;
+  private final ClusterFeatures features;
+  private final ResourceCatalog builtIn = ResourceCatalog.builtIn();
+  private volatile boolean isOpen;
+
+  CustomResourceGate(OperationDispatcher next, ClusterFeatures features) {
+    this.next = next;
+    this.features = features;
+  }
+
+  @Override
+  public Response dispatch(OperationRequest request) {
+    if (isOpen || !mayCreateCustomResource(request) || isInUse()) {
+      return next.dispatch(request);
+    }
+    Optional<String> refusal = features.obstacles(Feature.CUSTOM_RESOURCES).refusal();
+    if (refusal.isPresent()) {
+      throw ApiErrors.unavailable(refusal.get(), ApiErrors.NO_RETRY_AFTER);
+    }
+    Response response = next.dispatch(request);
+    if (response.status() == CREATED && request.query().first("dryRun").isEmpty()) {
+      try {
+        features.recordUse(Feature.CUSTOM_RESOURCES);
+      } catch (StorageException e) {
+        LOG.atDebug().setCause(e).log("cannot record the use of custom resources; the next will");
+      }
+    }
+    return response;
+  }
+
+  /// A patch creates if it is an apply.
+  private boolean mayCreateCustomResource(OperationRequest request) {
+    return (request.verb() == Verb.CREATE || request.verb() == Verb.PATCH)
+        && builtIn.find(request.resource()).isEmpty();
+  }
+
+  private boolean isInUse() {
+    try {
+      if (features.isInUse(Feature.CUSTOM_RESOURCES)) {
+        isOpen = true;
+      }
+    } catch (StorageException e) {
+      LOG.atDebug().setCause(e).log("cannot read the features in use; asking the members");
+    }
+    return isOpen;
+  }
+}
