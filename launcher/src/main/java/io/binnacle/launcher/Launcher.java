@@ -80,7 +80,7 @@ public final class Launcher {
     // The options that this Java was started with, such as -Xmx.
     List<String> userOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
     ServerJvm jvm = new ServerJvm(userOptions, System.getenv());
-    if (ServerJvm.isServer(arguments) && jvm.mayAddOptions()) {
+    if (ServerJvm.hasOptionsFor(arguments) && jvm.mayAddOptions()) {
       File javaHome = java.getCanonicalFile().getParentFile().getParentFile();
       long heapBytes = Runtime.getRuntime().maxMemory();
       Optional<File> cache = jvm.cache(jar, javaHome, heapBytes, arguments);
@@ -102,7 +102,12 @@ public final class Launcher {
     return at < 0 ? name : name.substring(0, at);
   }
 
-  private static int run(List<String> command) throws IOException, InterruptedException {
+  /**
+   * Runs a process with this one's standard streams, and stops it when this one is told to stop.
+   *
+   * @return its exit status
+   */
+  public static int run(List<String> command) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command).inheritIO().start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process)));
     return process.waitFor();

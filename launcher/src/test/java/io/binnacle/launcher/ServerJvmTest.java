@@ -39,7 +39,7 @@ class ServerJvmTest {
     "status --data-dir dev,false",
     "kubeconfig,false"
   })
-  void onlyServersGetOptions(String arguments, boolean isServer) {
+  void serversAreRecognized(String arguments, boolean isServer) {
     assertThat(ServerJvm.isServer(words(arguments).toArray(String[]::new))).isEqualTo(isServer);
   }
 
@@ -58,6 +58,15 @@ class ServerJvmTest {
     assertThat(new ServerJvm(words(options), Map.of()).mayAddOptions()).isFalse();
     assertThat(new ServerJvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", options)).mayAddOptions())
         .isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"status -o json,true", "member list,true", "backup status,false", "version,false"})
+  void quickCommandsGetTheOptionsOfAShortLife(String arguments, boolean isQuick) {
+    String[] words = words(arguments).toArray(String[]::new);
+    assertThat(ServerJvm.hasOptionsFor(words)).isEqualTo(isQuick);
+    List<String> options = new ServerJvm(List.of(), Map.of()).options(Optional.empty(), 1, words);
+    assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(isQuick);
   }
 
   @Test

@@ -53,8 +53,8 @@ public final class CommandLineInterface {
   }
 
   private Optional<Invocation> parse(String... words) throws SpiException {
-    Optional<Invocation> server = plainServer(words);
-    return server.isPresent() ? server : new CommandParser(environment, starter).parse(words);
+    Optional<Invocation> plain = plainServer(words).or(() -> PlainCommands.read(List.of(words)));
+    return plain.isPresent() ? plain : new CommandParser(environment, starter).parse(words);
   }
 
   /// Returns the start of a server whose flags need no [CommandParser]; see [PlainFlags].

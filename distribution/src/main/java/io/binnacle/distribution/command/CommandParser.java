@@ -210,7 +210,8 @@ final class CommandParser {
         "status",
         "Show a running server's node, store and members.",
         CommandSettings.CLIENT,
-        (configuration, _, environment) -> StatusCommand.status(configuration, environment));
+        StatusCommand::status,
+        FormatFlag.PARAMETER);
     addCommand(
         root,
         "defragment",
@@ -229,10 +230,11 @@ final class CommandParser {
     addCommand(
         member,
         "list",
-        "Print one line per member: name, role, address, applied index, lag.",
+        "Print one line per member: name, role, address, applied index, lag, version.",
         CommandSettings.CLIENT,
-        (configuration, _, environment) -> MemberCommands.list(configuration, environment));
-    Parameter name = Parameter.positional(MemberCommands.NAME, "the member's name");
+        MemberCommands::list,
+        FormatFlag.PARAMETER);
+    Parameter name = MemberCommands.NAME;
     addCommand(
         member,
         "promote",
@@ -448,7 +450,7 @@ final class CommandParser {
         parameter.defaultValue().isEmpty() ? "" : " [" + parameter.defaultValue() + "]";
     if (parameter.isFlag()) {
       OptionSpec.Builder option =
-          OptionSpec.builder(parameter.name())
+          OptionSpec.builder(parameter.names().toArray(String[]::new))
               .type(String.class)
               .paramLabel(parameter.label())
               .description(parameter.description() + shownDefault);

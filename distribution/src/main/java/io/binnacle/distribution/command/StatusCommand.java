@@ -9,8 +9,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.io.PrintStream;
-import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /// Prints the status of a server, and defragments its store.
 final class StatusCommand {
@@ -19,59 +19,74 @@ final class StatusCommand {
   /// Prints the node, its store and the members.
   ///
   /// @return the exit status: a failure when the store cannot be read
-  static int status(Configuration configuration, CommandEnvironment environment)
+  static int status(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
       throws SpiException {
+    boolean isJson = FormatFlag.isJson(arguments);
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      ObjectValue status = client.get("/binnacle/status").object();
-      PrintStream out = environment.out();
-      out.printf(
-          "node:     %s (version %s)%n",
-          status.text("node").orElse(""), status.text("version").orElse(""));
-      out.printf("store:    %s%n", text(status, "store", "name"));
-      if (status.at("store", "revision").isPresent()) {
-        out.printf(
-            "revision: %s (compacted below %s)%n",
-            text(status, "store", "revision"), text(status, "store", "compactedRevision"));
-        out.printf("keys:     %s%n", text(status, "store", "keys"));
-        out.printf(
-            "bytes:    %s on disk, %s in use, quota %s%n",
-            text(status, "store", "bytesOnDisk"),
-            text(status, "store", "bytesInUse"),
-            quota(status));
-        if (status.at("store", "etcdBytesInUse").isPresent()) {
-          String etcdQuota = text(status, "store", "etcdQuotaBytes");
-          out.printf(
-              "etcd:     %s in use, quota %s%n",
-              text(status, "store", "etcdBytesInUse"), etcdQuota.equals("0") ? "none" : etcdQuota);
-        }
-        out.printf(
-            "latency:  sync %s ms, commit %s ms%n",
-            millis(status, "fsyncSeconds"), millis(status, "commitSeconds"));
+      ObjectValue status = MemberCommands.withOwnVersion(client.get("/binnacle/status").object());
+      if (isJson) {
+        FormatFlag.printJson(status, environment.out());
+      } else {
+        print(status, environment.out());
       }
-      boolean readable = text(status, "health", "readable").equals("true");
-      boolean writable = text(status, "health", "writable").equals("true");
-      String message = text(status, "health", "message");
-      out.printf(
-          "health:   %s%s%n",
-          readable ? writable ? "serving" : "reading only" : "not serving",
-          message.isEmpty() ? "" : ": " + message);
-      printServers(status, out);
-      MemberCommands.print(status, out);
-      out.flush();
-      return readable ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+      return isReadable(status) ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     }
+  }
+
+  private static boolean isReadable(ObjectValue status) {
+    return text(status, "health", "readable").equals("true");
+  }
+
+  private static void print(ObjectValue status, PrintStream out) {
+    out.printf(
+        "node:     %s (version %s)%n",
+        status.text("node").orElse(""), status.text("version").orElse(""));
+    out.printf("store:    %s%n", text(status, "store", "name"));
+    if (status.at("store", "revision").isPresent()) {
+      out.printf(
+          "revision: %s (compacted below %s)%n",
+          text(status, "store", "revision"), text(status, "store", "compactedRevision"));
+      out.printf("keys:     %s%n", text(status, "store", "keys"));
+      out.printf(
+          "bytes:    %s on disk, %s in use, quota %s%n",
+          text(status, "store", "bytesOnDisk"), text(status, "store", "bytesInUse"), quota(status));
+      if (status.at("store", "etcdBytesInUse").isPresent()) {
+        String etcdQuota = text(status, "store", "etcdQuotaBytes");
+        out.printf(
+            "etcd:     %s in use, quota %s%n",
+            text(status, "store", "etcdBytesInUse"), etcdQuota.equals("0") ? "none" : etcdQuota);
+      }
+      out.printf(
+          "latency:  sync %s ms, commit %s ms%n",
+          millis(status, "fsyncSeconds"), millis(status, "commitSeconds"));
+    }
+    boolean readable = isReadable(status);
+    boolean writable = text(status, "health", "writable").equals("true");
+    String message = text(status, "health", "message");
+    out.printf(
+        "health:   %s%s%n",
+        readable ? writable ? "serving" : "reading only" : "not serving",
+        message.isEmpty() ? "" : ": " + message);
+    if (!status.items("featuresInUse").isEmpty()) {
+      out.printf("features: %s%n", joined(status, "featuresInUse"));
+    }
+    printServers(status, out);
+    MemberCommands.print(status, out);
   }
 
   /// Prints the servers of a shared store, and its leader.
   private static void printServers(ObjectValue status, PrintStream out) {
-    List<String> names =
-        status.items("servers").stream()
-            .map(server -> server instanceof TextValue name ? name.text() : "?")
-            .toList();
-    if (!names.isEmpty()) {
-      out.printf("servers:  %s%n", String.join(", ", names));
+    if (!status.items("servers").isEmpty()) {
+      out.printf("servers:  %s%n", joined(status, "servers"));
       out.printf("leader:   %s%n", text(status, "leader"));
     }
+  }
+
+  private static String joined(ObjectValue status, String list) {
+    return status.items(list).stream()
+        .map(item -> item instanceof TextValue name ? name.text() : "?")
+        .collect(Collectors.joining(", "));
   }
 
   /// Defragments the store and prints the freed space.

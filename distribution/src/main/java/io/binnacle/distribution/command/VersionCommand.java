@@ -1,5 +1,6 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.kernel.release.ThisRelease;
 import io.binnacle.spi.SpiVersion;
 
 /// Prints the version.
@@ -14,7 +15,7 @@ final class VersionCommand {
         .out()
         .println(
             "binnacle "
-                + version()
+                + ThisRelease.version()
                 + " (Kubernetes "
                 + KUBERNETES
                 + ", SPI "
@@ -23,11 +24,5 @@ final class VersionCommand {
                 + Runtime.version()
                 + ")");
     return ExitStatus.CLEAN;
-  }
-
-  /// The version in the jar's manifest; unpackaged classes have none.
-  private static String version() {
-    String version = VersionCommand.class.getPackage().getImplementationVersion();
-    return version == null ? "unpackaged" : version;
   }
 }

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Creates the JVM's AOT cache, with which later servers start sooner, if there is none yet. A
-/// process of the lowest priority runs [TrainingRun] for that, and continues when this server ends.
-/// Failures have no effect but slower starts.
+/// Creates the JVM's AOT cache, with which later servers or commands start sooner, if there is none
+/// yet. A process of the lowest priority runs [TrainingRun] or [CommandTrainingRun] for that, and
+/// continues when this one ends. Failures have no effect but slower starts.
 ///
 /// The process works in a folder beside the cache. If several servers try to create the cache, only
 /// the one that creates this folder goes on.
@@ -46,30 +46,43 @@ public final class CacheTraining {
   private static final long NEEDED_MEMORY = 3L << 29;
 
   private static final int FEW_PROCESSORS = 2;
-  private static final int KEPT_CACHES = 4;
+  private static final int KEPT_CACHES = 6;
   private static final Duration RETRY_AFTER = Duration.ofHours(1);
   private static final long BUSY_SECONDS = 10;
 
+  /// What a cache is for.
+  private enum Use {
+    DURABLE_SERVER,
+    SHORT_LIVED_SERVER,
+    COMMAND
+  }
+
   private final Path cache;
-  private final boolean isShortLived;
+  private final Use use;
   private final Clock clock;
 
-  private CacheTraining(Path cache, boolean isShortLived, Clock clock) {
+  private CacheTraining(Path cache, Use use, Clock clock) {
     this.cache = cache;
-    this.isShortLived = isShortLived;
+    this.use = use;
     this.clock = clock;
   }
 
-  /// Creates the cache in the background, as soon as the machine is not busy. Returns at once.
+  /// Creates the cache in the background, as soon as the machine is not busy. Returns at once. A
+  /// command, which is about to end, leaves a busy machine to the next command.
   ///
-  /// @param arguments the arguments that started this server
+  /// @param arguments the arguments that started this server or command
   public static void startIfNeeded(Clock clock, String... arguments) {
     String cache = System.getProperty(ServerJvm.CACHE_PROPERTY, "");
     ServerJvm jvm = new ServerJvm(List.of(), System.getenv());
     boolean hasShell = File.separatorChar == '/';
-    if (!cache.isEmpty() && hasShell && jvm.mayAddOptions()) {
-      CacheTraining training =
-          new CacheTraining(Path.of(cache), jvm.isShortLived(arguments), clock);
+    if (cache.isEmpty() || !hasShell || !jvm.mayAddOptions()) {
+      return;
+    }
+    if (ServerJvm.isQuickCommand(arguments)) {
+      new CacheTraining(Path.of(cache), Use.COMMAND, clock).run();
+    } else {
+      Use use = jvm.isShortLived(arguments) ? Use.SHORT_LIVED_SERVER : Use.DURABLE_SERVER;
+      CacheTraining training = new CacheTraining(Path.of(cache), use, clock);
       Thread.ofPlatform().daemon().name("cache-training").start(training::run);
     }
   }
@@ -84,7 +97,12 @@ public final class CacheTraining {
       if (Files.exists(cache) || !hasMemory()) {
         return;
       }
-      awaitFreeProcessor();
+      while (isMachineBusy()) {
+        if (use == Use.COMMAND) {
+          return;
+        }
+        TimeUnit.SECONDS.sleep(BUSY_SECONDS);
+      }
       Files.createDirectories(
           cache.toAbsolutePath().getParent(),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -123,11 +141,9 @@ public final class CacheTraining {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   }
 
-  private static void awaitFreeProcessor() throws InterruptedException {
+  private static boolean isMachineBusy() {
     OperatingSystemMXBean system = system();
-    while (system.getSystemLoadAverage() > 2 * system.getAvailableProcessors()) {
-      TimeUnit.SECONDS.sleep(BUSY_SECONDS);
-    }
+    return system.getSystemLoadAverage() > 2 * system.getAvailableProcessors();
   }
 
   /// Removes the folders that killed processes left behind, and the least recently used caches.
@@ -161,7 +177,7 @@ public final class CacheTraining {
     }
   }
 
-  /// Returns the options of the JVM that makes the cache for short-lived servers.
+  /// Returns the options of the JVM that makes the cache for short-lived servers or for commands.
   static List<String> shortLivedOptions(int processors) {
     List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     if (processors <= FEW_PROCESSORS) {
@@ -184,14 +200,20 @@ public final class CacheTraining {
     command.add("-XX:AOTCacheOutput=" + work.resolve("cache"));
     // The heap size decides whether pointers are compressed, which must be the same as in this JVM.
     command.add("-Xmx" + Runtime.getRuntime().maxMemory());
-    if (isShortLived) {
+    if (use != Use.DURABLE_SERVER) {
       command.addAll(shortLivedOptions(Runtime.getRuntime().availableProcessors()));
     }
     command.addAll(List.of("-cp", Path.of(jar).toAbsolutePath().toString()));
-    command.addAll(List.of(TrainingRun.class.getName(), work.resolve("data").toString()));
+    String data = work.resolve("data").toString();
     // The optimizing compiler (C2) uses the execution counts in the cache, which take more rounds.
     // A JVM with C1 alone only needs the classes.
-    command.addAll(isShortLived ? List.of("20", "--ephemeral") : List.of("300"));
+    command.addAll(
+        switch (use) {
+          case DURABLE_SERVER -> List.of(TrainingRun.class.getName(), data, "300");
+          case SHORT_LIVED_SERVER ->
+              List.of(TrainingRun.class.getName(), data, "20", "--ephemeral");
+          case COMMAND -> List.of(CommandTrainingRun.class.getName(), data);
+        });
     ProcessBuilder process =
         new ProcessBuilder(command)
             .directory(work.toFile())

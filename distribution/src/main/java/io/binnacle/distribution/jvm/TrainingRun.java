@@ -64,7 +64,7 @@ public final class TrainingRun {
     Launcher.main(command.toArray(String[]::new));
   }
 
-  private static void haltAfterLimit() {
+  static void haltAfterLimit() {
     try {
       TimeUnit.MINUTES.sleep(LIMIT_MINUTES);
     } catch (InterruptedException e) {

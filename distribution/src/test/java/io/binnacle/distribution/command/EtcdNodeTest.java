@@ -166,6 +166,7 @@ class EtcdNodeTest {
     try (Node node = new Node("b", "--store-only")) {
       var _ = node.server();
       assertThat(output("status", dataDir("b"))).contains("keys:     1");
+      assertThat(output("status", "-o", "json", dataDir("b"))).contains("\"keys\": 1,");
     }
     assertThat(StoreOnlyData.isMarked(folder.resolve("b"))).isTrue();
   }

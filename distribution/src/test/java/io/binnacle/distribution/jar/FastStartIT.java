@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
@@ -115,6 +117,30 @@ class FastStartIT {
       assertThat(server.awaitExit(Duration.ofSeconds(30))).isEqualTo(2);
       assertThat(server.complaints()).startsWith("binnacle: unknown flag --bogus");
     }
+  }
+
+  /// The first command has no server, which does not keep it from making the cache.
+  @Test
+  @EnabledIfSystemProperty(named = "binnacle.first-start", matches = "true")
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void aCommandMakesACacheOfItsOwn() throws Exception {
+    Path made =
+        cache.resolveSibling(cache.getFileName().toString().replace("ephemeral", "command"));
+    Path work = made.resolveSibling(made.getFileName() + ".new");
+    List<String> status = List.of("status", "--data-dir", "data");
+    while (Files.notExists(work)) {
+      // A command leaves it to the next one while the machine is busy.
+      try (JarProcess command = start(status)) {
+        assertThat(command.awaitExit(Duration.ofSeconds(30))).isEqualTo(2);
+      }
+    }
+    Polling.eventually(Duration.ofMinutes(5), () -> Files.exists(made) && Files.notExists(work));
+    Files.setLastModifiedTime(made, FileTime.from(Instant.EPOCH));
+    try (JarProcess command = start(status)) {
+      assertThat(command.awaitExit(Duration.ofSeconds(30))).isEqualTo(2);
+      assertThat(command.complaints()).startsWith("binnacle: ").hasLineCount(1);
+    }
+    assertThat(made).as("a cache that was accepted, however old").exists();
   }
 
   @Test

@@ -113,7 +113,8 @@ final class JarCluster implements Served {
     List<String> command = JarServer.command();
     command.addAll(List.of(words));
     command.addAll(List.of("--data-dir", data(1).toString()));
-    Ended ended = Ended.of(command, directory, Map.of(), "", ENDS_WITHIN);
+    Ended ended =
+        Ended.of(command, directory, Map.of("BINNACLE_FAST_START", "false"), "", ENDS_WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     return ended.out();
   }
