@@ -31,6 +31,10 @@ public final class GoProgram {
   static final GoProgram RESUME =
       new GoProgram("resume", "clientgo", "./resume", "k8s.io/client-go");
 
+  /// Writers and informers of client-go behind a load balancer.
+  static final GoProgram STEADY =
+      new GoProgram("steady", "clientgo", "./steady", "k8s.io/client-go");
+
   /// Compares a server's responses with recorded ones.
   static final GoProgram RESPONSES =
       new GoProgram("responses", "clientgo", "./responses", "k8s.io/client-go");
