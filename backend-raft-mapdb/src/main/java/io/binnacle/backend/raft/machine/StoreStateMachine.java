@@ -36,7 +36,7 @@ public final class StoreStateMachine {
   private volatile MemberRegistry registry;
 
   /// The entries of a backup that is being restored, until its last part is applied. Snapshots do
-  /// not contain them: after a restart, the restore begins again.
+  /// not contain them, see [#isRestoring]. After a restart, the restore begins again.
   private EntryTree restoredEntries = EntryTree.empty();
 
   /// Returns the state of an empty store.
@@ -89,6 +89,18 @@ public final class StoreStateMachine {
   /// Returns the TTL of a lease in milliseconds.
   public Optional<Long> leaseTtl(long id) {
     return leases.ttl(id);
+  }
+
+  /// Returns whether no key was ever written, so that a backup can be restored.
+  public boolean isUnwritten() {
+    return timeline.newest().number() == FIRST_REVISION;
+  }
+
+  /// Returns whether some parts of a backup are applied, but not the last one. No snapshot may be
+  /// made then: it would lack those parts, and a start from it would apply only the others. Called
+  /// by the thread that applies the log, or while that thread waits.
+  public boolean isRestoring() {
+    return restoredEntries.size() > 0;
   }
 
   /// Returns the whole state for a snapshot. Called by the thread that applies the log.

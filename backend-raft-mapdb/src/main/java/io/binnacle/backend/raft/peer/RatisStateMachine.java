@@ -267,12 +267,12 @@ final class RatisStateMachine extends BaseStateMachine {
     return snapshots;
   }
 
-  /// Starts a snapshot, unless no entry was applied since the last one.
+  /// Starts a snapshot, unless no entry was applied since the last one or a restore is under way.
   void snapshot() {
     lock.lock();
     try {
       TermIndex lastApplied = getLastAppliedTermIndex();
-      if (lastApplied.getIndex() >= 0) {
+      if (lastApplied.getIndex() >= 0 && !store.isRestoring()) {
         writer.begin(lastApplied.getTerm(), lastApplied.getIndex(), store::currentState);
       }
     } finally {
