@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,13 @@ final class RemovedMemberMarker {
 
   private RemovedMemberMarker() {}
 
+  static boolean exists(Path directory) {
+    return Files.exists(directory.resolve(FILE));
+  }
+
   /// @throws IOException when the directory belongs to a removed member
   static void checkNotRemoved(Path directory) throws IOException {
-    if (Files.exists(directory.resolve(FILE))) {
+    if (exists(directory)) {
       throw new IOException(
           directory
               + " belongs to a member that was removed from its cluster; to use the node again,"
@@ -21,9 +26,30 @@ final class RemovedMemberMarker {
     }
   }
 
+  /// Writes the mark even if the thread is interrupted. It may be that of an election, which Ratis
+  /// interrupts as soon as enough other members have answered.
   static void write(Path directory, String reason) throws IOException {
-    DurableFile.write(
-        directory.resolve(FILE),
-        out -> out.write((reason + "\n").getBytes(StandardCharsets.UTF_8)));
+    boolean interrupted = false;
+    try {
+      while (!writeUnlessInterrupted(directory, reason)) {
+        interrupted = true;
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private static boolean writeUnlessInterrupted(Path directory, String reason) throws IOException {
+    try {
+      DurableFile.write(
+          directory.resolve(FILE),
+          out -> out.write((reason + "\n").getBytes(StandardCharsets.UTF_8)));
+      return true;
+    } catch (ClosedByInterruptException e) {
+      Thread.interrupted();
+      return false;
+    }
   }
 }
