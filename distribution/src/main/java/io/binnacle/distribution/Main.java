@@ -9,6 +9,7 @@ import io.binnacle.distribution.jvm.CommandPreload;
 import io.binnacle.distribution.jvm.JvmReplacement;
 import io.binnacle.distribution.jvm.ServerPreload;
 import io.binnacle.distribution.logging.ErrorStreamLogging;
+import io.binnacle.distribution.logging.LogLevelHandler;
 import io.binnacle.distribution.process.HeapMonitor;
 import io.binnacle.distribution.process.JarLocation;
 import io.binnacle.distribution.process.UncaughtErrorHandler;
@@ -46,7 +47,7 @@ public final class Main {
             environment,
             (options, plugins) -> {
               preload.ifPresent(ServerPreload::await);
-              NodeServer server = NodeServer.begin(options, plugins);
+              NodeServer server = NodeServer.begin(options, plugins, LogLevelHandler.ofProcess());
               heap.includeDataSize(server::dataBytes);
               server.refuseDataWhen(heap::isFullOfLiveObjects);
               return new KernelServer(

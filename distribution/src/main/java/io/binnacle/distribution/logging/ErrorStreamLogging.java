@@ -84,7 +84,7 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
   public static void setLevel(String name) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.putProperty(LEVEL_CHOSEN_PROPERTY, name);
-      setLevel(context, name);
+      setLevel(context, Level.toLevel(name, Level.INFO));
     }
   }
 
@@ -92,12 +92,17 @@ public final class ErrorStreamLogging extends ContextAwareBase implements Config
   public static void setDefaultLevel(String name) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
         && context.getProperty(LEVEL_CHOSEN_PROPERTY) == null) {
-      setLevel(context, name);
+      setLevel(context, Level.toLevel(name, Level.INFO));
     }
   }
 
-  private static void setLevel(LoggerContext context, String name) {
-    Level level = Level.toLevel(name, Level.INFO);
+  /// Whether the debug messages of a logger have tokens or Secrets.
+  static boolean mayLogSecrets(String logger) {
+    return (logger + ".").startsWith(JETTY + ".");
+  }
+
+  static void setLevel(LoggerContext context, Level level) {
+    context.getLogger(JAVALIN).setLevel(Level.OFF);
     context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(level);
     for (String library : QUIET) {
       boolean isInfo = level.isGreaterOrEqual(Level.INFO) && !level.isGreaterOrEqual(Level.WARN);

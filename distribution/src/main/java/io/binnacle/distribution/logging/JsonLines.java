@@ -69,6 +69,14 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
     };
   }
 
+  /// Returns the level that logs the messages with up to this verbosity.
+  static Level levelOf(long verbosity) {
+    if (verbosity >= TRACE_VERBOSITY) {
+      return Level.TRACE;
+    }
+    return verbosity >= DEBUG_VERBOSITY ? Level.DEBUG : Level.INFO;
+  }
+
   private static Value value(Object value) {
     return switch (value) {
       case Integer number -> Value.of(number);

@@ -7,6 +7,8 @@ import java.util.Optional;
 /// Handles requests for paths that are not resources, such as `/metrics`. Thread-safe.
 @FunctionalInterface
 public interface PathHandler {
+  /// Has no paths.
+  PathHandler NONE = _ -> Optional.empty();
 
   /// The response; empty when the path belongs to another handler.
   ///

@@ -43,6 +43,7 @@ import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.MasterLeases.Server;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.request.AuditIds;
+import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.servicecidr.DefaultServiceCidr;
@@ -106,6 +107,7 @@ public final class BinnacleServer implements NodeServer {
   private final PostStartHooks hooks = new PostStartHooks();
   private final ServerEnvironment environment;
   private final Optional<Origin> origin;
+  private final PathHandler processPaths;
   private final ServerTime time;
   private final Clock clock;
   private final RandomGenerator random = new SecureRandom();
@@ -146,8 +148,10 @@ public final class BinnacleServer implements NodeServer {
       ServerOptions options,
       PluginRegistry plugins,
       ServerEnvironment environment,
-      Optional<Origin> origin) {
+      Optional<Origin> origin,
+      PathHandler processPaths) {
     this.options = options;
+    this.processPaths = processPaths;
     this.environment = environment;
     this.origin = origin;
     this.time = environment.time();
@@ -235,7 +239,12 @@ public final class BinnacleServer implements NodeServer {
                         ErrorKind.CALLER,
                         "the store \"" + options.storage().name() + "\" cannot be forked"));
     return awaitStart(
-        begin(options, plugins, forkEnvironment, Optional.of(new Origin(ownKeys, copy))));
+        begin(
+            options,
+            plugins,
+            forkEnvironment,
+            Optional.of(new Origin(ownKeys, copy)),
+            PathHandler.NONE));
   }
 
   /// The keys and the store with which a fork starts.
@@ -256,16 +265,24 @@ public final class BinnacleServer implements NodeServer {
   public static BinnacleServer begin(
       ServerOptions options, PluginRegistry plugins, ServerEnvironment environment)
       throws StartException {
-    return begin(options, plugins, environment, Optional.empty());
+    return begin(options, plugins, environment, Optional.empty(), PathHandler.NONE);
+  }
+
+  /// See [NodeServer#begin(ServerOptions, PluginRegistry, PathHandler)].
+  static BinnacleServer begin(
+      ServerOptions options, PluginRegistry plugins, PathHandler processPaths)
+      throws StartException {
+    return begin(options, plugins, ServerEnvironment.ofProcess(), Optional.empty(), processPaths);
   }
 
   private static BinnacleServer begin(
       ServerOptions options,
       PluginRegistry plugins,
       ServerEnvironment environment,
-      Optional<Origin> origin)
+      Optional<Origin> origin,
+      PathHandler processPaths)
       throws StartException {
-    BinnacleServer server = new BinnacleServer(options, plugins, environment, origin);
+    BinnacleServer server = new BinnacleServer(options, plugins, environment, origin, processPaths);
     server.lifecycle.begin(server::startRequestHandling);
     return server;
   }
@@ -372,6 +389,7 @@ public final class BinnacleServer implements NodeServer {
                 new PageHandler(),
                 new FiguresHandler(metrics.requests(), storage::objectCounts),
                 request -> limits.answer(request, clock),
+                processPaths,
                 storage::answerOperatorRequest),
             catalog,
             metrics,

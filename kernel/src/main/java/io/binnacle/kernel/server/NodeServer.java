@@ -1,6 +1,7 @@
 package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.request.PathHandler;
 import java.net.URI;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -12,9 +13,17 @@ public sealed interface NodeServer extends AutoCloseable permits BinnacleServer,
   ///
   /// @throws StartException when it cannot start; all its parts are stopped then
   static NodeServer begin(ServerOptions options, PluginRegistry plugins) throws StartException {
+    return begin(options, plugins, PathHandler.NONE);
+  }
+
+  /// Does the same for a server that has its process for itself.
+  ///
+  /// @param processPaths answers authorized requests about the whole process, such as its log
+  static NodeServer begin(ServerOptions options, PluginRegistry plugins, PathHandler processPaths)
+      throws StartException {
     return options.isStoreOnly()
-        ? StoreOnlyServer.begin(options, plugins)
-        : BinnacleServer.begin(options, plugins);
+        ? StoreOnlyServer.begin(options, plugins, processPaths)
+        : BinnacleServer.begin(options, plugins, processPaths);
   }
 
   /// Waits until the server is ready.

@@ -25,14 +25,19 @@ final class StoreOnlyRequests implements RequestHandler {
 
   private final ClientCertificates certificates;
   private final PathHandler healthAndMetrics;
+  private final PathHandler processPaths;
   private final StartupErrors startupErrors;
   private final StatusRendering statuses = new StatusRendering(ResourceCatalog.builtIn().schemas());
   private volatile List<PathHandler> storeHandlers = List.of();
 
   StoreOnlyRequests(
-      ClientCertificates certificates, PathHandler healthAndMetrics, StartupErrors startupErrors) {
+      ClientCertificates certificates,
+      PathHandler healthAndMetrics,
+      PathHandler processPaths,
+      StartupErrors startupErrors) {
     this.certificates = certificates;
     this.healthAndMetrics = healthAndMetrics;
+    this.processPaths = processPaths;
     this.startupErrors = startupErrors;
   }
 
@@ -80,7 +85,10 @@ final class StoreOnlyRequests implements RequestHandler {
 
   private Response answerOrFailure(RawRequest request) {
     try {
-      return healthAndMetrics.answer(request).orElseGet(() -> answerByStore(request));
+      return healthAndMetrics
+          .answer(request)
+          .or(() -> processPaths.answer(request))
+          .orElseGet(() -> answerByStore(request));
     } catch (ApiException e) {
       if (e.status().code() >= 500 && e.getCause() != null) {
         LOG.atError().setCause(e).addKeyValue("path", request.path()).log("request failed");

@@ -18,6 +18,7 @@ import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.spi.SpiException;
@@ -81,15 +82,16 @@ final class StoreOnlyServer implements NodeServer {
   }
 
   /// See [NodeServer#begin].
-  static StoreOnlyServer begin(ServerOptions options, PluginRegistry plugins)
+  static StoreOnlyServer begin(
+      ServerOptions options, PluginRegistry plugins, PathHandler processPaths)
       throws StartException {
     StoreOnlyServer server = new StoreOnlyServer(options, plugins);
-    server.lifecycle.begin(server::listen);
+    server.lifecycle.begin(() -> server.listen(processPaths));
     return server;
   }
 
   /// Listens before the store starts: a node whose port is in use must not become a member.
-  private void listen() throws SpiException {
+  private void listen(PathHandler processPaths) throws SpiException {
     ServerKeys keys = ServerKeys.open(options, names.certificateNames(), clock, fileWatcher);
     Optional<PeerTls> peers = extensions.openPeers();
     EtcdEndpointHolder etcd = EtcdEndpointHolder.open(options, clock, fileWatcher);
@@ -107,6 +109,7 @@ final class StoreOnlyServer implements NodeServer {
                 certificates.clientAuthorities(), clock, metrics::recordClientCertificate),
             new HealthAndMetricsHandler(
                 new HealthReporter(healthChecks(backend), sliMetrics), metrics, sliMetrics),
+            processPaths,
             new StartupErrors(backend, System::nanoTime));
     HttpServer http =
         HttpServer.start(
