@@ -241,7 +241,8 @@ final class RaftBackend implements StorageBackend {
 
   void checkNotStarted() {
     if (running.get().isPresent()) {
-      throw new IllegalStateException("a store can only be restored before it is started");
+      throw new IllegalStateException(
+          "a store can only be restored or salvaged before it is started");
     }
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.BackupRestore;
+import io.binnacle.backend.raft.peer.MemberSalvage;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.StoreVerifier;
 import io.binnacle.mvcc.Backup;
@@ -10,6 +11,7 @@ import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.Salvage;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
@@ -79,6 +81,28 @@ final class RaftMaintenance implements Maintenance {
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.CORRUPT, "the files cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public Salvage salvage(OutputStream out) throws StorageException {
+    backend.checkNotStarted();
+    try {
+      return MemberSalvage.salvage(directory, out);
+    } catch (IOException e) {
+      throw new StorageException(
+          StorageException.Code.TIMEOUT, "the state cannot be copied: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void supersede(Salvage.Replica former) throws StorageException {
+    backend.checkNotStarted();
+    try {
+      MemberSalvage.supersede(directory, former);
+    } catch (IOException e) {
+      throw new StorageException(
+          StorageException.Code.NO_SPACE, "the cluster cannot be begun: " + e.getMessage(), e);
     }
   }
 

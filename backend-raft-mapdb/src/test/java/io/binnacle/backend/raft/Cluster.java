@@ -106,19 +106,23 @@ final class Cluster implements AutoCloseable {
   }
 
   private RaftBackend make(String name) {
-    RaftBackend backend =
-        new RaftBackend(
-            path(name),
-            HistoryLimits.NONE,
-            hashInterval,
-            limits,
-            electionTimeout,
-            Optional.ofNullable(networks.get(name)),
-            (reason, cause) -> failures.put(name, reason),
-            new MemberMeters(meters));
+    RaftBackend backend = stopped(name);
     backend.setRelease(new Release("of " + name, Set.of("old", "new")));
     running.put(name, backend);
     return backend;
+  }
+
+  /// A member for what is done with its files while it does not run.
+  RaftBackend stopped(String name) {
+    return new RaftBackend(
+        path(name),
+        HistoryLimits.NONE,
+        hashInterval,
+        limits,
+        electionTimeout,
+        Optional.ofNullable(networks.get(name)),
+        (reason, cause) -> failures.put(name, reason),
+        new MemberMeters(meters));
   }
 
   Path path(String name) {

@@ -72,7 +72,9 @@ final class CommandParser {
         EnvtestAssetsCommand::run,
         EnvtestAssetsCommand.FOLDER);
     addStoreCommands();
+    addReplacementCommands();
     addEtcdSnapshotCommands();
+    addLogLevelCommands();
     CommandSpec config = specWithHelp("config", "Show or check the configuration.");
     root.addSubcommand("config", config);
     addCommand(
@@ -155,6 +157,49 @@ final class CommandParser {
     CommandSpec created = specWithHelp(name, description);
     root.addSubcommand(name, created);
     return created;
+  }
+
+  /// Commands that replace the store of a stopped node.
+  private void addReplacementCommands() {
+    addCommand(
+        root,
+        "migrate",
+        "Move the data of a stopped node into another store.",
+        CommandSettings.STOPPED_STORE,
+        MigrateCommand::run,
+        MigrateCommand.TO);
+    addCommand(
+        root,
+        "recover",
+        "Make a new cluster of a stopped member whose quorum is lost for good.",
+        CommandSettings.STOPPED_STORE,
+        RecoverCommand::run,
+        RecoverCommand.PARAMETERS.toArray(Parameter[]::new));
+  }
+
+  private void addLogLevelCommands() {
+    CommandSpec group = findOrAddGroup("log-level", "Show or change what a running server logs.");
+    addCommand(
+        group,
+        "list",
+        "Print the general level, and the loggers that have another.",
+        CommandSettings.CLIENT,
+        (configuration, _, environment) -> LogLevelCommands.list(configuration, environment));
+    addCommand(
+        group,
+        "set",
+        "Set the general level, or that of a logger, until the server ends.",
+        CommandSettings.CLIENT,
+        LogLevelCommands::set,
+        LogLevelCommands.LEVEL,
+        LogLevelCommands.LOGGER);
+    addCommand(
+        group,
+        "reset",
+        "Go back to the levels of the start, or give a logger the general level.",
+        CommandSettings.CLIENT,
+        LogLevelCommands::reset,
+        LogLevelCommands.LOGGER);
   }
 
   /// Commands that read and write etcd's snapshots.

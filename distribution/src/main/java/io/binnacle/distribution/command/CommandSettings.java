@@ -41,6 +41,10 @@ record CommandSettings(Set<Setting> listed) {
   static final CommandSettings OFFLINE_STORE =
       new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR));
 
+  /// For commands that replace the store which they find in the data directory.
+  static final CommandSettings STOPPED_STORE =
+      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.PLUGINS_DIR));
+
   /// For the command that imports a snapshot of etcd.
   static final CommandSettings IMPORT =
       new CommandSettings(

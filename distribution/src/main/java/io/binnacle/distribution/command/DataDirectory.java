@@ -32,10 +32,11 @@ import org.slf4j.LoggerFactory;
 /// releases it when the process ends. An ephemeral directory is marked by a file, so that the next
 /// server can remove what a killed one left.
 final class DataDirectory implements AutoCloseable {
+  static final String STORE_NAME = "store.name";
+
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
   private static final String LOCK = "lock";
   private static final String EPHEMERAL = "ephemeral";
-  private static final String STORE_NAME = "store.name";
 
   /// The position of the only byte that is locked. It is far behind the text of the file, so that
   /// other processes can read the text while the lock is held.
@@ -87,6 +88,7 @@ final class DataDirectory implements AutoCloseable {
       channel.truncate(0);
       channel.write(utf8(ProcessHandle.current().pid() + "\n"), 0);
       prepare(path, ephemeral, source);
+      settleSwap(path);
       restrictAccess(path);
       return new DataDirectory(path, ephemeral, channel, lock);
     } catch (IOException e) {
@@ -94,6 +96,17 @@ final class DataDirectory implements AutoCloseable {
     } catch (StartException e) {
       throw closeAndReturn(channel, e);
     }
+  }
+
+  private static void settleSwap(Path path) throws IOException {
+    new StoreSwap(path)
+        .settle()
+        .ifPresent(
+            previous ->
+                LOG.atWarn()
+                    .addKeyValue("previous", previous)
+                    .log(
+                        "finished an interrupted migration or recovery; the store is the new one"));
   }
 
   /// Restricts access to the store, which contains all Secrets, regardless of how its directory was
@@ -231,7 +244,12 @@ final class DataDirectory implements AutoCloseable {
   }
 
   private static boolean isInUse(Path path) throws StartException {
-    return OfflineStore.exists(path) || ClusterJoin.hasRecord(path);
+    return hasStore(path) || ClusterJoin.hasRecord(path);
+  }
+
+  /// Whether a directory has a store, or will have one when it is locked. No lock is needed.
+  static boolean hasStore(Path path) throws StartException {
+    return OfflineStore.exists(path) || new StoreSwap(path).isDecided();
   }
 
   private static StartException unreadable(Path path, IOException e) {
@@ -244,10 +262,10 @@ final class DataDirectory implements AutoCloseable {
   ///
   /// @param fallback the result when there is no data or its store is unknown
   static String storeIn(Path path, String fallback) throws StartException {
-    if (!OfflineStore.exists(path)) {
+    if (!hasStore(path)) {
       return fallback;
     }
-    Path name = path.resolve(STORE_NAME);
+    Path name = new StoreSwap(path).pendingName().orElse(path.resolve(STORE_NAME));
     try {
       // After a power failure the file may be empty.
       String recorded = Files.exists(name) ? Files.readString(name).strip() : "";

@@ -39,7 +39,7 @@ final class VerifyCommand {
 
   private static String verifyDirectory(
       Path path, Configuration configuration, PluginRegistry plugins) throws SpiException {
-    if (!OfflineStore.exists(path)) {
+    if (!DataDirectory.hasStore(path)) {
       throw new StartException(
           ErrorKind.CALLER, path + ": there is no store in " + OfflineStore.directory(path));
     }

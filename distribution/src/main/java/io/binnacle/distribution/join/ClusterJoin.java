@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -40,6 +41,10 @@ import java.util.random.RandomGenerator;
 public final class ClusterJoin {
   private static final String FILE = "entrance.json";
   private static final String KEY_FILE = "join.key";
+
+  /// The files of a data directory that belong to a join.
+  public static final List<String> FILES = List.of(FILE, KEY_FILE);
+
   private static final int KEY_BYTES = 32;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -37,7 +37,7 @@ public final class ServerHere implements AutoCloseable {
   }
 
   /// Runs a command that ends by itself, which it must do well.
-  static String run(String... arguments) {
+  public static String run(String... arguments) {
     return run(0, arguments);
   }
 

@@ -6,13 +6,15 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 
-/// Creates directories that survive a power failure, and restricts access to them.
+/// Creates and changes directories so that this survives a power failure, and restricts access to
+/// them.
 public final class DurableDirectory {
   private static final Set<PosixFilePermission> OWNER =
       PosixFilePermissions.fromString("rwx------");
@@ -54,6 +56,14 @@ public final class DurableDirectory {
     if (permissionsIfShared(directory).isPresent()) {
       Files.setPosixFilePermissions(directory, OWNER);
     }
+  }
+
+  /// Renames a file or a directory atomically, and returns when the new name is on the disk.
+  /// Replaces a file of that name.
+  public static void move(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    force(parentOf(to));
+    force(parentOf(from));
   }
 
   /// Returns the parent directory of a path.

@@ -16,16 +16,25 @@ import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.Salvage;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
+import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -123,17 +132,66 @@ public final class OfflineStore implements AutoCloseable {
     return storage.maintenance().verify();
   }
 
+  /// Whether the store can be restored, and keeps what it gets.
+  public boolean keepsRestoredData() {
+    return storage.capabilities().containsAll(Set.of(Capability.DURABLE, Capability.SNAPSHOTS));
+  }
+
+  /// Writes the state in the store's files as a snapshot, without changing them.
+  ///
+  /// @return empty when the store cannot do that
+  public Optional<Salvage> salvage(OutputStream snapshot) throws StorageException {
+    try {
+      return Optional.of(storage.maintenance().salvage(snapshot));
+    } catch (StorageException e) {
+      if (e.reason() == StorageException.Code.UNSUPPORTED) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /// As [#salvage]. A store that cannot do that is started as a server would, and closed.
+  public Salvage read(OutputStream snapshot) throws SpiException {
+    Optional<Salvage> salvaged = salvage(snapshot);
+    if (salvaged.isPresent()) {
+      return salvaged.get();
+    }
+    storage.start();
+    try {
+      // All at one revision, since a lease may expire meanwhile.
+      long revision = storage.maintenance().snapshot(snapshot);
+      ListOptions count = new ListOptions(ReadOptions.at(revision), 1, /* keysOnly= */ true);
+      Page page = storage.store().list(KeyRange.all(), count);
+      Bytes digest = storage.maintenance().hash(revision).digest();
+      requireNoFatalError();
+      return new Salvage(
+          revision, page.entries().size() + page.remaining(), digest, Optional.empty());
+    } finally {
+      storage.close();
+    }
+  }
+
+  /// After [#restore], makes the store the only member of a cluster that replaces that of `former`.
+  public void supersede(Salvage.Replica former) throws SpiException {
+    storage.maintenance().supersede(former);
+  }
+
   /// Starts the store as a server would, reads its status and closes it.
   public StorageStatus loadStatus() throws SpiException {
     storage.start();
     try {
       StorageStatus status = storage.maintenance().status();
-      if (!fatalError.get().isEmpty()) {
-        throw new StartException(ErrorKind.CORRUPT, fatalError.get());
-      }
+      requireNoFatalError();
       return status;
     } finally {
       storage.close();
+    }
+  }
+
+  private void requireNoFatalError() throws StartException {
+    if (!fatalError.get().isEmpty()) {
+      throw new StartException(ErrorKind.CORRUPT, fatalError.get());
     }
   }
 

@@ -54,6 +54,32 @@ public interface Maintenance {
         StorageException.Code.UNSUPPORTED, "this store cannot verify its files");
   }
 
+  /// Writes the state in the store's files to `out` as [#snapshot] does, without other members. It
+  /// includes every write that reached these files, acknowledged or not. Called instead of
+  /// [StorageBackend#start]; changes nothing. Does not close `out`.
+  ///
+  /// A store on one machine need not offer this: it is started and asked for a snapshot.
+  ///
+  /// @throws StorageException `CORRUPT` naming a damaged file; `UNSUPPORTED` by default, before
+  ///   anything is written
+  /// @since 1.2
+  default Salvage salvage(OutputStream out) throws StorageException {
+    throw new StorageException(
+        StorageException.Code.UNSUPPORTED, "this store cannot be read without starting it");
+  }
+
+  /// Makes this store the only member of a new cluster that replaces the cluster of `former`.
+  /// Members of that cluster that reach this one must stop serving. Called after [#restore] and
+  /// before [StorageBackend#start].
+  ///
+  /// @param former the member whose state was restored, as [#salvage] returned it
+  /// @throws StorageException `UNSUPPORTED` by default
+  /// @since 1.2
+  default void supersede(Salvage.Replica former) throws StorageException {
+    throw new StorageException(
+        StorageException.Code.UNSUPPORTED, "this store cannot replace a cluster");
+  }
+
   /// Returns the sizes, revisions and latencies of the store.
   StorageStatus status() throws StorageException;
 

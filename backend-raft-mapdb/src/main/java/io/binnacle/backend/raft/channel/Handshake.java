@@ -112,6 +112,15 @@ final class Handshake {
 
   private Optional<ConnectionFilter.Refusal> refusal(
       ConnectionHeader header, Optional<String> certificateId, ConnectionFilter filter) {
+    // Otherwise enough members of the former cluster could form a quorum beside this one.
+    if (ClusterIds.supersedes(cluster, header.cluster())) {
+      return Optional.of(
+          new ConnectionFilter.Refusal(
+              /* isMemberRemoved= */ true,
+              "the cluster of the member "
+                  + header.from()
+                  + " was replaced by `binnacle recover` on another node"));
+    }
     boolean isMemberRemoved = false;
     if (!header.cluster().equals(cluster)) {
       return Optional.of(

@@ -8,6 +8,7 @@ import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -44,18 +45,26 @@ public final class BackupRestore {
     DurableFile.write(directory.resolve(FILE), out -> Backup.write(revision, backup.leases(), out));
   }
 
+  /// Reads the backup in a directory, if there is one.
+  static Optional<Backup> savedBackup(Path directory) throws IOException, StorageException {
+    Path file = directory.resolve(FILE);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      return Optional.of(Backup.read(in));
+    }
+  }
+
   /// Proposes the contents of the backup in a directory, if there is one. The backup is deleted
   /// after all of it has been applied.
   static void proposeSavedBackup(Path directory, ProposalBatcher batcher)
       throws IOException, StorageException {
-    Path file = directory.resolve(FILE);
-    if (!Files.exists(file)) {
+    Optional<Backup> saved = savedBackup(directory);
+    if (saved.isEmpty()) {
       return;
     }
-    Backup backup;
-    try (InputStream in = Files.newInputStream(file)) {
-      backup = Backup.read(in);
-    }
+    Backup backup = saved.get();
     List<Entry> part = new ArrayList<>();
     int bytes = 0;
     boolean first = true;
@@ -74,7 +83,7 @@ public final class BackupRestore {
         first,
         part,
         Optional.of(new Operation.RestoreEnd(backup.revision(), backup.leases())));
-    Files.delete(file);
+    Files.delete(directory.resolve(FILE));
   }
 
   private static void propose(

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /// A file of the Raft log. It contains a header, the entries one after the other, and zeros up to
 /// the end. Ratis names it by the indices of its first and last entries. The open file, to which
@@ -61,16 +62,41 @@ record LogFile(Path path, long first, Optional<Long> last) {
         : Optional.empty();
   }
 
+  /// Takes the entries of a log in their order.
+  interface EntryConsumer {
+    void accept(LogEntryProto entry) throws IOException;
+  }
+
+  /// Reads the complete entries of a file in which [#examine] found no damage.
+  void readEntries(EntryConsumer consumer) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+        Arena arena = Arena.ofConfined()) {
+      ByteBuffer bytes = map(channel, arena);
+      int position = HEADER.remaining();
+      Optional<LogFrame> frame = LogFrame.at(bytes, position);
+      while (frame.isPresent()) {
+        LogFrame.Length length = LogFrame.length(bytes, position).orElseThrow();
+        byte[] entry = new byte[length.bytes()];
+        bytes.get(length.body(), entry);
+        consumer.accept(LogEntryProto.parseFrom(entry));
+        position = frame.get().end();
+        frame = LogFrame.at(bytes, position);
+      }
+    }
+  }
+
+  private static ByteBuffer map(FileChannel channel, Arena arena) throws IOException {
+    return channel
+        .map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
+        .asByteBuffer()
+        .asReadOnlyBuffer();
+  }
+
   /// Reads the whole file, and checks every entry.
   Finding examine() throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
         Arena arena = Arena.ofConfined()) {
-      ByteBuffer bytes =
-          channel
-              .map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
-              .asByteBuffer()
-              .asReadOnlyBuffer();
-      return examine(bytes);
+      return examine(map(channel, arena));
     }
   }
 

@@ -8,7 +8,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,11 +37,7 @@ final class LogRepair {
       }
       new ReceivedSnapshotFiles(group).recover();
       RaftLogVerifier verifier = RaftLogVerifier.verifyBeforeStart(group);
-      Optional<FileCorruption> fatal =
-          verifier.findings().stream().filter(FileCorruption::fatal).findFirst();
-      if (fatal.isPresent()) {
-        throw new StorageException(StorageException.Code.CORRUPT, fatal.get().message());
-      }
+      verifier.requireNoFatalDamage();
       if (verifier.incompleteEntry().isPresent()) {
         remove(verifier.incompleteEntry().get());
       }

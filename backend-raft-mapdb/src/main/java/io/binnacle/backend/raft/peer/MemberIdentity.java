@@ -17,8 +17,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 /// kept in a file.
 ///
 /// @param cluster the cluster's id, the same for all its members
-/// @param member the member's id. It is never reused: a member that returns with an empty directory
-///   has forgotten its votes, so it must not count as the same member
+/// @param member the member's id. It is never reused within a cluster: a member that returns with
+///   an empty directory has forgotten its votes, so it must not count as the same member
 /// @param origin how the member became a part of the cluster
 record MemberIdentity(UUID cluster, String member, Origin origin) {
   private static final String FILE = "member";
@@ -71,7 +71,7 @@ record MemberIdentity(UUID cluster, String member, Origin origin) {
   }
 
   /// @throws IOException naming the file when it cannot be read
-  private static Optional<MemberIdentity> read(Path directory) throws IOException {
+  static Optional<MemberIdentity> read(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
       return Optional.empty();
@@ -114,7 +114,7 @@ record MemberIdentity(UUID cluster, String member, Origin origin) {
     return name.replaceAll("[^A-Za-z0-9.-]", "-") + "-" + HexFormat.of().formatHex(bytes);
   }
 
-  private static MemberIdentity write(Path directory, MemberIdentity identity) throws IOException {
+  static MemberIdentity write(Path directory, MemberIdentity identity) throws IOException {
     Files.createDirectories(directory);
     String text =
         String.join(

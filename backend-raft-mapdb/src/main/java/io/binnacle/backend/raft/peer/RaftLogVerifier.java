@@ -1,6 +1,8 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.snapshot.SnapshotFile;
 import io.binnacle.backend.raft.snapshot.SnapshotVerifier;
+import io.binnacle.spi.storage.StorageException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -32,6 +34,7 @@ final class RaftLogVerifier {
   private Optional<IncompleteEntry> incompleteEntry = Optional.empty();
   private Optional<LogEntryProto> configuration = Optional.empty();
   private OptionalLong missedTerm = OptionalLong.empty();
+  private Optional<SnapshotFile> newestIntactSnapshot = Optional.empty();
 
   /// The index of the first log entry; -1 if there is none yet.
   private long first = -1;
@@ -92,6 +95,19 @@ final class RaftLogVerifier {
 
   List<FileCorruption> findings() {
     return List.copyOf(findings);
+  }
+
+  /// @throws StorageException `CORRUPT` naming the first file whose damage would lose data
+  void requireNoFatalDamage() throws StorageException {
+    Optional<FileCorruption> fatal = findings.stream().filter(FileCorruption::fatal).findFirst();
+    if (fatal.isPresent()) {
+      throw new StorageException(StorageException.Code.CORRUPT, fatal.get().message());
+    }
+  }
+
+  /// Returns the snapshot that a start would load.
+  Optional<SnapshotFile> newestIntactSnapshot() {
+    return newestIntactSnapshot;
   }
 
   /// Returns the incomplete entry at the end of the log, if there is one.
@@ -176,6 +192,11 @@ final class RaftLogVerifier {
   }
 
   private void verifySnapshots(List<SnapshotVerifier.CheckedSnapshot> snapshots) {
+    newestIntactSnapshot =
+        snapshots.stream()
+            .filter(snapshot -> snapshot.damage().isEmpty())
+            .map(SnapshotVerifier.CheckedSnapshot::file)
+            .max(Comparator.naturalOrder());
     long lastCovered = -1;
     for (SnapshotVerifier.CheckedSnapshot snapshot : snapshots) {
       if (snapshot.damage().isEmpty()) {
@@ -310,7 +331,7 @@ final class RaftLogVerifier {
   }
 
   /// Lists the files of the log; the last one is the open file, to which entries are appended.
-  private List<LogFile> files() throws IOException {
+  List<LogFile> files() throws IOException {
     if (!Files.isDirectory(logDirectory)) {
       return List.of();
     }

@@ -120,8 +120,9 @@ public final class SnapshotStore {
     }
   }
 
-  static LoadedSnapshot load(SnapshotFile file, SnapshotThrottle throttle, EntryPlacement placement)
-      throws IOException {
+  /// Loads one snapshot, and changes no file.
+  public static LoadedSnapshot load(
+      SnapshotFile file, SnapshotThrottle throttle, EntryPlacement placement) throws IOException {
     try (TableReader table = new TableReader(file.path(), throttle)) {
       StateReader reader = new StateReader(file.path(), table, placement);
       StateReader.Head head = reader.readHead();
