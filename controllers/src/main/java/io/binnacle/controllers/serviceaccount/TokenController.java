@@ -10,6 +10,7 @@ import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -20,7 +21,6 @@ import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// Adds a token to each Secret that a user creates for a service account, and deletes the Secret
 /// together with the account.
@@ -34,13 +34,29 @@ final class TokenController implements Controller {
   private final Informer secrets;
   private final Informer accounts;
   private final Informer.Index secretsByAccount;
-  private final Supplier<TokenSecret> content;
+  private volatile Optional<TokenSecret> content = Optional.empty();
+  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
-  TokenController(PluginContext context, Supplier<TokenSecret> content) {
+  /// [#setContent] must be called before the controller runs.
+  TokenController(PluginContext context) {
     this.secrets = context.informer(SECRETS);
     this.accounts = context.informer(ACCOUNTS);
     this.secretsByAccount = secrets.index(ACCOUNT);
-    this.content = content;
+  }
+
+  /// Sets what Secrets are filled with, and gives those that exist the current authorities.
+  void setContent(TokenSecret newContent) {
+    content = Optional.of(newContent);
+    queue.ifPresent(
+        reconcileQueue ->
+            secrets.list("").stream()
+                .filter(TokenSecret::isToken)
+                .forEach(secret -> reconcileQueue.add(ObjectMeta.key(secret))));
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue newQueue) {
+    queue = Optional.of(newQueue);
   }
 
   private static List<String> accountOf(ObjectValue secret) {
@@ -77,7 +93,7 @@ final class TokenController implements Controller {
       if (account.isEmpty()) {
         delete(secret.get(), client);
       } else {
-        ObjectValue completed = content.get().complete(secret.get(), account.get());
+        ObjectValue completed = content.orElseThrow().complete(secret.get(), account.get());
         if (!completed.equals(secret.get())) {
           var _ = client.update(SECRETS, "", completed);
         }

@@ -49,14 +49,19 @@ final class TokenControllerFactory implements ControllerFactory<TokenSettings> {
                 () -> SpiException.misconfigured("service-account-private-key-file: is required"));
     Optional<Path> authority =
         settings.rootCaFile().or(() -> serverKeys.map(keys -> keys.resolve("ca.crt")));
-    return new TokenController(
-        context,
+    TokenController controller = new TokenController(context);
+    var _ =
         context.watchFiles(
             Stream.concat(Stream.of(key), authority.stream()).toList(),
-            () ->
-                new TokenSecret(
-                    authority.isPresent() ? Optional.of(read(authority.get())) : Optional.empty(),
-                    SecretTokenSigner.read(key, issuer, context.clock()))));
+            () -> {
+              TokenSecret content =
+                  new TokenSecret(
+                      authority.isPresent() ? Optional.of(read(authority.get())) : Optional.empty(),
+                      SecretTokenSigner.read(key, issuer, context.clock()));
+              controller.setContent(content);
+              return content;
+            });
+    return controller;
   }
 
   private static byte[] read(Path file) throws SpiException {

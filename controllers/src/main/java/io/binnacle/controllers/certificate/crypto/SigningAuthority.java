@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
-import java.util.List;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -44,23 +42,17 @@ public final class SigningAuthority {
     this.key = key;
   }
 
-  /// Reads an authority from PEM files.
+  /// Reads an authority from PEM files. Of several certificates the first one signs: the server's
+  /// own `ca.crt` has two during a rotation.
   ///
-  /// @throws SpiException when they are not one certificate and one private key
+  /// @throws SpiException when they lack a certificate or a private key
   public static SigningAuthority read(Path certificateFile, Path keyFile) throws SpiException {
-    List<X509CertificateHolder> certificates = new ArrayList<>();
     for (Object item : PrivateKeyFile.objects(certificateFile)) {
       if (item instanceof X509CertificateHolder certificate) {
-        certificates.add(certificate);
+        return new SigningAuthority(certificate, PrivateKeyFile.read(keyFile));
       }
     }
-    if (certificates.size() != 1) {
-      throw SpiException.misconfigured(
-          certificateFile
-              + ": it must contain exactly one certificate, not "
-              + certificates.size());
-    }
-    return new SigningAuthority(certificates.getFirst(), PrivateKeyFile.read(keyFile));
+    throw SpiException.misconfigured(certificateFile + ": it contains no certificate");
   }
 
   /// Returns when the authority's own certificate expires.

@@ -20,6 +20,7 @@ import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
 
 /// Authenticates clients by their certificates.
 ///
@@ -55,11 +56,27 @@ public record ClientCertificateAuthenticator(String bundle) {
       parameters.setDate(Date.from(now));
       var _ =
           CertPathValidator.getInstance("PKIX")
-              .validate(factory.generateCertPath(chain), parameters);
+              .validate(factory.generateCertPath(upToTrusted(chain, anchors)), parameters);
       return userOf(new LdapName(client.getSubjectX500Principal().getName()));
     } catch (GeneralSecurityException | NamingException invalid) {
       return Optional.empty();
     }
+  }
+
+  /// Cuts a chain after the first certificate that names a trusted issuer. What follows may lead to
+  /// an authority that a rotation has dropped.
+  private static List<X509Certificate> upToTrusted(
+      List<X509Certificate> chain, Set<TrustAnchor> anchors) {
+    Set<X500Principal> trusted =
+        anchors.stream()
+            .map(anchor -> anchor.getTrustedCert().getSubjectX500Principal())
+            .collect(Collectors.toSet());
+    for (int i = 0; i < chain.size(); i++) {
+      if (trusted.contains(chain.get(i).getIssuerX500Principal())) {
+        return chain.subList(0, i + 1);
+      }
+    }
+    return chain;
   }
 
   private static Optional<UserInfo> userOf(LdapName subject) throws NamingException {

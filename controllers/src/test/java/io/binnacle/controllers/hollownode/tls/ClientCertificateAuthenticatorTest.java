@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.model.UserInfo;
 import java.security.KeyPair;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,5 +45,27 @@ class ClientCertificateAuthenticatorTest {
             .authenticate(List.of(client), Instant.now());
     assertThat(found.map(known -> known.name() + " " + String.join(" ", known.groups())))
         .isEqualTo(Optional.ofNullable(user));
+  }
+
+  @Test
+  void aChainMayLeadOnToAnAuthorityThatIsNotTrusted() throws Exception {
+    KeyPair old = ClientCertificates.keyPair();
+    KeyPair current = ClientCertificates.keyPair();
+    X500Name name = new X500Name("CN=new");
+    X509Certificate root =
+        ClientCertificates.sign(name, current.getPrivate(), "CN=new", current.getPublic(), true);
+    X509Certificate cross =
+        ClientCertificates.sign(
+            new X500Name("CN=old"), old.getPrivate(), "CN=new", current.getPublic(), true);
+    PublicKey key = ClientCertificates.keyPair().getPublic();
+    X509Certificate client =
+        ClientCertificates.sign(name, current.getPrivate(), "CN=jane", key, false);
+    X509Certificate forged = ClientCertificates.sign(name, old.getPrivate(), "CN=jane", key, false);
+    ClientCertificateAuthenticator authenticator =
+        new ClientCertificateAuthenticator(
+            ClientCertificates.pem("CERTIFICATE", root.getEncoded()));
+
+    assertThat(authenticator.authenticate(List.of(client, cross), Instant.now())).isPresent();
+    assertThat(authenticator.authenticate(List.of(forged, cross), Instant.now())).isEmpty();
   }
 }
