@@ -179,6 +179,9 @@ public interface PluginContext {
   /// `ca.key` of its authority, and `sa.key`, which signs tokens of service accounts. It may be in
   /// memory, so that only methods of [java.nio.file.Files] can read it. Empty for other extensions.
   ///
+  /// The files may change while the server runs. While the authority is rotated, `ca.crt` has two
+  /// certificates, and `ca.key` belongs to the first.
+  ///
   /// @since 1.2
   default Optional<Path> serverKeys() {
     return Optional.empty();

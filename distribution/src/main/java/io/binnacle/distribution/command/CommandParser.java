@@ -124,7 +124,7 @@ final class CommandParser {
         new JoinTokenCommand(Clock.systemUTC(), new SecureRandom()),
         JoinTokenCommand.TTL);
     CommandSpec certs =
-        findOrAddGroup("certs", "Show, renew or make certificates of the data directory.");
+        findOrAddGroup("certs", "Show, renew or make certificates; rotate the CAs.");
     addCommand(
         certs,
         "list",
@@ -146,6 +146,44 @@ final class CommandParser {
         CommandSettings.FILES,
         new EtcdClientCertificateCommand(Clock.systemUTC()),
         EtcdClientCertificateCommand.PARAMETERS.toArray(Parameter[]::new));
+    addRotateCommands(certs);
+  }
+
+  /// Commands that replace the cluster's authorities.
+  private void addRotateCommands(CommandSpec certs) {
+    CommandSpec rotate = specWithHelp("rotate", "Replace the CAs of a running cluster, in phases.");
+    certs.addSubcommand("rotate", rotate);
+    addCommand(
+        rotate,
+        "start",
+        "Make new CAs, which all nodes trust beside the old ones.",
+        CommandSettings.CLIENT,
+        (configuration, _, environment) -> RotateCommands.start(configuration, environment));
+    addCommand(
+        rotate,
+        "switch",
+        "Issue all certificates by the new CAs; those of the old ones stay valid.",
+        CommandSettings.CLIENT,
+        (configuration, _, environment) -> RotateCommands.switchOver(configuration, environment));
+    addCommand(
+        rotate,
+        "finish",
+        "Drop the old CAs; their certificates are refused from then on.",
+        CommandSettings.CLIENT,
+        RotateCommands::finish,
+        RotateCommands.UNUSED_FOR);
+    addCommand(
+        rotate,
+        "cancel",
+        "Drop the new CAs, before the switch.",
+        CommandSettings.CLIENT,
+        (configuration, _, environment) -> RotateCommands.cancel(configuration, environment));
+    addCommand(
+        rotate,
+        "status",
+        "Show the phase, the nodes that are in it, and clients of the old CA.",
+        CommandSettings.CLIENT,
+        (configuration, _, environment) -> RotateCommands.status(configuration, environment));
   }
 
   /// Returns the command group of that name; if there is none yet, creates it with the description.

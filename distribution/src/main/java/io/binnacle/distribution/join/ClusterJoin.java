@@ -116,8 +116,7 @@ public final class ClusterJoin {
     }
     ObjectValue responseBody = requireAccepted(response, target);
     Map<String, String> files = texts(responseBody, "files");
-    String sentAuthority = files.getOrDefault("pki/ca.crt", "");
-    if (sentAuthority.isEmpty() || !AuthorityHash.of(sentAuthority).equals(authorityHash)) {
+    if (!AuthorityHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(authorityHash)) {
       throw new JoinException("--join: " + target.url() + " sent another CA than in its handshake");
     }
     if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
@@ -162,8 +161,8 @@ public final class ClusterJoin {
     Path authority = data.resolve("pki").resolve("ca.crt");
     try {
       return Files.exists(data.resolve(FILE))
-          && AuthorityHash.of(Files.readString(authority, StandardCharsets.ISO_8859_1))
-              .equals(authorityHash);
+          && AuthorityHash.ofAll(Files.readString(authority, StandardCharsets.ISO_8859_1))
+              .contains(authorityHash);
     } catch (IOException e) {
       throw new JoinException(authority + ": cannot be read: " + FileErrors.reason(e), e);
     }

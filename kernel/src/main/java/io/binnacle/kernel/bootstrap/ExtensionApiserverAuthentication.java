@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The ConfigMap `extension-apiserver-authentication`. Schedulers, controller managers and metrics
 /// servers read from it which CAs sign the certificates of clients and of the API server, and in
@@ -20,8 +21,10 @@ import java.util.Map;
 /// @param clientAuthorities the certificates of the CAs that sign client certificates, each as PEM
 /// @param frontProxyAuthority the certificate of the CA that signs the API server's certificate for
 ///   the servers of aggregated APIs, as PEM
+/// @param droppedAuthority a CA of client certificates that a rotation has dropped, as PEM
 public record ExtensionApiserverAuthentication(
-    List<String> clientAuthorities, String frontProxyAuthority) implements BootstrapObjects {
+    List<String> clientAuthorities, String frontProxyAuthority, Optional<String> droppedAuthority)
+    implements BootstrapObjects {
   private static final String CLIENT_AUTHORITY = "client-ca-file";
   private static final String FRONT_PROXY_AUTHORITY = "requestheader-client-ca-file";
 
@@ -48,10 +51,21 @@ public record ExtensionApiserverAuthentication(
                 Value.of(clientAuthorities.getFirst()))));
   }
 
-  /// Adds this server's CAs and names. Existing ones stay, since they may belong to other servers.
+  /// Adds this server's CAs and names. Existing ones but the dropped one stay, since they may
+  /// belong to other servers.
   @Override
   public ObjectValue reconcile(ObjectValue wanted, ObjectValue existing) {
-    return withOwnEntries(existing);
+    return withOwnEntries(
+        droppedAuthority
+            .filter(dropped -> !clientAuthorities.contains(dropped))
+            .map(dropped -> withoutAuthority(existing, dropped))
+            .orElse(existing));
+  }
+
+  private static ObjectValue withoutAuthority(ObjectValue configMap, String authority) {
+    String trusted = configMap.text("data", CLIENT_AUTHORITY).orElse("");
+    String others = trusted.replace(authority, "").replace(authority.strip(), "");
+    return configMap.withAt(Value.of(others), "data", CLIENT_AUTHORITY);
   }
 
   private ObjectValue withOwnEntries(ObjectValue configMap) {

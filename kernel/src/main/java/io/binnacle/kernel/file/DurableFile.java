@@ -32,6 +32,13 @@ public final class DurableFile {
         out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
   }
 
+  /// Deletes a file if it exists, so that a crash does not bring it back.
+  public static void delete(Path file) throws IOException {
+    if (Files.deleteIfExists(file)) {
+      DurableDirectory.force(DurableDirectory.parentOf(file));
+    }
+  }
+
   /// Writes a file whose content is too long for a String.
   ///
   /// @param unfinished the file's temporary path until it is complete, in the same directory. Until

@@ -48,6 +48,18 @@ public final class FileWatcher {
         .anyMatch(entry -> entry.firstFile().equals(firstFile) && entry.isBroken());
   }
 
+  /// Returns whether every value that comes from one of these files has their current content.
+  ///
+  /// @throws SpiException with the reason, if that content cannot be used
+  public synchronized boolean hasLoaded(List<Path> files) throws SpiException {
+    for (WatchedFiles<?> entry : watched) {
+      if (entry.dependsOnAny(files) && !entry.isCurrent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /// Checks the files every second, and reloads those that have changed, until interrupted.
   public void run() throws InterruptedException {
     while (true) {

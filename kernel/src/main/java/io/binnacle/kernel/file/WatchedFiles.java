@@ -32,8 +32,8 @@ final class WatchedFiles<T> implements Supplier<T> {
 
   private volatile T value;
 
-  /// Whether the current content cannot be used.
-  private volatile boolean broken;
+  /// Why the content that was loaded last cannot be used; empty if it can.
+  private volatile Optional<String> failure = Optional.empty();
 
   /// The hash of the content that was loaded last, even if it could not be used.
   private String loadedHash;
@@ -55,7 +55,30 @@ final class WatchedFiles<T> implements Supplier<T> {
 
   /// Whether the files have content that cannot be used.
   boolean isBroken() {
-    return broken;
+    return failure.isPresent();
+  }
+
+  boolean dependsOnAny(List<Path> others) {
+    List<Path> own = files.stream().map(WatchedFiles::normalized).toList();
+    return others.stream().map(WatchedFiles::normalized).anyMatch(own::contains);
+  }
+
+  private static Path normalized(Path file) {
+    return file.toAbsolutePath().normalize();
+  }
+
+  /// Returns whether the value is that of the files as they are now.
+  ///
+  /// @throws SpiException if it never will be, since their content cannot be used
+  boolean isCurrent() throws SpiException {
+    if (!hash().equals(loadedHash)) {
+      return false;
+    }
+    Optional<String> reason = failure;
+    if (reason.isPresent()) {
+      throw SpiException.misconfigured(reason.get());
+    }
+    return true;
   }
 
   Path firstFile() {
@@ -78,8 +101,7 @@ final class WatchedFiles<T> implements Supplier<T> {
       return;
     }
     loadedHash = currentHash;
-    Optional<String> failure = load();
-    broken = failure.isPresent();
+    failure = load();
     if (failure.isEmpty()) {
       successes.increment();
       LOG.atInfo().addKeyValue("files", files).log("reloaded changed files");

@@ -335,17 +335,22 @@ public final class BinnacleServer implements NodeServer {
             new ServerStorage.Dependencies(
                 options, catalog, objects, client, encryption, metrics, time, random));
     startedStorage = storage;
+    ServerRotation rotation = new ServerRotation(backend, options.dataDirectory(), clock);
     CompletableFuture<RequestComponents> components = new CompletableFuture<>();
     lifecycle.finishInBackground(
         () ->
-            startStoreAndDependents(backend, hadStore, storage, encryption, features, components));
+            startStoreAndDependents(
+                backend, hadStore, storage, encryption, features, rotation, components));
 
     Optional<AuditLog> auditLog = openAuditLog();
     auditLog.ifPresent(runningParts::add);
     AuthenticationChain authentication =
         new AuthenticationChain(
             new ClientCertificates(
-                certificates.clientAuthorities(), clock, metrics::recordClientCertificate),
+                certificates.clientAuthorities(),
+                clock,
+                metrics::recordClientCertificate,
+                rotation::noteClient),
             extensions.start(ExtensionPoint.AUTHENTICATION, options.authenticators()));
     AuthorizationChain authorization =
         new AuthorizationChain(
@@ -390,7 +395,9 @@ public final class BinnacleServer implements NodeServer {
                 new FiguresHandler(metrics.requests(), storage::objectCounts),
                 request -> limits.answer(request, clock),
                 processPaths,
-                storage::answerOperatorRequest),
+                storage::answerOperatorRequest,
+                // A fork has a store of its own, but the keys of its origin.
+                origin.isEmpty() ? rotation.requestHandler(random) : _ -> Optional.empty()),
             catalog,
             metrics,
             new AuditIds(random),
@@ -480,6 +487,7 @@ public final class BinnacleServer implements NodeServer {
       ServerStorage storage,
       Supplier<Encryption> encryption,
       FeatureSettings features,
+      ServerRotation rotation,
       Future<RequestComponents> componentsWhenListening)
       throws SpiException, InterruptedException {
     if (options.peers().isPresent()) {
@@ -503,9 +511,22 @@ public final class BinnacleServer implements NodeServer {
       hooks.markFinished(
           PostStartHook.INFORMERS, PostStartHook.CUSTOM_RESOURCES, PostStartHook.STORAGE_READINESS);
     }
-    bootstrap(components, storage);
+    ObjectReconciler reconciler =
+        new ObjectReconciler(
+            builtIn,
+            request -> components.pipeline().handleAs(SELF, request),
+            new ConcurrentSteps());
+    ClientAuthorityPublisher authorities =
+        new ClientAuthorityPublisher(
+            components.keys().certificates().clientAuthorities(),
+            components.keys().frontProxy(),
+            reconciler);
+    bootstrap(components, storage, reconciler, authorities);
     if (environment.listensAtStart()) {
       components.keys().writeAdminKubeconfig(options, address);
+    }
+    if (origin.isEmpty()) {
+      rotation.start(background, fileWatcher, authorities::publish);
     }
   }
 
@@ -573,16 +594,15 @@ public final class BinnacleServer implements NodeServer {
         .all();
   }
 
-  private void bootstrap(RequestComponents components, ServerStorage storage)
+  private void bootstrap(
+      RequestComponents components,
+      ServerStorage storage,
+      ObjectReconciler reconciler,
+      ClientAuthorityPublisher authorities)
       throws SpiException, InterruptedException {
-    ObjectReconciler reconciler =
-        new ObjectReconciler(
-            builtIn,
-            request -> components.pipeline().handleAs(SELF, request),
-            new ConcurrentSteps());
     DefaultServiceCidr addresses = new DefaultServiceCidr(components.ranges());
     if (origin.isEmpty()) {
-      createSystemObjects(components, storage, addresses, reconciler);
+      createSystemObjects(components, storage, addresses, reconciler, authorities);
     } else {
       // A fork already has these objects.
       hooks.markFinished(
@@ -617,7 +637,8 @@ public final class BinnacleServer implements NodeServer {
       RequestComponents components,
       ServerStorage storage,
       DefaultServiceCidr addresses,
-      ObjectReconciler reconciler)
+      ObjectReconciler reconciler,
+      ClientAuthorityPublisher authorities)
       throws SpiException, InterruptedException {
     try (StartProgress progress =
         new StartProgress("creating the system objects", storage::quorumFailure)) {
@@ -628,12 +649,7 @@ public final class BinnacleServer implements NodeServer {
           PostStartHook.SYSTEM_NAMESPACES,
           PostStartHook.PRIORITY_CLASSES,
           PostStartHook.FLOW_CONTROL);
-      ClientAuthorityPublisher authorities =
-          new ClientAuthorityPublisher(
-              components.keys().certificates().clientAuthorities(),
-              components.keys().frontProxy(),
-              reconciler);
-      authorities.publish();
+      authorities.publish(Optional.empty());
       background.start("client-authorities", authorities::run);
       hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
       reconciler.reconcile(new LegacyTokenTracking(clock));

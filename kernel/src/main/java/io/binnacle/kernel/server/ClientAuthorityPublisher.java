@@ -8,13 +8,14 @@ import io.binnacle.spi.SpiException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Publishes the CAs of client certificates in the ConfigMap `extension-apiserver-authentication`,
-/// and again when they change. Confined to one thread at a time.
+/// and again when they change. Thread-safe.
 final class ClientAuthorityPublisher {
   private static final Logger LOG = LoggerFactory.getLogger(ClientAuthorityPublisher.class);
   private static final long PERIOD_SECONDS = 2;
@@ -22,7 +23,7 @@ final class ClientAuthorityPublisher {
   private final Supplier<List<X509Certificate>> authorities;
   private final FrontProxyTls frontProxy;
   private final ObjectReconciler reconciler;
-  private List<X509Certificate> published = List.of();
+  private volatile List<X509Certificate> published = List.of();
 
   ClientAuthorityPublisher(
       Supplier<List<X509Certificate>> authorities,
@@ -33,13 +34,15 @@ final class ClientAuthorityPublisher {
     this.reconciler = reconciler;
   }
 
-  void publish() throws SpiException, InterruptedException {
+  /// @param dropped a CA to remove from the ConfigMap, as PEM
+  synchronized void publish(Optional<String> dropped) throws SpiException, InterruptedException {
     List<X509Certificate> current = authorities.get();
     List<String> texts = new ArrayList<>();
     for (X509Certificate authority : current) {
       texts.add(PemFile.text(authority));
     }
-    reconciler.reconcile(new ExtensionApiserverAuthentication(texts, frontProxy.authorityPem()));
+    reconciler.reconcile(
+        new ExtensionApiserverAuthentication(texts, frontProxy.authorityPem(), dropped));
     published = current;
   }
 
@@ -49,7 +52,7 @@ final class ClientAuthorityPublisher {
       TimeUnit.SECONDS.sleep(PERIOD_SECONDS);
       if (!authorities.get().equals(published)) {
         try {
-          publish();
+          publish(Optional.empty());
         } catch (SpiException e) {
           LOG.atWarn()
               .addKeyValue("reason", e.getMessage())

@@ -11,6 +11,7 @@ import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.metrics.ConfigurationMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.rotation.DerivedKey;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ final class ConfiguredEncryption {
     Optional<String> keyProvider = encryption.keyProvider().map(ExtensionChoice::name);
     Path directory = options.dataDirectory().resolve("pki");
     if (encryption.encryptsSecrets()) {
+      DerivedKey.SECRETS.requireAvailable(directory);
       SecretsKeyFile.create(directory);
     }
     Path own = directory.resolve(SecretsKeyFile.NAME);

@@ -3,12 +3,14 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.maintenance.EtcdQuota;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.rotation.DerivedKey;
 import io.binnacle.kernel.tls.EtcdPki;
 import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,11 +50,9 @@ final class EtcdEndpointHolder implements AutoCloseable {
       throws SpiException {
     EtcdEndpointOptions options = server.etcd().orElseThrow();
     ServerNames names = new ServerNames(server);
-    EtcdPki pki =
-        EtcdPki.open(
-            server.dataDirectory().resolve("pki"),
-            names.etcdCertificateNames(options.bindAddress()),
-            clock);
+    Path directory = server.dataDirectory().resolve("pki");
+    DerivedKey.ETCD_AUTHORITY.requireAvailable(directory);
+    EtcdPki pki = EtcdPki.open(directory, names.etcdCertificateNames(options.bindAddress()), clock);
     return new EtcdEndpointHolder(
         options,
         names.etcdHost(options.bindAddress()),

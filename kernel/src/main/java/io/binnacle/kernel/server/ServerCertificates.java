@@ -3,6 +3,7 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.server.CertificateOptions.KeyPairPaths;
 import io.binnacle.kernel.server.CertificateOptions.NamedCertificate;
+import io.binnacle.kernel.tls.AuthorityRotation;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.kernel.tls.OutboundTls;
 import io.binnacle.kernel.tls.PeerTls;
@@ -39,7 +40,7 @@ record ServerCertificates(
       throws SpiException {
     return new ServerCertificates(
         serving(options, pki, watcher),
-        clientAuthorities(options, pki, watcher),
+        clientAuthorities(options, directory, pki, watcher),
         tokenKeys(options, directory, watcher));
   }
 
@@ -116,18 +117,18 @@ record ServerCertificates(
   }
 
   private static Supplier<List<X509Certificate>> clientAuthorities(
-      CertificateOptions options, Pki pki, FileWatcher watcher) throws SpiException {
+      CertificateOptions options, Path directory, Pki pki, FileWatcher watcher)
+      throws SpiException {
+    // Only a rotation changes the server's own while it runs.
+    Supplier<List<X509Certificate>> own =
+        watcher.watch(List.of(AuthorityRotation.file(directory)), pki::readAuthorities);
     if (options.clientAuthorities().isEmpty()) {
-      List<X509Certificate> own = List.of(pki.clientAuthority());
-      return () -> own;
+      return own;
     }
     Path file = options.clientAuthorities().get();
-    return watcher.watch(
-        List.of(file),
-        () ->
-            Stream.concat(
-                    Stream.of(pki.clientAuthority()), PemFile.read(file).certificates().stream())
-                .toList());
+    Supplier<List<X509Certificate>> others =
+        watcher.watch(List.of(file), () -> PemFile.read(file).certificates());
+    return () -> Stream.concat(own.get().stream(), others.get().stream()).toList();
   }
 
   private static Supplier<ServiceAccountKeys> tokenKeys(

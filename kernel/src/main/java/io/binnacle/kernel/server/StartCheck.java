@@ -9,6 +9,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.rotation.DerivedKey;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.EtcdPki;
 import io.binnacle.kernel.tls.FrontProxyTls;
@@ -36,6 +37,10 @@ public final class StartCheck {
       FrontProxyTls.check(options.dataDirectory().resolve("pki"));
       if (options.etcd().isPresent()) {
         EtcdPki.check(options.dataDirectory().resolve("pki"));
+        DerivedKey.ETCD_AUTHORITY.requireAvailable(options.dataDirectory().resolve("pki"));
+      }
+      if (options.encryption().encryptsSecrets()) {
+        DerivedKey.SECRETS.requireAvailable(options.dataDirectory().resolve("pki"));
       }
     }
     ServerCertificates.check(options.certificates());

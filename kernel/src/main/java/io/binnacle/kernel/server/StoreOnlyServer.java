@@ -102,11 +102,15 @@ final class StoreOnlyServer implements NodeServer {
 
     StorageBackend backend = extensions.create(ExtensionPoint.STORAGE, options.storage());
     ServerCertificates certificates = keys.certificates();
+    ServerRotation rotation = new ServerRotation(backend, options.dataDirectory(), clock);
     HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
     StoreOnlyRequests requests =
         new StoreOnlyRequests(
             new ClientCertificates(
-                certificates.clientAuthorities(), clock, metrics::recordClientCertificate),
+                certificates.clientAuthorities(),
+                clock,
+                metrics::recordClientCertificate,
+                rotation::noteClient),
             new HealthAndMetricsHandler(
                 new HealthReporter(healthChecks(backend), sliMetrics), metrics, sliMetrics),
             processPaths,
@@ -123,7 +127,8 @@ final class StoreOnlyServer implements NodeServer {
             requests);
     runningParts.add(http);
     address = names.url(http.address().getPort());
-    lifecycle.finishInBackground(() -> startStoreAndDependents(backend, keys, etcd, requests));
+    lifecycle.finishInBackground(
+        () -> startStoreAndDependents(backend, keys, etcd, rotation, requests));
   }
 
   private List<HealthCheck> healthChecks(StorageBackend backend) {
@@ -141,7 +146,11 @@ final class StoreOnlyServer implements NodeServer {
   }
 
   private void startStoreAndDependents(
-      StorageBackend backend, ServerKeys keys, EtcdEndpointHolder etcd, StoreOnlyRequests requests)
+      StorageBackend backend,
+      ServerKeys keys,
+      EtcdEndpointHolder etcd,
+      ServerRotation rotation,
+      StoreOnlyRequests requests)
       throws SpiException, InterruptedException {
     Path data = options.dataDirectory();
     try (StartProgress progress =
@@ -176,6 +185,7 @@ final class StoreOnlyServer implements NodeServer {
                   clock),
               tokens,
               maintenance.requestHandler(),
+              rotation.requestHandler(random),
               new MembershipHandler(backend)));
       // Before the quorum, so that the command `status` can tell what the node waits for.
       keys.writeAdminKubeconfig(options, address);
@@ -183,6 +193,8 @@ final class StoreOnlyServer implements NodeServer {
       var _ =
           StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
       runningParts.add(StoreRetries.whileUnavailable(maintenance::start));
+      // Without the API there is no ConfigMap in which to publish authorities.
+      rotation.start(background, fileWatcher, _ -> {});
     }
     LOG.atInfo().addKeyValue("address", address).log("serving health checks and commands");
   }

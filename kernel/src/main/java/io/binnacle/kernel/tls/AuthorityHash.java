@@ -6,9 +6,13 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// The hash by which a joining node verifies the cluster's CA: `sha256:` and the SHA-256 of the
@@ -43,6 +47,22 @@ public final class AuthorityHash {
     } catch (GeneralSecurityException e) {
       throw failed(e);
     }
+  }
+
+  /// Returns the hashes of all certificates in a text, such as `ca.crt` during a rotation; none if
+  /// it is not PEM.
+  public static List<String> ofAll(String authorities) throws SpiException {
+    Collection<? extends Certificate> certificates;
+    try {
+      certificates = ClientTls.certificates(authorities);
+    } catch (GeneralSecurityException notPem) {
+      return List.of();
+    }
+    List<String> hashes = new ArrayList<>();
+    for (Certificate certificate : certificates) {
+      hashes.add(of((X509Certificate) certificate));
+    }
+    return hashes;
   }
 
   private static SpiException failed(GeneralSecurityException cause) {

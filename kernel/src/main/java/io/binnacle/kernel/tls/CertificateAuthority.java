@@ -89,17 +89,38 @@ public final class CertificateAuthority {
             pair.getPrivate(),
             clock.instant(),
             AUTHORITY_LIFE,
-            List.of(
-                new CertificateExtension(
-                    Extension.basicConstraints, /* critical= */ true, new BasicConstraints(true)),
-                new CertificateExtension(
-                    Extension.keyUsage,
-                    /* critical= */ true,
-                    new KeyUsage(
-                        KeyUsage.digitalSignature
-                            | KeyUsage.keyCertSign
-                            | KeyUsage.keyEncipherment))));
+            authorityExtensions());
     return new CertificateAuthority(new CertificateAndKey(certificate, pair.getPrivate()), clock);
+  }
+
+  private static List<CertificateExtension> authorityExtensions() {
+    return List.of(
+        new CertificateExtension(
+            Extension.basicConstraints, /* critical= */ true, new BasicConstraints(true)),
+        new CertificateExtension(
+            Extension.keyUsage,
+            /* critical= */ true,
+            new KeyUsage(
+                KeyUsage.digitalSignature | KeyUsage.keyCertSign | KeyUsage.keyEncipherment)));
+  }
+
+  /// Issues a certificate for the name and key of another CA. With it as an intermediate, those who
+  /// trust this CA accept the certificates of the other.
+  X509Certificate crossSign(X509Certificate other) throws SpiException {
+    return sign(
+        subject(identity.certificate()),
+        subject(other),
+        other.getPublicKey(),
+        identity.certificate().getPublicKey(),
+        keyIdentifier(identity.certificate()),
+        identity.key(),
+        clock.instant(),
+        AUTHORITY_LIFE,
+        authorityExtensions());
+  }
+
+  private static X500Name subject(X509Certificate certificate) {
+    return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
   }
 
   /// Issues a serving certificate for these names and addresses.
@@ -132,7 +153,7 @@ public final class CertificateAuthority {
     try {
       Extensions extensions = new JcaX509CertificateHolder(old).getExtensions();
       return issueLeaf(
-          X500Name.getInstance(old.getSubjectX500Principal().getEncoded()),
+          subject(old),
           ExtendedKeyUsage.fromExtensions(extensions),
           Optional.ofNullable(
               GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName)));
@@ -207,11 +228,9 @@ public final class CertificateAuthority {
             new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment)));
     extensions.add(
         new CertificateExtension(Extension.extendedKeyUsage, /* critical= */ false, usage));
-    X500Name issuer =
-        X500Name.getInstance(identity.certificate().getSubjectX500Principal().getEncoded());
     X509Certificate certificate =
         sign(
-            issuer,
+            subject(identity.certificate()),
             subject,
             pair.getPublic(),
             identity.certificate().getPublicKey(),

@@ -2,7 +2,6 @@ package io.binnacle.kernel.tls;
 
 import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.spi.SpiException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -89,7 +88,10 @@ public final class CertificateFiles {
             usable ? signer.renew(old) : KubeletClientCertificate.issue(signer);
         files.write(replacement);
         if (leaf.name().equals(Pki.ADMIN)) {
-          rewriteKubeconfig(data.resolve("admin.kubeconfig"), replacement);
+          rewriteKubeconfig(data, Optional.empty());
+        }
+        if (leaf.name().equals(Pki.KUBELET_CLIENT)) {
+          KubeletClientCertificate.updateChain(directory);
         }
         renewed.add(leaf.name());
       }
@@ -97,19 +99,47 @@ public final class CertificateFiles {
     return renewed;
   }
 
-  private static void rewriteKubeconfig(Path file, CertificateAndKey admin) throws SpiException {
-    if (!Files.exists(file)) {
-      return;
+  /// Returns a certificate, followed by the one of the authorities that it names as its issuer.
+  static List<X509Certificate> chain(X509Certificate leaf, List<X509Certificate> authorities) {
+    return Stream.concat(
+            Stream.of(leaf),
+            authorities.stream()
+                .filter(
+                    each -> each.getSubjectX500Principal().equals(leaf.getIssuerX500Principal())))
+        .toList();
+  }
+
+  /// Replaces the certificates of an authority that it has not signed, because its predecessor has.
+  ///
+  /// @param authority the name of the authority's files
+  static void reissue(Path directory, String authority, Clock clock) throws SpiException {
+    CertificateAuthority signer =
+        new CertificateAuthority(KeyPairFiles.of(directory, authority).readMatching(), clock);
+    for (Leaf leaf : LEAVES) {
+      KeyPairFiles files = KeyPairFiles.of(directory, leaf.name());
+      if (leaf.authority().equals(authority) && files.exist()) {
+        CertificateAndKey found = files.read();
+        // A crash can leave a key that does not match the certificate.
+        if (!signer.hasSigned(found.certificate()) || !found.keyMatches()) {
+          files.write(signer.renew(found.certificate()));
+        }
+      }
     }
-    Optional<Kubeconfig.Target> server = Kubeconfig.Target.find(Pem.read(file));
+  }
+
+  /// Gives the admin's kubeconfig, if there is one, the current certificate.
+  ///
+  /// @param authorities the authorities that it is to trust, as PEM; empty for those that it has
+  static void rewriteKubeconfig(Path data, Optional<String> authorities) throws SpiException {
+    Path file = data.resolve("admin.kubeconfig");
+    Optional<Kubeconfig.Target> server = Pem.readIfExists(file).flatMap(Kubeconfig.Target::find);
     if (server.isPresent()) {
-      Kubeconfig renewed =
-          new Kubeconfig(
-              server.get(),
-              Kubeconfig.ADMIN,
-              KeyPairFiles.pem(admin.certificate()),
-              Pem.clientKey(admin.pair()));
-      Pem.write(file, renewed.text(), ReadAccess.OWNER);
+      Kubeconfig.Target target =
+          new Kubeconfig.Target(
+              server.get().url(),
+              authorities.orElse(server.get().authority()),
+              server.get().tlsServerName());
+      Pem.update(file, Pki.adminKubeconfig(data.resolve("pki"), target), ReadAccess.OWNER);
     }
   }
 }

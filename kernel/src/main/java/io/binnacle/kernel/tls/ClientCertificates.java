@@ -37,6 +37,7 @@ public final class ClientCertificates {
   private final Supplier<List<X509Certificate>> authorities;
   private final Clock clock;
   private final Consumer<Duration> remainingValidity;
+  private final Consumer<List<X509Certificate>> accepted;
 
   /// Separate caches, so that many invalid certificates cannot evict the valid ones.
   private final Map<List<X509Certificate>, CachedVerdict> validCache = newCache();
@@ -84,9 +85,19 @@ public final class ClientCertificates {
       Supplier<List<X509Certificate>> authorities,
       Clock clock,
       Consumer<Duration> remainingValidity) {
+    this(authorities, clock, remainingValidity, _ -> {});
+  }
+
+  /// @param accepted receives, at every request with a valid certificate, its [Verified#chain]
+  public ClientCertificates(
+      Supplier<List<X509Certificate>> authorities,
+      Clock clock,
+      Consumer<Duration> remainingValidity,
+      Consumer<List<X509Certificate>> accepted) {
     this.authorities = authorities;
     this.clock = clock;
     this.remainingValidity = remainingValidity;
+    this.accepted = accepted;
   }
 
   private static Map<List<X509Certificate>, CachedVerdict> newCache() {
@@ -109,7 +120,8 @@ public final class ClientCertificates {
     }
     Instant now = clock.instant();
     Verdict verdict = cachedOrNewVerdict(presented, now);
-    if (verdict instanceof Verified) {
+    if (verdict instanceof Verified(List<X509Certificate> chain)) {
+      accepted.accept(chain);
       remainingValidity.accept(
           Duration.between(now, presented.getFirst().getNotAfter().toInstant()));
     }

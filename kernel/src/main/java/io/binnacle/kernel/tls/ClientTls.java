@@ -126,7 +126,7 @@ public final class ClientTls {
     }
   }
 
-  private static Collection<? extends Certificate> certificates(String pem)
+  static Collection<? extends Certificate> certificates(String pem)
       throws GeneralSecurityException {
     return CertificateFactory.getInstance("X.509")
         .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));

@@ -79,8 +79,9 @@ final class DerivedAuthority {
     }
   }
 
-  /// Uses the secret number of the key, since its encoding may differ between versions of Java.
-  private static byte[] seed(PrivateKey key, String name) throws GeneralSecurityException {
+  /// Returns 48 secret bytes for a name. Uses the secret number of the key, since its encoding may
+  /// differ between versions of Java.
+  static byte[] seed(PrivateKey key, String name) throws GeneralSecurityException {
     byte[] secret =
         switch (key) {
           case ECPrivateKey elliptic -> elliptic.getS().toByteArray();

@@ -47,13 +47,9 @@ public final class EtcdPki {
   /// @throws SpiException naming the file that cannot be read or written
   public static EtcdPki open(Path directory, Collection<String> names, Clock clock)
       throws SpiException {
-    KeyPairFiles authorityFiles = KeyPairFiles.of(directory, AUTHORITY);
-    if (!authorityFiles.exist()) {
-      authorityFiles.write(
-          DerivedAuthority.of(
-              KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching(), "binnacle-etcd-ca"));
-    }
-    CertificateAuthority authority = new CertificateAuthority(authorityFiles.readMatching(), clock);
+    createAuthorityIfMissing(directory);
+    CertificateAuthority authority =
+        new CertificateAuthority(KeyPairFiles.of(directory, AUTHORITY).readMatching(), clock);
     List<String> servingNames =
         Stream.concat(Stream.of("localhost", "127.0.0.1", "::1"), names.stream())
             .distinct()
@@ -73,6 +69,18 @@ public final class EtcdPki {
                 _ -> true,
                 () -> authority.issueClient(ROOT, List.of(STORED_OBJECTS)));
     return new EtcdPki(serving, authority.identity().certificate());
+  }
+
+  /// Derives the CA from the cluster's own, unless its files exist.
+  ///
+  /// @param directory `DATA/pki`
+  public static void createAuthorityIfMissing(Path directory) throws SpiException {
+    KeyPairFiles files = KeyPairFiles.of(directory, AUTHORITY);
+    if (!files.exist()) {
+      files.write(
+          DerivedAuthority.of(
+              KeyPairFiles.of(directory, Pki.AUTHORITY).readMatching(), "binnacle-etcd-ca"));
+    }
   }
 
   /// Checks that the existing files can be read, without creating or renewing any.

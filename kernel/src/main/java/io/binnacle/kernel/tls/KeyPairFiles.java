@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Predicate;
 
 /// A certificate and its key as two files, `NAME.crt` and `NAME.key`.
@@ -59,6 +60,14 @@ record KeyPairFiles(Path certificate, Path key) {
     } catch (GeneralSecurityException e) {
       throw new SpiException(ErrorKind.INTERNAL, "CERTIFICATE", "cannot encode a certificate", e);
     }
+  }
+
+  static String pem(List<X509Certificate> certificates) throws SpiException {
+    StringBuilder text = new StringBuilder();
+    for (X509Certificate certificate : certificates) {
+      text.append(pem(certificate));
+    }
+    return text.toString();
   }
 
   /// Reads the CA from the files, or creates one if they do not exist.

@@ -1,10 +1,14 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
@@ -21,6 +25,21 @@ final class KubeletClientCertificate {
 
   static CertificateAndKey issue(CertificateAuthority authority) throws SpiException {
     return authority.issueClient(USER, List.of());
+  }
+
+  /// During a rotation, puts the cross certificate after a certificate of the new authority, for
+  /// kubelets that know only the old one. At its end, removes it.
+  ///
+  /// @param directory `DATA/pki`
+  static void updateChain(Path directory) throws SpiException {
+    Optional<AuthorityRotation> rotation = AuthorityRotation.read(directory);
+    KeyPairFiles files = KeyPairFiles.of(directory, Pki.KUBELET_CLIENT);
+    if (rotation.isPresent() && files.exist()) {
+      List<X509Certificate> chain = new ArrayList<>();
+      chain.add(Pem.readCertificate(files.certificate()));
+      rotation.get().crossCertificateFor(chain.getFirst()).ifPresent(chain::add);
+      Pem.update(files.certificate(), KeyPairFiles.pem(chain), ReadAccess.EVERYBODY);
+    }
   }
 
   /// Returns whether a certificate can be presented to kubelets: it must not be that of an

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.tls;
 
 import java.security.GeneralSecurityException;
-import java.security.PublicKey;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
@@ -18,9 +17,9 @@ import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /// Checks that a certificate is that of a member of the cluster.
 ///
-/// @param authority the cluster's CA for peers, which signs nothing else
+/// @param authorities the cluster's CA for peers, which signs nothing else; two during a rotation
 /// @param clock the current time, for the validity period
-record PeerCertificateCheck(X509Certificate authority, Clock clock) {
+record PeerCertificateCheck(List<X509Certificate> authorities, Clock clock) {
   static final String ORGANIZATION = "binnacle:peers";
   static final String SERVER = "1.3.6.1.5.5.7.3.1";
   static final String CLIENT = "1.3.6.1.5.5.7.3.2";
@@ -35,13 +34,14 @@ record PeerCertificateCheck(X509Certificate authority, Clock clock) {
   /// @param purpose the required extended key usage
   /// @return empty if the certificate is valid
   Optional<String> error(X509Certificate certificate, String purpose) {
-    if (!certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
-        || !signedBy(certificate, authority.getPublicKey())) {
+    Optional<X509Certificate> authority =
+        authorities.stream().filter(candidate -> signedBy(certificate, candidate)).findFirst();
+    if (authority.isEmpty()) {
       return Optional.of("it is not signed by this cluster's peer CA");
     }
     Date now = Date.from(clock.instant());
     try {
-      authority.checkValidity(now);
+      authority.get().checkValidity(now);
       certificate.checkValidity(now);
     } catch (CertificateExpiredException e) {
       return Optional.of("it expired at " + certificate.getNotAfter().toInstant());
@@ -72,9 +72,12 @@ record PeerCertificateCheck(X509Certificate authority, Clock clock) {
     }
   }
 
-  private static boolean signedBy(X509Certificate certificate, PublicKey key) {
+  private static boolean signedBy(X509Certificate certificate, X509Certificate authority) {
+    if (!certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal())) {
+      return false;
+    }
     try {
-      certificate.verify(key);
+      certificate.verify(authority.getPublicKey());
       return true;
     } catch (GeneralSecurityException e) {
       return false;

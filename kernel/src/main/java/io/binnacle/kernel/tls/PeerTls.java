@@ -32,25 +32,15 @@ public final class PeerTls implements PeerNetwork {
 
   private final PeerSettings settings;
   private final Path directory;
-  private final CertificateAuthority authority;
-  private final PeerTrustManager trust;
   private final Clock clock;
   private volatile SSLContext context;
 
   /// This member's id; empty until it is set. Guarded by this.
   private Optional<String> memberId = Optional.empty();
 
-  private PeerTls(
-      PeerSettings settings,
-      Path directory,
-      CertificateAuthority authority,
-      PeerTrustManager trust,
-      Clock clock,
-      SSLContext context) {
+  private PeerTls(PeerSettings settings, Path directory, Clock clock, SSLContext context) {
     this.settings = settings;
     this.directory = directory;
-    this.authority = authority;
-    this.trust = trust;
     this.clock = clock;
     this.context = context;
   }
@@ -72,10 +62,7 @@ public final class PeerTls implements PeerNetwork {
                 () ->
                     authority.issuePeer(
                         settings.name(), Optional.empty(), settings.advertisedHost()));
-    PeerTrustManager trust =
-        new PeerTrustManager(new PeerCertificateCheck(authority.identity().certificate(), clock));
-    return new PeerTls(
-        settings, directory, authority, trust, clock, context(peer, authority, trust));
+    return new PeerTls(settings, directory, clock, context(peer, directory, clock));
   }
 
   private static boolean isOwn(X509Certificate certificate, PeerSettings settings) {
@@ -87,6 +74,8 @@ public final class PeerTls implements PeerNetwork {
   /// Replaces the certificate if it has another id, or no id like those of earlier releases.
   @Override
   public synchronized void setMemberId(String id) throws SpiException {
+    CertificateAuthority authority =
+        new CertificateAuthority(KeyPairFiles.of(directory, AUTHORITY).readMatching(), clock);
     CertificateAndKey peer =
         KeyPairFiles.of(directory, PEER)
             .readOrRenew(
@@ -98,13 +87,14 @@ public final class PeerTls implements PeerNetwork {
                 () ->
                     authority.issuePeer(
                         settings.name(), Optional.of(id), settings.advertisedHost()));
-    context = context(peer, authority, trust);
+    context = context(peer, directory, clock);
     memberId = Optional.of(id);
   }
 
-  private static SSLContext context(
-      CertificateAndKey peer, CertificateAuthority authority, PeerTrustManager trust)
+  private static SSLContext context(CertificateAndKey peer, Path directory, Clock clock)
       throws SpiException {
+    List<X509Certificate> authorities = AuthorityRotation.trusted(directory, AUTHORITY);
+    TrustManager trust = new PeerTrustManager(new PeerCertificateCheck(authorities, clock));
     KeyStore keyStore =
         InMemoryKeyStores.create(
             keys ->
@@ -112,7 +102,8 @@ public final class PeerTls implements PeerNetwork {
                     "peer",
                     peer.key(),
                     InMemoryKeyStores.NO_PASSWORD,
-                    new Certificate[] {peer.certificate(), authority.identity().certificate()}));
+                    CertificateFiles.chain(peer.certificate(), authorities)
+                        .toArray(Certificate[]::new)));
     try {
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -127,13 +118,13 @@ public final class PeerTls implements PeerNetwork {
     }
   }
 
-  /// Returns the files that `reload` reads.
+  /// Returns the files after whose change `reload` must be called.
   public List<Path> files() {
     KeyPairFiles files = KeyPairFiles.of(directory, PEER);
-    return List.of(files.certificate(), files.key());
+    return List.of(files.certificate(), files.key(), AuthorityRotation.file(directory));
   }
 
-  /// Reloads the certificate from its files, for new connections.
+  /// Reloads the certificate and the trusted CAs from their files, for new connections.
   ///
   /// @throws SpiException if the files are incomplete, for example during a renewal, or were copied
   ///   from another member, which would cut this one off from the cluster
@@ -148,7 +139,7 @@ public final class PeerTls implements PeerNetwork {
               + memberId.get()
               + "; the next start of the server replaces it");
     }
-    context = context(peer, authority, trust);
+    context = context(peer, directory, clock);
   }
 
   @Override

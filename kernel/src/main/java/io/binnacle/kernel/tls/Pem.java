@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -22,6 +23,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
+import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -95,34 +97,48 @@ final class Pem {
 
   static X509Certificate readCertificate(Path file) throws SpiException {
     try {
-      return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(
-                  new ByteArrayInputStream(text(file).getBytes(StandardCharsets.ISO_8859_1)));
+      return parseCertificate(text(file));
     } catch (IOException | GeneralSecurityException e) {
       throw unreadable(file, "certificate", e);
     }
   }
 
+  static X509Certificate parseCertificate(String text) throws GeneralSecurityException {
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)));
+  }
+
+  /// Reads what [#privateKey] returns.
+  static PrivateKey parsePrivateKey(String text, String algorithm) throws GeneralSecurityException {
+    try {
+      return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der(text)));
+    } catch (IllegalArgumentException e) {
+      throw new GeneralSecurityException(e.getMessage(), e);
+    }
+  }
+
   static PrivateKey readPrivateKey(Path file, String algorithm) throws SpiException {
     try {
-      return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der(file)));
-    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      return parsePrivateKey(text(file), algorithm);
+    } catch (IOException | GeneralSecurityException e) {
       throw unreadable(file, "private key", e);
     }
   }
 
   static PublicKey readPublicKey(Path file, String algorithm) throws SpiException {
     try {
-      return KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(der(file)));
+      return KeyFactory.getInstance(algorithm)
+          .generatePublic(new X509EncodedKeySpec(der(text(file))));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unreadable(file, "public key", e);
     }
   }
 
-  private static byte[] der(Path file) throws IOException {
-    String text = text(file).replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
-    return Base64.getDecoder().decode(text);
+  private static byte[] der(String text) {
+    String base64 = text.replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
+    return Base64.getDecoder().decode(base64);
   }
 
   /// Reads a file as ISO 8859-1: text outside the PEM blocks, such as subject names, may be in any
@@ -145,6 +161,33 @@ final class Pem {
       return text(file);
     } catch (IOException e) {
       throw unreadable(file, "file", e);
+    }
+  }
+
+  /// Returns the text of a file; empty if it does not exist.
+  static Optional<String> readIfExists(Path file) throws SpiException {
+    try {
+      return Optional.of(text(file));
+    } catch (NoSuchFileException missing) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw unreadable(file, "file", e);
+    }
+  }
+
+  /// Writes a file unless it has that text already.
+  static void update(Path file, String text, ReadAccess readAccess) throws SpiException {
+    if (!readIfExists(file).equals(Optional.of(text))) {
+      write(file, text, readAccess);
+    }
+  }
+
+  /// Deletes a file if it exists.
+  static void delete(Path file) throws SpiException {
+    try {
+      DurableFile.delete(file);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be deleted (" + FileErrors.reason(e) + ")");
     }
   }
 

@@ -28,12 +28,10 @@ public final class Pki {
 
   private final Path directory;
   private final CertificateAuthority authority;
-  private final CertificateAndKey admin;
 
-  private Pki(Path directory, CertificateAuthority authority, CertificateAndKey admin) {
+  private Pki(Path directory, CertificateAuthority authority) {
     this.directory = directory;
     this.authority = authority;
-    this.admin = admin;
   }
 
   /// Loads the certificates and keys and creates missing ones.
@@ -43,6 +41,7 @@ public final class Pki {
   /// @throws SpiException naming the file that cannot be read or written
   public static Pki open(Path directory, Collection<String> names, Clock clock)
       throws SpiException {
+    PkiRotation.recover(directory, clock);
     CertificateAuthority authority =
         KeyPairFiles.of(directory, AUTHORITY).readOrCreateAuthority("binnacle-ca", clock);
     List<String> servingNames = servingNames(names);
@@ -53,7 +52,7 @@ public final class Pki {
                 clock,
                 found -> CertificateNames.covers(found, servingNames),
                 () -> authority.issueServing("kube-apiserver", servingNames));
-    CertificateAndKey admin =
+    var _ =
         KeyPairFiles.of(directory, ADMIN)
             .readOrRenew(
                 authority,
@@ -66,8 +65,9 @@ public final class Pki {
             clock,
             KubeletClientCertificate::isUsable,
             () -> KubeletClientCertificate.issue(authority));
+    KubeletClientCertificate.updateChain(directory);
     createTokenKeyIfMissing(directory);
-    return new Pki(directory, authority, admin);
+    return new Pki(directory, authority);
   }
 
   /// Checks that the existing files can be read, without creating or renewing any.
@@ -75,7 +75,10 @@ public final class Pki {
   /// @throws SpiException naming the file that [#open] would fail on
   public static void check(Path directory) throws SpiException {
     KeyPairFiles authority = KeyPairFiles.of(directory, AUTHORITY);
-    if (authority.exist()) {
+    // A start completes a switch that was interrupted between the key and the certificate.
+    boolean hasSwitched =
+        AuthorityRotation.read(directory).filter(found -> found.phase().signsWithNew()).isPresent();
+    if (authority.exist() && !hasSwitched) {
       authority.readMatching();
     }
     for (String name : List.of(SERVING, ADMIN, KUBELET_CLIENT)) {
@@ -89,20 +92,32 @@ public final class Pki {
     }
   }
 
-  /// Returns the files of the serving certificate and its key.
+  /// Returns the files that [#readServing] reads again after a change.
   public List<Path> servingFiles() {
     KeyPairFiles files = KeyPairFiles.of(directory, SERVING);
-    return List.of(files.certificate(), files.key());
+    return List.of(files.certificate(), files.key(), AuthorityRotation.file(directory));
   }
 
   /// Reads the serving certificate. It is followed by the certificate of the CA, which joining
-  /// nodes look for.
+  /// nodes look for. After the switch of a rotation the chain leads through the new CA to the old
+  /// one, so that clients may trust either.
   ///
   /// @throws SpiException if the files are incomplete, for example during a renewal
   public ServingIdentity readServing() throws SpiException {
     CertificateAndKey serving = KeyPairFiles.of(directory, SERVING).readMatching();
+    X509Certificate leaf = serving.certificate();
+    Optional<AuthorityRotation> rotation = AuthorityRotation.read(directory);
+    Optional<X509Certificate> cross = rotation.flatMap(found -> found.crossCertificateFor(leaf));
     return new ServingIdentity(
-        List.of(serving.certificate(), authority.identity().certificate()), serving.key());
+        cross.isPresent()
+            ? List.of(leaf, cross.get(), rotation.orElseThrow().oldAuthority())
+            : CertificateFiles.chain(leaf, readAuthorities()),
+        serving.key());
+  }
+
+  /// Reads the CAs of the cluster: one, or two during a rotation.
+  public List<X509Certificate> readAuthorities() throws SpiException {
+    return AuthorityRotation.trusted(directory, AUTHORITY);
   }
 
   /// Returns the file of the key that signs service account tokens.
@@ -146,12 +161,12 @@ public final class Pki {
     return new ArrayList<>(allNames);
   }
 
-  /// Returns the certificate of the CA that signs client certificates.
+  /// Returns the certificate of the CA that signed when this was opened.
   public X509Certificate clientAuthority() {
     return authority.identity().certificate();
   }
 
-  /// Returns, as PEM, the certificate of the CA that signs client certificates.
+  /// Returns [#clientAuthority] as PEM.
   public String clientAuthorityPem() throws SpiException {
     return KeyPairFiles.pem(authority.identity().certificate());
   }
@@ -174,9 +189,15 @@ public final class Pki {
 
   /// Returns the admin's kubeconfig, as [#writeAdminKubeconfig] writes it.
   public String adminKubeconfig(String server, Optional<String> tlsServerName) throws SpiException {
+    return adminKubeconfig(
+        directory,
+        new Kubeconfig.Target(server, KeyPairFiles.pem(readAuthorities()), tlsServerName));
+  }
+
+  static String adminKubeconfig(Path directory, Kubeconfig.Target target) throws SpiException {
+    CertificateAndKey admin = KeyPairFiles.of(directory, ADMIN).readMatching();
     return new Kubeconfig(
-            new Kubeconfig.Target(
-                server, KeyPairFiles.pem(authority.identity().certificate()), tlsServerName),
+            target,
             Kubeconfig.ADMIN,
             KeyPairFiles.pem(admin.certificate()),
             Pem.clientKey(admin.pair()))

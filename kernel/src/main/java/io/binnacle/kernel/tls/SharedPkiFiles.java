@@ -4,9 +4,11 @@ import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Reads and writes the files of `DATA/pki` that are the same on all nodes. With them each node
@@ -38,6 +40,20 @@ public final class SharedPkiFiles {
   /// @param directory `DATA/pki`
   /// @throws SpiException naming a missing file
   public static Map<String, String> read(Path directory) throws SpiException {
+    Path rotationFile = AuthorityRotation.file(directory);
+    while (true) {
+      // Files that lag behind the rotation's are completed by the node's start. Those that are
+      // ahead of it could not be.
+      Optional<String> rotation = Pem.readIfExists(rotationFile);
+      Map<String, String> files = readAllButRotation(directory);
+      if (rotation.equals(Pem.readIfExists(rotationFile))) {
+        rotation.ifPresent(text -> files.put(FOLDER + AuthorityRotation.FILE, text));
+        return files;
+      }
+    }
+  }
+
+  private static Map<String, String> readAllButRotation(Path directory) throws SpiException {
     Map<String, String> files = new LinkedHashMap<>();
     for (String name : allNames()) {
       files.put(FOLDER + name, Pem.read(directory.resolve(name)));
@@ -65,8 +81,8 @@ public final class SharedPkiFiles {
         throw SpiException.misconfigured("the response to the join request lacks " + FOLDER + name);
       }
     }
-    Path authority = directory.resolve("ca.crt");
-    if (Files.exists(authority) && !Pem.read(authority).equals(files.get(FOLDER + "ca.crt"))) {
+    Optional<String> own = Pem.readIfExists(directory.resolve("ca.crt"));
+    if (own.isPresent() && !shareAuthority(own.get(), files.getOrDefault(FOLDER + "ca.crt", ""))) {
       throw SpiException.misconfigured(
           directory + " holds the certificates of another cluster; use an empty --data-dir");
     }
@@ -77,5 +93,17 @@ public final class SharedPkiFiles {
         Pem.write(directory.resolve(name), content, ReadAccess.OWNER);
       }
     }
+    String rotation = files.get(FOLDER + AuthorityRotation.FILE);
+    if (rotation == null) {
+      Pem.delete(AuthorityRotation.file(directory));
+    } else {
+      Pem.write(AuthorityRotation.file(directory), rotation, ReadAccess.OWNER);
+    }
+  }
+
+  /// A rotation may have gone on since an earlier attempt to join.
+  private static boolean shareAuthority(String one, String other) throws SpiException {
+    return one.equals(other)
+        || !Collections.disjoint(AuthorityHash.ofAll(one), AuthorityHash.ofAll(other));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +19,7 @@ class ExtensionApiserverAuthenticationTest {
       "-----BEGIN CERTIFICATE-----\nfront proxy\n-----END CERTIFICATE-----\n";
 
   private final ExtensionApiserverAuthentication trust =
-      new ExtensionApiserverAuthentication(List.of(OURS), FRONT_PROXY);
+      new ExtensionApiserverAuthentication(List.of(OURS), FRONT_PROXY, Optional.empty());
   private final ObjectValue wanted = trust.bootstrapObjects().getFirst();
 
   private ObjectValue stored(String believed) {
@@ -54,6 +55,19 @@ class ExtensionApiserverAuthenticationTest {
     assertThat(trust.reconcile(wanted, stored(OTHER))).isEqualTo(stored(OTHER + OURS));
     assertThat(trust.reconcile(wanted, stored(OTHER.strip()))).isEqualTo(stored(OTHER + OURS));
     assertThat(trust.reconcile(wanted, wanted.without("data"))).isEqualTo(stored(OURS));
+  }
+
+  @Test
+  void aDroppedAuthorityGoesUnlessTheServerStillTrustsIt() {
+    Optional<String> dropped = Optional.of(OTHER);
+    assertThat(
+            new ExtensionApiserverAuthentication(List.of(OURS), FRONT_PROXY, dropped)
+                .reconcile(wanted, stored(OTHER + OURS)))
+        .isEqualTo(stored(OURS));
+    assertThat(
+            new ExtensionApiserverAuthentication(List.of(OURS, OTHER), FRONT_PROXY, dropped)
+                .reconcile(wanted, stored(OTHER + OURS)))
+        .isEqualTo(stored(OTHER + OURS));
   }
 
   /// Nodes that were upgraded one by one have made an authority each.

@@ -55,6 +55,22 @@ class FileWatcherTest {
   }
 
   @Test
+  void tellsWhetherTheContentOfFilesIsInForce() throws Exception {
+    Path file = Files.writeString(directory.resolve("n"), "1");
+    var _ = number(file);
+    List<Path> asked = List.of(directory.resolve("x/../n"));
+    Files.writeString(file, "2");
+    assertThat(watcher.hasLoaded(asked)).isFalse();
+    assertThat(watcher.hasLoaded(List.of(directory.resolve("other")))).isTrue();
+    checkTwice();
+    assertThat(watcher.hasLoaded(asked)).isTrue();
+
+    Files.writeString(file, "two");
+    checkTwice();
+    assertThatThrownBy(() -> watcher.hasLoaded(asked)).hasMessageStartingWith(file + ": ");
+  }
+
+  @Test
   void aChangedFileIsLoadedAgain() throws Exception {
     Path file = Files.writeString(directory.resolve("n"), "1");
     Supplier<Integer> number = number(file);
