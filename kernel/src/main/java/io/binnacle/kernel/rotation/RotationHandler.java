@@ -94,6 +94,11 @@ public final class RotationHandler implements PathHandler {
   }
 
   private void order(RotationPhase wanted, RawRequest request) throws SpiException {
+    if (store.hasUnknownServers()) {
+      throw refusal(
+          "authorities cannot be rotated on a shared store: it does not tell which servers must"
+              + " have the new ones");
+    }
     RotationStore.Stored stored = store.read();
     Optional<RotationProgress> progress = RotationProgress.read(store, stored.record());
     if (progress.filter(current -> current.phase() == wanted).isPresent()) {

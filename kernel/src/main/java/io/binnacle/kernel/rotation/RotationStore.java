@@ -43,6 +43,11 @@ public final class RotationStore {
     return storage.membership().map(Membership::self).orElseGet(nameWithoutMembers);
   }
 
+  /// Returns whether other servers may use the store that [#nodes] cannot name.
+  boolean hasUnknownServers() {
+    return storage.leadership().isPresent() && storage.membership().isEmpty();
+  }
+
   List<Node> nodes() throws StorageException {
     Optional<Membership> membership = storage.membership();
     if (membership.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.rotation;
 
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Member;
@@ -15,7 +16,7 @@ import java.util.Set;
 
 /// One member's view of a store that all members share.
 ///
-/// @param running whether each member runs, by its name
+/// @param running whether each member runs, by its name; empty for a shared store, which has none
 record FakeMember(String self, StorageBackend shared, Map<String, Boolean> running)
     implements StorageBackend, Membership {
 
@@ -36,7 +37,12 @@ record FakeMember(String self, StorageBackend shared, Map<String, Boolean> runni
 
   @Override
   public Optional<Membership> membership() {
-    return Optional.of(this);
+    return running.isEmpty() ? Optional.empty() : Optional.of(this);
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return Optional.of(new Leadership(cluster(), self, leader(), List.of(self)));
   }
 
   @Override

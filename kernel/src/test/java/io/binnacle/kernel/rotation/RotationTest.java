@@ -174,6 +174,12 @@ class RotationTest {
   }
 
   @Test
+  void aSharedStoreIsRefused() {
+    running.clear();
+    assertRefused(() -> a.order("start"), "cannot be rotated on a shared store");
+  }
+
+  @Test
   void aRepeatedOrderChangesNothing() throws Exception {
     allEnter("start");
     ObjectValue status = a.status();
