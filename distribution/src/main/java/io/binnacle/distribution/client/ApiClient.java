@@ -63,6 +63,18 @@ public final class ApiClient implements AutoCloseable {
     return new ApiClient(kubeconfig, http.build());
   }
 
+  /// Returns a client with the same credentials for another server of the cluster. The caller
+  /// closes both.
+  public ApiClient at(String server) {
+    return of(
+        new Kubeconfig(
+            server,
+            kubeconfig.proxy(),
+            kubeconfig.tls(),
+            kubeconfig.authority(),
+            kubeconfig.credentials()));
+  }
+
   /// The trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted.
   public Optional<String> authority() {
     return kubeconfig.authority();

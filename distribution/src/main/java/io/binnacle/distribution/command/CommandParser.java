@@ -106,6 +106,13 @@ final class CommandParser {
         new CreateKubeconfigCommand(Clock.systemUTC()),
         CreateKubeconfigCommand.PARAMETERS.toArray(Parameter[]::new));
     addCommand(
+        findOrAddGroup("kubeconfig", ""),
+        "add-nodes",
+        "Add a context for each node of the cluster to a kubeconfig.",
+        CommandSettings.CLIENT,
+        AddNodesCommand::run,
+        AddNodesCommand.FILE);
+    addCommand(
         findOrAddGroup("token", "Make tokens for people and service accounts."),
         "create",
         "Make a token for a service account, or a static one for a person.",
