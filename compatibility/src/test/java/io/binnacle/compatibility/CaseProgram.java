@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 /// missing its tests are skipped, but on a CI machine they fail.
 ///
 /// Thread-safe.
-final class CaseProgram {
+public final class CaseProgram {
   /// The `kubernetes` package of Python.
-  static final CaseProgram PYTHON =
+  public static final CaseProgram PYTHON =
       new CaseProgram("python", "python", List.of("python3"), CaseProgram::python);
 
   /// `@kubernetes/client-node`.
-  static final CaseProgram JAVASCRIPT = javaScript("v2");
+  public static final CaseProgram JAVASCRIPT = javaScript("v2");
 
   /// The version before, for Node 18 and 20.
   static final CaseProgram JAVASCRIPT_1 = javaScript("v1");
@@ -75,6 +75,14 @@ final class CaseProgram {
             Stream.concat(command().stream(), Stream.of(server.kubeconfig().toString())).toList(),
             target(),
             Map.of("PYTHONDONTWRITEBYTECODE", "1"));
+  }
+
+  /// The command that runs another script beside the main one, with the same interpreter and
+  /// packages.
+  public List<String> script(String file) throws Exception {
+    tools.forEach(Tool::require);
+    List<String> main = command();
+    return List.of(main.getFirst(), Path.of(main.getLast()).resolveSibling(file).toString());
   }
 
   private List<String> command() throws Exception {

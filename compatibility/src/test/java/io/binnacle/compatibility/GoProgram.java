@@ -44,7 +44,8 @@ public final class GoProgram {
       new GoProgram("controllers", "newest", "./controllers", "k8s.io/client-go");
 
   /// Helm.
-  static final GoProgram HELM = new GoProgram("helm", "newest", "./helm", "k8s.io/client-go");
+  public static final GoProgram HELM =
+      new GoProgram("helm", "newest", "./helm", "k8s.io/client-go");
 
   /// The Helm before, which is still maintained.
   static final GoProgram HELM_3 =

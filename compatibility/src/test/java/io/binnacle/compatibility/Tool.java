@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Assumptions;
 ///
 /// @param name as it is found on the `PATH`
 /// @param purpose what it is needed for
-record Tool(String name, String purpose) {
+public record Tool(String name, String purpose) {
 
-  void require() {
+  public void require() {
     boolean found =
         Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));

@@ -54,7 +54,14 @@ final class Cluster implements AutoCloseable {
   ///
   /// @param more arguments of every node
   static Cluster of(int size, Path directory, String... more) throws Exception {
-    NodeNetwork network = network(size);
+    return on(network(size), size, directory, more);
+  }
+
+  /// Several nodes on the first hosts of a network, which the cluster closes.
+  ///
+  /// @param more arguments of every node
+  static Cluster on(NodeNetwork network, int size, Path directory, String... more)
+      throws Exception {
     Cluster cluster = new Cluster(Optional.of(network));
     for (int i = 0; i < size; i++) {
       String name = "n" + (i + 1);
@@ -98,7 +105,8 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  private static NodeNetwork network(int size) {
+  /// A network of so many hosts; the test is skipped where a machine does not let us make it.
+  static NodeNetwork network(int size) {
     try {
       return NodeNetwork.of(size);
     } catch (IOException e) {

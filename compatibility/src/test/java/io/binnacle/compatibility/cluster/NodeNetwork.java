@@ -71,6 +71,11 @@ final class NodeNetwork implements AutoCloseable {
     return subnet + (node + 1);
   }
 
+  /// What all addresses begin with, up to the last period.
+  String subnet() {
+    return subnet;
+  }
+
   /// What a command begins with that runs as a node.
   List<String> commandPrefix(int node) {
     return List.of("ip", "netns", "exec", name(node));
@@ -89,6 +94,16 @@ final class NodeNetwork implements AutoCloseable {
         cut(other, node);
       }
     }
+  }
+
+  /// Lets nothing pass to a node or from it, the tests' packets included, until [#plugIn]. Neither
+  /// the node nor others are told.
+  void unplug(int node) throws IOException {
+    Shell.run("ip", "link", "set", name(node), "nomaster");
+  }
+
+  void plugIn(int node) throws IOException {
+    Shell.run("ip", "link", "set", name(node), "master", prefix);
   }
 
   void heal() throws IOException {
@@ -116,10 +131,11 @@ final class NodeNetwork implements AutoCloseable {
         "permanent");
   }
 
-  private void inside(int node, String... command) throws IOException {
+  /// Runs a short command as a node, and returns what it printed.
+  String inside(int node, String... command) throws IOException {
     List<String> all = new ArrayList<>(commandPrefix(node));
     all.addAll(List.of(command));
-    Shell.run(all.toArray(String[]::new));
+    return Shell.output(all.toArray(String[]::new));
   }
 
   @Override

@@ -10,6 +10,13 @@ final class Shell {
 
   /// @throws IOException when the command is missing or fails, with what it printed
   static void run(String... command) throws IOException {
+    output(command);
+  }
+
+  /// Runs a command, and returns what it printed.
+  ///
+  /// @throws IOException when the command is missing or fails, with what it printed
+  static String output(String... command) throws IOException {
     Process process = new ProcessBuilder(List.of(command)).redirectErrorStream(true).start();
     process.getOutputStream().close();
     String printed =
@@ -17,5 +24,6 @@ final class Shell {
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException(String.join(" ", command) + ": " + printed);
     }
+    return printed;
   }
 }
