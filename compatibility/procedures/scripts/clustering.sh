@@ -1,0 +1,65 @@
+export KUBECONFIG=$WORK/tmp/a/admin.kubeconfig
+ln --symbolic tmp/a DATA
+
+page clustering
+run '--init'
+run '--name b'
+run 'get namespaces'
+printed 'kube-system'
+run 'name: token-maker'
+quietly kubectl create clusterrolebinding token-maker --clusterrole=token-maker --user=maker
+quietly binnacle kubeconfig create --data-dir DATA --user maker --output maker.kubeconfig
+prints ' sha256:' binnacle member token --kubeconfig maker.kubeconfig
+read -r token hash < "$OUTPUT"
+
+page troubleshooting
+join=(server --data-dir tmp/d --secure-port 6446 --peer-port 2383 --join https://127.0.0.1:6443)
+explained 'there already is a member "NAME"' binnacle "${join[@]}" --name b --token "$token" --ca-hash "$hash"
+explained '--ca-hash: expected a CA with the hash X, but HOST:PORT presents Y' \
+  binnacle "${join[@]}" --name d --token "$token" --ca-hash "sha256:$(printf '%064d' 0)"
+explained '--token: URL refuses it' binnacle "${join[@]}" --name d --token abcdef.0123456789abcdef --ca-hash "$hash"
+read -r token hash < <(binnacle member token --data-dir DATA)
+quietly binnacle "${join[@]}" --name d --token "$token" --ca-hash "$hash" --learner
+explained 'the token was used by node "NAME" already' binnacle server --name e --data-dir tmp/e --secure-port 0 \
+  --peer-port 2384 --join https://127.0.0.1:6443 --token "$token" --ca-hash "$hash"
+
+page operations
+run 'member list' 'promote NAME=promote d' 'move-leader NAME=move-leader b' 'remove NAME=remove d'
+printed 'learner'
+roles() { kubectl get --raw /binnacle/members | jq --raw-output '.members[] | "\(.name) \(.role)"'; }
+prints 'b leader' roles
+test "$(wc --lines < "$OUTPUT")" = 3
+stop tmp/d
+page troubleshooting
+explained 'DIR belongs to a member that was removed from its cluster' \
+  binnacle server --name d --data-dir tmp/d --secure-port 6446 --peer-port 2383
+
+page load-balancing
+run 'add-nodes'
+for node in a b c; do
+  prints "\"self\":\"$node\"" kubectl --kubeconfig all.kubeconfig --context "admin@binnacle/$node" get --raw /binnacle/members
+done
+stop tmp/a
+prints 'the node "a" does not answer' binnacle kubeconfig add-nodes maker.kubeconfig --data-dir tmp/b
+prints 'maker' kubectl --kubeconfig maker.kubeconfig --context maker@binnacle/c auth whoami
+page troubleshooting
+explained 'DIR belongs to a member of a cluster' binnacle dev --data-dir tmp/a
+
+page load-balancing
+printf '127.0.0.1 localhost api.example.com\n' > hosts
+mount --bind hosts /etc/hosts
+run '--tls-san' "...=--data-dir tmp/a --secure-port 6443 --peer-port 2380"
+run 'set-cluster'
+prints 'api.example.com' kubectl --kubeconfig all.kubeconfig cluster-info
+prints 'ann' kubectl --kubeconfig ann.kubeconfig auth whoami
+
+# A cluster begins anew from a backup (operations.md).
+quietly kubectl create configmap kept
+quietly binnacle backup FILE --data-dir DATA
+stop
+quietly binnacle restore FILE --data-dir NEW
+quietly binnacle server --name x --data-dir NEW
+read -r token hash < <(binnacle member token --data-dir NEW)
+quietly binnacle server --name y --data-dir tmp/y --secure-port 6444 --peer-port 2381 \
+  --join https://127.0.0.1:6443 --token "$token" --ca-hash "$hash"
+quietly kubectl --kubeconfig tmp/y/admin.kubeconfig get configmap kept

@@ -1,0 +1,49 @@
+page etcd
+run 'dev --etcd-port' '2379=2379 --consul-port 8501'
+page command-line
+sample 'binnacle is ready at https://127.0.0.1:6443 (kubeconfig: binnacle-data/admin.kubeconfig)'
+page etcd
+run 'etcdctl put'
+printed 'hello'
+printed '/registry/namespaces/default'
+run '/v1/kv/greeting'
+printed "$(echo -n hello | base64)"
+
+# This server stands in for the kubeadm cluster; EtcdSnapshotCommandsTest has a snapshot of a real one.
+export KUBECONFIG=$WORK/binnacle-data/admin.kubeconfig
+quietly kubectl create secret generic kept
+mkdir etc/kubernetes
+cp -a binnacle-data/pki etc/kubernetes/pki
+page encryption
+save 'kind: EncryptionConfiguration' encryption.yaml "# head -c 32 /dev/urandom | base64=$(head -c 32 /dev/urandom | base64)"
+page etcd-snapshots
+run 'import --etcd-snapshot'
+sample 'start the server with'
+# Without the ConfigMap of kubeadm the issuer is not known; this cluster had the default.
+flags=$(grep '^ *--' "$OUTPUT" | grep --invert-match 'not in the snapshot')
+stop
+quietly binnacle server --name a $flags
+quietly kubectl get secret kept
+quietly binnacle backup FILE --data-dir data
+run 'binnacle.jar export'
+test -s etcd-data/member/snap/db
+stop
+
+page etcd-nodes
+run 'dev --data-dir DATA --etcd-port'
+printed '/registry/namespaces/default'
+run 'certs etcd-client'
+prints 'hello' env ETCDCTL_CERT=certs/coredns.crt ETCDCTL_KEY=certs/coredns.key etcdctl get greeting
+refuses 'permission denied' env ETCDCTL_CERT=certs/coredns.crt ETCDCTL_KEY=certs/coredns.key etcdctl get /registry/ --prefix
+stop
+
+run 'dev --store-only' DATA=alone
+page command-line
+sample 'binnacle serves etcd at https://127.0.0.1:2379'
+stop
+
+page etcd-nodes
+run 'server --store-only --name a'
+export ETCDCTL_CACERT=tmp/a/pki/etcd/ca.crt ETCDCTL_CERT=tmp/a/pki/etcd/client.crt ETCDCTL_KEY=tmp/a/pki/etcd/client.key
+quietly etcdctl put /registry/greeting hello
+prints 'hello' env ETCDCTL_ENDPOINTS=https://127.0.0.1:2479 etcdctl get /registry/greeting

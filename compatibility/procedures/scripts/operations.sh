@@ -1,0 +1,48 @@
+page operations
+quietly binnacle dev --data-dir DATA --backup-dir backups --backup-interval 1s --backup-keep 2
+
+run 'kubectl proxy'
+prints '<title>' curl --silent --fail http://127.0.0.1:8001/binnacle/ui
+refuses 'Forbidden' kubectl --as jane get --raw /binnacle/status
+run 'create clusterrole look'
+for path in ui status load objects; do
+  eventually quietly kubectl --as jane get --raw /binnacle/$path
+done
+quietly kubectl --as jane get events --all-namespaces
+refuses 'Forbidden' kubectl --as jane get --raw /binnacle/backup
+
+run 'binnacle.jar status'
+printed 'raft-mapdb'
+prints '[+]quorum ok' kubectl get --raw '/readyz?verbose'
+
+run 'kind: ServiceCIDR'
+eventually quietly kubectl create service clusterip far --clusterip 10.111.0.9 --tcp 80
+prints 'services/default/far' kubectl get ipaddresses
+quietly kubectl delete servicecidr more --wait=false
+eventually prints 'Terminating' kubectl get servicecidr more -o 'jsonpath={.status.conditions}'
+
+quietly kubectl create secret generic kept --from-literal=word=before
+run 'binnacle.jar backup FILE --data-dir DATA' FILE=plain
+test "$(stat --format=%a plain)" = 600
+run '> backup.key'
+quietly kubectl create secret generic lost
+run 'binnacle.jar verify' '[=' ']='
+sample 'FILE: good: revision'
+head --bytes=2000 plain > cut
+refuses 'binnacle: cut: ' binnacle verify cut
+two_backups() { [[ $(ls backups | grep --count '^binnacle-.*Z\.backup$') == 2 ]]; }
+eventually two_backups
+
+figure() { kubectl get --raw /binnacle/status | jq ".store.$1"; }
+revision=$(figure revision)
+run '/binnacle/compact' 1000="$revision"
+test "$(figure compactedRevision)" -ge "$revision"
+
+stop
+quietly binnacle verify DATA
+mkdir NEW
+cp -a DATA/pki NEW/pki
+run 'binnacle.jar restore' '[=' ']=' NAME=raft-mapdb
+# By the kubeconfig of the lost server.
+prints "$(echo -n before | base64)" kubectl get secret kept -o yaml
+refuses 'NotFound' kubectl get secret lost

@@ -1,0 +1,28 @@
+export KUBECONFIG=$WORK/binnacle-data/admin.kubeconfig
+
+page controllers
+run 'rollout status'
+printed 'hollow-0'
+
+page troubleshooting
+explained '--data-dir DIR: in use by process N' binnacle dev --secure-port 0
+explained '--secure-port: cannot listen on HOST:PORT: Address already in use' binnacle dev --data-dir other
+explained '--bind-address: this machine cannot listen on ADDRESS' binnacle dev --data-dir other --bind-address 10.0.0.1
+explained '--init or --join: one of them must be given' binnacle server --name a --data-dir empty
+explained 'FILE: there is no such kubeconfig' env KUBECONFIG= binnacle status --data-dir wrong
+explained 'x509: certificate is valid for NAMES, not NAME' kubectl --tls-server-name api.example.com get namespaces
+explained "the server doesn't have a resource type" kubectl get websites
+ln --symbolic binnacle-data DATA
+explained 'Unauthorized' as_token wrong get --raw /api
+eventually grep --quiet 'credentials rejected' server-*.log
+stop
+explained 'URL: cannot be reached' binnacle status
+explained '--store NAME: DIR holds a store of OTHER' binnacle dev --store h2
+
+# The server has a new data directory, and the client its old kubeconfig.
+mv binnacle-data old-data
+page sizing
+run '-Xmx2g'
+page troubleshooting
+explained 'x509: certificate signed by unknown authority' kubectl --kubeconfig old-data/admin.kubeconfig get namespaces
+quietly kubectl get namespaces
