@@ -1,0 +1,255 @@
+package io.binnacle.distribution.jar;
+
+import static io.binnacle.distribution.jar.Polling.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.ExampleBuild;
+import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `examples/postgres-store`, built with its tests and used as its README says.
+@EnabledIfSystemProperty(named = "binnacle.postgres", matches = "true")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class PostgresStoreIT {
+  private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+  private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
+
+  @TempDir static Path work;
+
+  private final List<AutoCloseable> running = new ArrayList<>();
+
+  /// Not below the test's folder, which the user of the database may be unable to enter.
+  private final Path database =
+      Path.of(System.getProperty("java.io.tmpdir"), "postgres-store-" + UUID.randomUUID());
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void build() throws Exception {
+    Path jar = ExampleBuild.jar("postgres-store", work, "spi", "spi-tck");
+    Path plugin = Files.createDirectories(work.resolve("plugins/postgres"));
+    Files.copy(jar, plugin.resolve(jar.getFileName()));
+    try (Stream<Path> libraries = Files.list(jar.resolveSibling("lib"))) {
+      for (Path library : libraries.toList()) {
+        Files.copy(library, plugin.resolve(library.getFileName()));
+      }
+    }
+  }
+
+  @BeforeEach
+  void createDatabase() throws Exception {
+    int port;
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = socket.getLocalPort();
+    }
+    controlDatabase("create", Integer.toString(port));
+    running.add(() -> controlDatabase("remove"));
+    // Every PostgreSQL has these two databases.
+    configure("binnacle.yaml", port, "postgres");
+    configure("other-database.yaml", port, "template1");
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    for (AutoCloseable part : running.reversed()) {
+      part.close();
+    }
+  }
+
+  private void configure(String file, int port, String name) throws IOException {
+    Files.writeString(
+        folder.resolve(file),
+        """
+        plugins-dir: %s
+        store: postgres
+        storage:
+          postgres:
+            url: jdbc:postgresql://127.0.0.1:%d/%s?user=binnacle
+            password-file: %s
+        """
+            .formatted(work.resolve("plugins"), port, name, database.resolve("password")));
+  }
+
+  private void controlDatabase(String verb, String... more) throws Exception {
+    Path script = work.resolve("postgres-store/test-database");
+    List<String> command =
+        new ArrayList<>(List.of("sh", script.toString(), verb, database.toString()));
+    command.addAll(List.of(more));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as("%s: %s", command, output).isZero();
+  }
+
+  private static String[] server(String name, List<String> flags, String... more) {
+    return Stream.of(
+            List.of("server", "--name", name, "--data-dir", name, "--secure-port", "0"),
+            flags,
+            List.of(more))
+        .flatMap(List::stream)
+        .toArray(String[]::new);
+  }
+
+  private JarProcess start(String name, List<String> flags) throws Exception {
+    String[] words = server(name, flags, "--config", "binnacle.yaml");
+    JarProcess started = JarProcess.start(JarProcess.java(), folder, Map.of(), words);
+    running.add(started);
+    started.readyLine();
+    return started;
+  }
+
+  private AdminClient admin(JarProcess server) throws Exception {
+    AdminClient client = server.admin();
+    running.add(client);
+    return client;
+  }
+
+  private String output(String... words) throws Exception {
+    JarProcess.Ended ended = JarProcess.run(folder, words);
+    assertThat(ended.status()).as(ended.err()).isZero();
+    return ended.out();
+  }
+
+  private List<String> joinFlags(JarProcess a) throws Exception {
+    String[] token = output("member", "token", "--data-dir", "a").strip().split(" ", -1);
+    return List.of("--join", a.address(), "--token", token[0], "--ca-hash", token[1]);
+  }
+
+  private static ObjectValue json(String text) {
+    return JsonReader.readStored(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static ObjectValue create(AdminClient client, String path, String body) throws Exception {
+    HttpResponse<String> response = client.post(path, body);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+    return json(response.body());
+  }
+
+  private static void createMap(AdminClient client, String name) throws Exception {
+    create(
+        client, MAPS, "{\"metadata\":{\"name\":\"%s\",\"labels\":{\"t\":\"t\"}}}".formatted(name));
+  }
+
+  private static String nextName(Iterator<String> watch) {
+    return json(watch.next()).text("object", "metadata", "name").orElseThrow();
+  }
+
+  private static boolean runsControllers(AdminClient client, String server) throws Exception {
+    return json(client.get(LEASES + "/kube-controller-manager").body())
+        .text("spec", "holderIdentity")
+        .filter(holder -> holder.startsWith("binnacle_" + server + "_"))
+        .isPresent();
+  }
+
+  /// Returns a token of a new namespace's service account, which a controller has to create.
+  private static String tokenInNewNamespace(AdminClient client, String name) throws Exception {
+    create(client, "/api/v1/namespaces", "{\"metadata\":{\"name\":\"%s\"}}".formatted(name));
+    String account = "/api/v1/namespaces/" + name + "/serviceaccounts/default";
+    eventually(() -> client.get(account).statusCode() == 200);
+    return create(client, account + "/token", "{}").text("status", "token").orElseThrow();
+  }
+
+  private static boolean accepts(AdminClient client, String token) throws Exception {
+    String review = "{\"spec\":{\"token\":\"%s\"}}".formatted(token);
+    return create(client, "/apis/authentication.k8s.io/v1/tokenreviews", review)
+        .flag("status", "authenticated");
+  }
+
+  @Test
+  void twoServersOutliveTheirLeaderAndACrashOfTheDatabase() throws Exception {
+    JarProcess a = start("a", List.of("--init"));
+    AdminClient onA = admin(a);
+    AdminClient onB = admin(start("b", joinFlags(a)));
+    assertThat(folder.resolve("b/pki/ca.crt"))
+        .hasSameBinaryContentAs(folder.resolve("a/pki/ca.crt"));
+    assertThat(accepts(onB, tokenInNewNamespace(onA, "first"))).isTrue();
+    assertThat(runsControllers(onB, "a")).isTrue();
+    assertThat(output("status", "--data-dir", "b")).contains("leader:   a", "servers:  a, b");
+    assertThat(onB.get("/metrics").body()).contains("binnacle_storage_is_leader 0.0");
+
+    Iterator<String> watchOnB = onB.lines(MAPS + "?watch&labelSelector=t").body().iterator();
+    for (int i = 0; i < 100; i++) {
+      createMap(i % 2 == 0 ? onA : onB, "m" + i);
+      assertThat((i % 2 == 0 ? onB : onA).get(MAPS + "/m" + i).statusCode()).isEqualTo(200);
+      assertThat(nextName(watchOnB)).isEqualTo("m" + i);
+    }
+
+    a.kill();
+    long killed = System.nanoTime();
+    createMap(onB, "without-leader");
+    assertThat(nextName(watchOnB)).isEqualTo("without-leader");
+    eventually(() -> runsControllers(onB, "b"));
+    IO.println("b runs the controllers after " + Duration.ofNanos(System.nanoTime() - killed));
+    String token = tokenInNewNamespace(onB, "second");
+
+    AdminClient onRestartedA = admin(start("a", List.of()));
+    assertThat(accepts(onRestartedA, token)).isTrue();
+    assertThat(json(onRestartedA.get("/binnacle/status").body()).text("leader")).contains("b");
+
+    controlDatabase("crash");
+    eventually(() -> onB.get("/readyz").statusCode() == 500);
+    assertThat(onB.get("/livez").body()).isEqualTo("ok");
+    assertThat(onB.post(MAPS, "{\"metadata\":{\"name\":\"lost\"}}").statusCode()).isIn(503, 504);
+    controlDatabase("start");
+    eventually(() -> onRestartedA.get("/readyz").statusCode() == 200);
+    eventually(() -> onB.get("/readyz").statusCode() == 200);
+    createMap(onRestartedA, "after-crash");
+    assertThat(nextName(watchOnB)).isEqualTo("after-crash");
+    assertThat(onB.get(MAPS + "/lost").statusCode()).isEqualTo(404);
+    assertThat(accepts(onB, tokenInNewNamespace(onRestartedA, "third"))).isTrue();
+  }
+
+  @Test
+  void aServerWithOtherKeysOrAnotherStoreIsRefused() throws Exception {
+    List<String> join = joinFlags(start("a", List.of("--init")));
+
+    assertThat(complaint(server("c", List.of("--init"), "--config", "binnacle.yaml")))
+        .contains("the server \"a\" runs on this store with another authority");
+    assertThat(complaint(server("b", join)))
+        .contains("\"raft-mapdb\" is not the one that the servers of the cluster share");
+    assertThat(complaint(server("b", join, "--config", "other-database.yaml")))
+        .contains("\"postgres\" has other data than the cluster that this node has joined");
+    assertThat(admin(start("b", join)).get("/readyz").body()).isEqualTo("ok");
+  }
+
+  private String complaint(String... words) throws Exception {
+    return JarProcess.run(folder, words).complaint();
+  }
+
+  @Test
+  void backupsMoveDataFromAnotherStoreAndBack() throws Exception {
+    try (JarProcess h2 = JarProcess.ready(folder, "--store", "h2", "--data-dir", "before")) {
+      createMap(admin(h2), "moved");
+      output("backup", "of-h2", "--data-dir", "before");
+    }
+    output("restore", "of-h2", "--config", "binnacle.yaml", "--data-dir", "a");
+    try (JarProcess a = start("a", List.of())) {
+      assertThat(admin(a).get(MAPS + "/moved").statusCode()).isEqualTo(200);
+      output("backup", "of-postgres", "--data-dir", "a");
+    }
+    output("restore", "of-postgres", "--store", "h2", "--data-dir", "after");
+    try (JarProcess h2 = JarProcess.ready(folder, "--store", "h2", "--data-dir", "after")) {
+      assertThat(admin(h2).get(MAPS + "/moved").statusCode()).isEqualTo(200);
+    }
+  }
+}
