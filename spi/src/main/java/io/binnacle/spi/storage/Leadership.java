@@ -25,9 +25,9 @@ import java.util.Optional;
 /// @param self the name of this server, which no other running server of the store has: usually
 ///   [io.binnacle.spi.PeerNetwork#name]; may be empty before [StorageBackend#start]
 /// @param leader the name of the leader; empty while this server knows none
-/// @param servers the names of the running servers of a shared store, this one among them, for work
-///   that all of them must confirm; empty while this server knows no leader, and for a replicated
-///   store, whose [Membership] lists them
+/// @param servers the names of the running servers of a shared store, this one among them, which
+///   `binnacle status` shows; empty while this server knows no leader, and for a replicated store,
+///   whose [Membership] lists them
 /// @since 1.2
 public record Leadership(
     String cluster, String self, Optional<String> leader, List<String> servers) {
