@@ -3,6 +3,8 @@
 # build's other tests leave over. The tests that need the programs build them from there, in seconds.
 # Usage: compile.sh COMPATIBILITY-FOLDER
 cd "$1" || exit
+# The compiler takes more memory and less time. What it writes is the same.
+export GOGC=400
 compile() {
   (cd "go/$1" && shift && nice -n 19 go build -p 1 -trimpath -ldflags '-s -w' -o /dev/null "$@") > /dev/null 2>&1
 }
@@ -13,6 +15,5 @@ if command -v go > /dev/null; then
   compile clientgo .
   compile kubelet .
   compile newest ./helm
-  compile newest helm.sh/helm/v3/cmd/helm
   compile newest ./controllers
 fi

@@ -97,6 +97,9 @@ public final class GoProgram {
 
   private static final Duration BUILT_WITHIN = Duration.ofMinutes(15);
 
+  /// The compiler takes more memory and less time. What it writes is the same.
+  private static final Map<String, String> FEWER_COLLECTIONS = Map.of("GOGC", "400");
+
   private final String name;
   private final String module;
   private final String sources;
@@ -135,7 +138,9 @@ public final class GoProgram {
   }
 
   private static GoProgram ofTests(String name, String module, String sources) {
-    return new GoProgram(name, module, sources, "k8s.io/client-go", List.of("go", "test", "-c"));
+    // Otherwise vet reads every library of the tests, which takes minutes.
+    List<String> building = List.of("go", "test", "-c", "-vet=off");
+    return new GoProgram(name, module, sources, "k8s.io/client-go", building);
   }
 
   private static GoProgram ofControlPlane(String name) {
@@ -197,7 +202,7 @@ public final class GoProgram {
     List<String> command = new ArrayList<>(building);
     command.addAll(
         List.of("-trimpath", "-ldflags", versionFlags(), "-o", target.toString(), sources));
-    Ended ended = Ended.of(command, moduleFolder(), Map.of(), "", BUILT_WITHIN);
+    Ended ended = Ended.of(command, moduleFolder(), FEWER_COLLECTIONS, "", BUILT_WITHIN);
     assertThat(ended.status()).as("go build of %s: %s", name, ended.err()).isZero();
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A release from its installation to its end: by server-side apply and by the client's merges of
 /// Helm 4, and by Helm 3.
@@ -46,11 +47,13 @@ class HelmIT extends KubectlTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   void aReleaseLivesByHelm3() throws Exception {
     aReleaseLives(GoProgram.HELM_3);
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   void aReleaseOfHelm3GoesOnWithHelm4() throws Exception {
     helm(GoProgram.HELM_3, "install", "web", CHART);
     helm(GoProgram.HELM, "upgrade", "web", CHART, "--set", "replicas=5");

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /// The JavaScript client: typed clients, objects of any kind, watches, informers. The cases are in
 /// `javascript`.
+@EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
 @ExtendWith(ServerPool.Resolver.class)
 class JavaScriptIT {
   @ParameterizedTest
@@ -18,7 +19,6 @@ class JavaScriptIT {
 
   /// Both versions send the same requests but for their transports.
   @ParameterizedTest
-  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
   @Arrangements(usual = "memory")
   void everyCasePassesWithTheVersionBefore(Arrangement arrangement, ServerPool servers)
       throws Exception {

@@ -24,7 +24,7 @@ class RestartIT {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @Arrangements(usual = {"h2", "raft-mapdb"})
+  @Arrangements(usual = "raft-mapdb")
   void aSecondStartKeepsEverything(Arrangement arrangement) throws Exception {
     arrangement.assumeDurable();
     Path program = GoProgram.KUBECTL.path();
