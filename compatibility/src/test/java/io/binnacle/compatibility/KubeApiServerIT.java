@@ -120,7 +120,9 @@ class KubeApiServerIT {
     try (StoreCluster stores = StoreCluster.ready(own);
         KubeApiServer specified =
             KubeApiServer.ready(own, stores.endpoints(), "--etcd-compaction-interval=1m")) {
-      UpstreamSpecsIT.allPass(program, specified, own);
+      // Nobody deletes namespaces without kube-controller-manager.
+      UpstreamSpecsIT.allPass(
+          program, specified, own, spec -> !spec.contains("delete fast enough"));
     }
   }
 

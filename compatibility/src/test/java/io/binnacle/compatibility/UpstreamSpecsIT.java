@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,15 +37,17 @@ class UpstreamSpecsIT {
             folder.resolve("binnacle.yaml"),
             "storage: {%s: {compaction-interval: 1m}}".formatted(arrangement.store()));
     try (Served server = arrangement.start(home, "--config", settings.toString())) {
-      allPass(program, server, folder);
+      allPass(program, server, folder, _ -> true);
     }
   }
 
-  static void allPass(Path program, Served server, Path folder) throws Exception {
+  static void allPass(Path program, Served server, Path folder, Predicate<String> chosen)
+      throws Exception {
     List<String> specs =
         KubectlTest.resource("specs.txt")
             .lines()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .filter(chosen)
             .toList();
     List<String> command =
         new ArrayList<>(
