@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 /// does not answer is no obstacle, since a cluster must serve while a node is down. Thread-safe.
 final class CustomResourceGate implements OperationDispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(CustomResourceGate.class);
-  private static final int CREATED = 201;
 
   private final OperationDispatcher next;
   private final ClusterFeatures features;
@@ -39,11 +38,14 @@ final class CustomResourceGate implements OperationDispatcher {
       throw ApiErrors.unavailable(refusal.get(), ApiErrors.NO_RETRY_AFTER);
     }
     Response response = next.dispatch(request);
-    if (response.status() == CREATED && request.query().first("dryRun").isEmpty()) {
+    // A patch counts too: the objects of an imported cluster may never be created here.
+    if (response.status() / 100 == 2 && request.query().first("dryRun").isEmpty()) {
       try {
         features.recordUse(Feature.CUSTOM_RESOURCES);
       } catch (StorageException e) {
-        LOG.atDebug().setCause(e).log("cannot record the use of custom resources; the next will");
+        LOG.atDebug()
+            .setCause(e)
+            .log("cannot record that custom resources are in use; trying again at the next write");
       }
     }
     return response;
