@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -33,31 +35,14 @@ public final class ExampleBuild {
   /// @param modules those of Binnacle that it depends on
   /// @return the jar
   public static Path jar(String example, Path work, String... modules) throws Exception {
-    Path root = Path.of(System.getProperty("binnacle.root")).toRealPath();
     Path project = work.resolve(example);
-    copy(root.resolve("examples").resolve(example), project);
-    Path repository = work.resolve("repository");
-    String version = version(root);
-    place(repository, "binnacle", version, root.resolve("pom.xml"), "pom");
-    for (String module : modules) {
-      place(repository, module, version, root.resolve(module).resolve("pom.xml"), "pom");
-      Path jar = root.resolve(module).resolve("target").resolve(module + "-" + version + ".jar");
-      place(repository, module, version, jar, "jar");
-    }
-    Path settings = work.resolve("settings.xml");
-    Path downloaded = Path.of(System.getProperty("binnacle.maven.repository"));
-    Files.writeString(settings, SETTINGS.replace("CACHE_URL", downloaded.toUri().toString()));
+    copy(root().resolve("examples").resolve(example), project);
+    List<String> command = new ArrayList<>(List.of(maven().toString()));
+    command.addAll(options(work, modules));
+    command.add("package");
     Path log = work.resolve(example + ".log");
     ProcessBuilder builder =
-        new ProcessBuilder(
-                Path.of(System.getProperty("binnacle.maven.home"), "bin", "mvn").toString(),
-                "--batch-mode",
-                "--no-transfer-progress",
-                "-gs",
-                settings.toString(),
-                "-Dmaven.repo.local=" + repository,
-                "-Dbinnacle.version=" + version,
-                "package")
+        new ProcessBuilder(command)
             .directory(project.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
@@ -77,6 +62,39 @@ public final class ExampleBuild {
     }
   }
 
+  /// Makes a local repository in `work` with these modules of Binnacle, and returns the options
+  /// with which Maven uses it.
+  public static List<String> options(Path work, String... modules) throws IOException {
+    Path root = root();
+    Path repository = work.resolve("repository");
+    String version = version(root);
+    place(repository, "binnacle", version, root.resolve("pom.xml"), "pom");
+    for (String module : modules) {
+      place(repository, module, version, root.resolve(module).resolve("pom.xml"), "pom");
+      Path jar = root.resolve(module).resolve("target").resolve(module + "-" + version + ".jar");
+      place(repository, module, version, jar, "jar");
+    }
+    Path settings = work.resolve("settings.xml");
+    Path downloaded = Path.of(System.getProperty("binnacle.maven.repository"));
+    Files.writeString(settings, SETTINGS.replace("CACHE_URL", downloaded.toUri().toString()));
+    return List.of(
+        "--batch-mode",
+        "--no-transfer-progress",
+        "--global-settings=" + settings,
+        "-Dmaven.repo.local=" + repository,
+        "-Dbinnacle.version=" + version);
+  }
+
+  /// Binnacle's checkout.
+  public static Path root() throws IOException {
+    return Path.of(System.getProperty("binnacle.root")).toRealPath();
+  }
+
+  /// The command `mvn` that runs the tests.
+  public static Path maven() {
+    return Path.of(System.getProperty("binnacle.maven.home"), "bin", "mvn");
+  }
+
   private static String version(Path root) throws IOException {
     return Files.readString(root.resolve("pom.xml"))
         .replaceAll(
@@ -93,7 +111,8 @@ public final class ExampleBuild {
     }
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  /// Copies a Maven project without what was built in it.
+  public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Path relative = from.relativize(file);

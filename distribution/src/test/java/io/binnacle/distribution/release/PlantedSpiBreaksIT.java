@@ -1,0 +1,118 @@
+package io.binnacle.distribution.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.ExampleBuild;
+import io.binnacle.distribution.server.JarServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Builds a copy of `spi` with changes that compile and break plugins: the build must name each.
+@EnabledIfSystemProperty(named = "binnacle.spi-breaks", matches = "true")
+class PlantedSpiBreaksIT {
+  /// @param type the source, below `io/binnacle/spi`
+  /// @param complaint what the build says of the change
+  private record Break(String type, String text, String replacement, String complaint) {}
+
+  private static final List<Break> BREAKS =
+      List.of(
+          new Break(
+              "audit/AuditSink",
+              "extends Lifecycle {",
+              "extends Lifecycle { void flush();",
+              "AuditSink.flush():METHOD_ADDED_TO_INTERFACE"),
+          new Break(
+              "model/UserInfo",
+              "boolean inGroup(",
+              "boolean isInGroup(",
+              "UserInfo.inGroup(java.lang.String):METHOD_REMOVED"),
+          new Break(
+              "encryption/KeyManagement",
+              "String currentKeyId()",
+              "CharSequence currentKeyId()",
+              "KeyManagement.currentKeyId():METHOD_RETURN_TYPE_CHANGED"),
+          new Break(
+              "Lifecycle",
+              "default void start() throws SpiException {}",
+              "void start() throws SpiException;",
+              "Lifecycle.start():METHOD_NOW_ABSTRACT"),
+          new Break(
+              "storage/ChangeListener",
+              "void changed(ChangeBatch batch);",
+              "void changed(ChangeBatch batch) throws StorageException;",
+              "ChangeBatch):METHOD_NOW_THROWS_CHECKED_EXCEPTION"),
+          new Break(
+              "encryption/WrappedKey",
+              "Bytes wrapped) {",
+              "Bytes wrapped, int age) { public WrappedKey(String k, Bytes w) { this(k, w, 0); }",
+              "WrappedKey: components added [age]"),
+          new Break(
+              "admission/Verdict",
+              "interface Verdict {",
+              "interface Verdict { record Deferred() implements Verdict {}",
+              "Verdict: permitted cases added [Deferred]"),
+          new Break(
+              "admission/Operation",
+              "CONNECT",
+              "CONNECT, PATCH",
+              "Operation: constants added [PATCH]"),
+          new Break(
+              "BootstrapObjects",
+              "List<ObjectValue> bootstrapObjects();",
+              "default List<ObjectValue> bootstrapObjects() { return List.of(); }",
+              "BootstrapObjects: can no longer be a lambda"),
+          new Break(
+              "controller/Controller",
+              "interface Controller {",
+              "sealed interface Controller { non-sealed interface Own extends Controller {}",
+              "Controller: permitted cases added [Own]"));
+
+  @TempDir Path work;
+
+  @Test
+  void theBuildNamesEachBreak() throws Exception {
+    Files.copy(ExampleBuild.root().resolve("pom.xml"), work.resolve("pom.xml"));
+    ExampleBuild.copy(ExampleBuild.root().resolve("spi"), work.resolve("spi"));
+    for (Break planted : BREAKS) {
+      plant(planted);
+    }
+    Path log = work.resolve("build.log");
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                ExampleBuild.maven().toString(),
+                "--batch-mode",
+                "--offline",
+                "-Dmaven.repo.local=" + System.getProperty("binnacle.maven.repository"),
+                // Otherwise the build would end with ReleasedSpiTest, before japicmp has run.
+                "-Dmaven.test.failure.ignore",
+                "-Dtest=ReleasedSpiTest",
+                // Warnings about the planted code must not end it either.
+                "-Dwerror=-nowarn",
+                "verify")
+            .directory(work.resolve("spi").toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    builder.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", JarServer.SHORT_LIVED));
+    Process maven = builder.start();
+    try {
+      assertThat(maven.waitFor(10, TimeUnit.MINUTES)).as("the build ends").isTrue();
+    } finally {
+      maven.destroyForcibly();
+    }
+    assertThat(Files.readString(log)).contains(BREAKS.stream().map(Break::complaint).toList());
+    assertThat(maven.exitValue()).isNotZero();
+  }
+
+  private void plant(Break planted) throws IOException {
+    Path source = work.resolve("spi/src/main/java/io/binnacle/spi/" + planted.type() + ".java");
+    String text = Files.readString(source);
+    assertThat(text).as(planted.type()).containsOnlyOnce(planted.text());
+    Files.writeString(source, text.replace(planted.text(), planted.replacement()));
+  }
+}
