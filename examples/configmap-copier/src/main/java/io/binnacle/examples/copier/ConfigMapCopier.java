@@ -1,7 +1,6 @@
 package io.binnacle.examples.copier;
 
 import io.binnacle.spi.BootstrapObjects;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
@@ -17,6 +16,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Keeps a copy of each labelled ConfigMap of one namespace in all others. The keys that it
 /// reconciles are those of the copies. Thread-safe.
@@ -26,15 +26,16 @@ final class ConfigMapCopier implements Controller, BootstrapObjects {
   private static final String LABEL = "copy";
   private static final String COPIED_FROM = "examples.binnacle.io/copied-from";
   private static final String ACCOUNT = "configmap-copier";
+  private static final List<String> CONTENT = List.of("data", "binaryData");
 
   private final String source;
   private final Informer configMaps;
   private final Informer namespaces;
 
-  ConfigMapCopier(String source, PluginContext context) {
+  ConfigMapCopier(String source, Function<GroupVersionResource, Informer> informers) {
     this.source = source;
-    this.configMaps = context.informer(CONFIG_MAPS);
-    this.namespaces = context.informer(NAMESPACES);
+    this.configMaps = informers.apply(CONFIG_MAPS);
+    this.namespaces = informers.apply(NAMESPACES);
   }
 
   @Override
@@ -79,16 +80,16 @@ final class ConfigMapCopier implements Controller, BootstrapObjects {
       }
       return new Result.Done();
     }
-    Value data = original.get().get("data").orElse(ObjectValue.empty());
+    ObjectValue wanted = withContentOf(original.get(), copy.orElseGet(() -> emptyCopy(key)));
     if (copy.isEmpty()) {
-      var _ = client.create(CONFIG_MAPS, key.namespace(), copyOf(key, data));
+      var _ = client.create(CONFIG_MAPS, key.namespace(), wanted);
       client.recordEvent(
           original.get().with("kind", Value.of("ConfigMap")),
           EventType.NORMAL,
           "Copied",
           "Copied to namespace " + key.namespace());
-    } else if (!copy.get().get("data").equals(Optional.of(data))) {
-      var _ = client.update(CONFIG_MAPS, "", copy.get().with("data", data));
+    } else if (!copy.get().equals(wanted)) {
+      var _ = client.update(CONFIG_MAPS, "", wanted);
     }
     return new Result.Done();
   }
@@ -100,11 +101,19 @@ final class ConfigMapCopier implements Controller, BootstrapObjects {
         .isPresent();
   }
 
-  private ObjectValue copyOf(ObjectKey key, Value data) {
+  private ObjectValue emptyCopy(ObjectKey key) {
     return ObjectValue.empty()
         .withAt(Value.of(key.name()), "metadata", "name")
-        .withAt(Value.of(source), "metadata", "annotations", COPIED_FROM)
-        .with("data", data);
+        .withAt(Value.of(source), "metadata", "annotations", COPIED_FROM);
+  }
+
+  private static ObjectValue withContentOf(ObjectValue original, ObjectValue copy) {
+    ObjectValue result = copy;
+    for (String field : CONTENT) {
+      Optional<Value> content = original.get(field);
+      result = content.isPresent() ? result.with(field, content.get()) : result.without(field);
+    }
+    return result;
   }
 
   /// The rights of the controller's service account. Those of the server's own controllers come

@@ -33,7 +33,7 @@ public final class ConfigMapCopierPlugin implements Plugin {
 
     @Override
     public Controller create(Config config, PluginContext context) {
-      return new ConfigMapCopier(config.source(), context);
+      return new ConfigMapCopier(config.source(), context::informer);
     }
   }
 }
