@@ -1,0 +1,5 @@
+/// A plugin for Binnacle.
+@NullMarked
+package com.example.myplugin;
+
+import org.jspecify.annotations.NullMarked;
