@@ -53,10 +53,10 @@ class PlantedSpiBreaksIT {
               "Bytes wrapped, int age) { public WrappedKey(String k, Bytes w) { this(k, w, 0); }",
               "WrappedKey: components added [age]"),
           new Break(
-              "admission/Verdict",
-              "interface Verdict {",
-              "interface Verdict { record Deferred() implements Verdict {}",
-              "Verdict: permitted cases added [Deferred]"),
+              "controller/Result",
+              "interface Result {",
+              "interface Result { record Deferred() implements Result {}",
+              "Result: permitted cases added [Deferred]"),
           new Break(
               "admission/Operation",
               "CONNECT",
