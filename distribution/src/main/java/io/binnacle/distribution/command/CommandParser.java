@@ -94,6 +94,13 @@ final class CommandParser {
         "binnacle version", (configuration, _, environment) -> VersionCommand.run(environment));
     root.addSubcommand("version", version);
     addClusterCommands();
+    addCommand(
+        root,
+        "completion",
+        "Print the script with which a shell completes commands and flags.",
+        CommandSettings.NONE,
+        new CompletionCommand(this::completeParser),
+        CompletionCommand.SHELL);
   }
 
   /// Commands that make credentials for clients.
@@ -389,6 +396,12 @@ final class CommandParser {
       }
     }
     return new CommandLine(root).setUnmatchedOptionsArePositionalParams(false);
+  }
+
+  /// Returns a parser in which all commands have all their flags.
+  private CommandLine completeParser() {
+    return parserFor(
+        incompleteCommands.stream().map(command -> command.spec().name()).toArray(String[]::new));
   }
 
   private Optional<Invocation> invocation(ParseResult parsed) throws StartException {

@@ -37,6 +37,8 @@ class CommandLineInterfaceTest {
         mistake("--secure-port: PORT is missing", "--secure-port"),
         mistake("--data-dir: DIR is missing", "--data-dir", "--ephemeral"),
         mistake("--store: is given twice", "--store", "h2", "--store", "memory"),
+        mistake("SHELL is missing: binnacle completion SHELL", "completion"),
+        mistake("SHELL: \"fish\" has no completion; known: bash, zsh", "completion", "fish"),
         mistake("unknown argument more", "backup", "b", "more"),
         mistake("binnacle member needs one of these commands: list, promote", "member"),
         mistake("unknown command sever; did you mean \"server\"?", "sever"),
