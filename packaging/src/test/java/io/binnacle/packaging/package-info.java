@@ -1,0 +1,6 @@
+/// Installs or unpacks what the module builds, and runs it as `docs/install.md` says. The tests
+/// need root, for namespaces in which nothing reaches this machine's own system.
+@NullMarked
+package io.binnacle.packaging;
+
+import org.jspecify.annotations.NullMarked;
