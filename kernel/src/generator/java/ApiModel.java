@@ -7,13 +7,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// One model class of the Java client: the JSON names of a type's fields, which of them are
 /// required, and what they are for.
 class ApiModel {
   private final Map<String, String> jsonNames = new HashMap<>();
   private final Set<String> required = new HashSet<>();
-  private final Map<String, String> descriptions = new HashMap<>();
+
+  /// Sorted, since the order of `getMethods` differs from run to run, and the jar must not.
+  private final Map<String, String> descriptions = new TreeMap<>();
+
   private final String description;
 
   private ApiModel(Class<?> model) throws ReflectiveOperationException {
