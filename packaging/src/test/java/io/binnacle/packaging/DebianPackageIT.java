@@ -50,7 +50,7 @@ class DebianPackageIT {
       machine.shell(KUBECTL + "create configmap kept");
       checkCommandsOfRoot(machine);
       server.stop();
-      assertThat(server.log()).doesNotContain("WARN", "ERROR", "[warning]", "[error]");
+      server.assertNoWarnings();
 
       machine.shell("sed -i 's/^#nodes:/nodes:/' /etc/binnacle/binnacle.yaml");
       machine.apt("remove binnacle");

@@ -39,7 +39,7 @@ class ImageIT {
 
       succeeded(run(image.entrypoint(container, "backup", "/var/lib/binnacle/büro.backup"), ""));
       server.stop();
-      assertThat(server.log()).doesNotContain("WARN", "ERROR", "[warning]", "[error]");
+      server.assertNoWarnings();
     }
   }
 

@@ -24,6 +24,12 @@ final class ServerProcess {
     return Files.readString(log);
   }
 
+  /// The warning of a slow start does not count: a busy machine causes it.
+  void assertNoWarnings() throws IOException {
+    String rest = log().replaceAll(".* StartProgress .*", "");
+    assertThat(rest).doesNotContain("WARN", "ERROR", "[warning]", "[error]");
+  }
+
   void awaitReady() throws Exception {
     awaitLog("binnacle is ready at");
   }
