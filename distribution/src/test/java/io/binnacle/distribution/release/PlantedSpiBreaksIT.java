@@ -58,10 +58,10 @@ class PlantedSpiBreaksIT {
               "interface Result { record Deferred() implements Result {}",
               "Result: permitted cases added [Deferred]"),
           new Break(
-              "admission/Operation",
-              "CONNECT",
-              "CONNECT, PATCH",
-              "Operation: constants added [PATCH]"),
+              "storage/Capability",
+              "  REPLICATED",
+              "  REPLICATED, SHARDED",
+              "Capability: constants added [SHARDED]"),
           new Break(
               "BootstrapObjects",
               "List<ObjectValue> bootstrapObjects();",
