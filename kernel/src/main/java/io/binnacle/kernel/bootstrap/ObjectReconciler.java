@@ -4,6 +4,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
+import io.binnacle.kernel.encryption.StoredKeyName;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -123,6 +124,14 @@ public final class ObjectReconciler {
             .addKeyValue("object", path(object))
             .addKeyValue("cause", text(response))
             .log("cannot create or update a required object: an admission webhook prevents it");
+        return;
+      }
+      if (response.status() == 500 && StoredKeyName.isIn(text(response))) {
+        // A missing key must not keep the server from serving the resources that do not need it.
+        LOG.atError()
+            .addKeyValue("object", path(object))
+            .addKeyValue("cause", text(response))
+            .log("cannot update a required object: add its key to the encryption configuration");
         return;
       }
       switch (response.status()) {

@@ -85,13 +85,17 @@ class EncryptionOnNodeTest {
 
   /// Writes the file, and returns its hash.
   private String configure(String... providers) throws Exception {
+    return configureFor("secrets", providers);
+  }
+
+  private String configureFor(String resource, String... providers) throws Exception {
     String content =
         """
         apiVersion: apiserver.config.k8s.io/v1
         kind: EncryptionConfiguration
-        resources: [{resources: [secrets], providers: [%s]}]
+        resources: [{resources: [%s], providers: [%s]}]
         """
-            .formatted(String.join(", ", providers));
+            .formatted(resource, String.join(", ", providers));
     Path next = Files.writeString(directory.resolve("next"), content);
     Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE);
     return Sha256.hex(content);
@@ -198,6 +202,20 @@ class EncryptionOnNodeTest {
       if (name(secret).equals("end")) {
         return seen;
       }
+    }
+  }
+
+  @Test
+  void aServerStartsWithoutTheKeyOfItsOwnConfigMaps() throws Exception {
+    var _ = configureFor("configmaps", OLD);
+    start(withFile(Optional.empty())).close();
+    var _ = configureFor("configmaps", NEW);
+
+    try (Node node = start(withFile(Optional.empty()))) {
+      assertThat(node.get("/api/v1/namespaces/kube-system/configmaps").text())
+          .contains("the object is encrypted with the aescbc key");
+      assertThat(create(node, "a", "b").code()).isEqualTo(201);
+      assertThat(node.get("/readyz").code()).isEqualTo(200);
     }
   }
 
