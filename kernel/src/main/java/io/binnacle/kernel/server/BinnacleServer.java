@@ -130,7 +130,7 @@ public final class BinnacleServer implements NodeServer {
   private volatile @Nullable StorageBackend store;
   private volatile @Nullable ServerStorage startedStorage;
   private volatile @Nullable ControllerManager controllers;
-  private volatile Optional<EtcdEndpointHolder> etcd = Optional.empty();
+  private volatile Optional<EtcdEndpointLifecycle> etcd = Optional.empty();
   private volatile BooleanSupplier memoryIsShort = () -> false;
 
   private final NewlyEnforcedObjects newlyEnforced;
@@ -314,7 +314,7 @@ public final class BinnacleServer implements NodeServer {
                 certificates.tokenKeys().get().accepted()));
     Optional<PeerTls> peers = extensions.openPeers();
     if (options.etcd().isPresent() && origin.isEmpty()) {
-      etcd = Optional.of(EtcdEndpointHolder.open(options, clock, fileWatcher));
+      etcd = Optional.of(EtcdEndpointLifecycle.open(options, clock, fileWatcher));
       runningParts.add(etcd.get());
     }
     boolean hadStore = !options.ephemeral() && OfflineStore.exists(options.dataDirectory());
@@ -507,7 +507,7 @@ public final class BinnacleServer implements NodeServer {
                 backend, Optional.of(decoder), () -> memoryIsShort.getAsBoolean(), metrics, random);
       }
       progress.enter("loading the watch cache");
-      storage.open(components, etcd.map(EtcdEndpointHolder::quota), hadStore);
+      storage.open(components, etcd.map(EtcdEndpointLifecycle::quota), hadStore);
       hooks.markFinished(
           PostStartHook.INFORMERS, PostStartHook.CUSTOM_RESOURCES, PostStartHook.STORAGE_READINESS);
     }
@@ -721,7 +721,7 @@ public final class BinnacleServer implements NodeServer {
 
   @Override
   public Map<String, URI> endpointAddresses() {
-    return etcd.map(EtcdEndpointHolder::addresses).orElse(Map.of());
+    return etcd.map(EtcdEndpointLifecycle::addresses).orElse(Map.of());
   }
 
   @Override

@@ -94,7 +94,7 @@ final class StoreOnlyServer implements NodeServer {
   private void listen(PathHandler processPaths) throws SpiException {
     ServerKeys keys = ServerKeys.open(options, names.certificateNames(), clock, fileWatcher);
     Optional<PeerTls> peers = extensions.openPeers();
-    EtcdEndpointHolder etcd = EtcdEndpointHolder.open(options, clock, fileWatcher);
+    EtcdEndpointLifecycle etcd = EtcdEndpointLifecycle.open(options, clock, fileWatcher);
     runningParts.add(etcd);
     ServerCertificates.reloadOnChange(keys.outboundTls(), keys.frontProxy(), peers, fileWatcher);
     runningParts.add(CertificateRenewalTask.start(options, metrics.meters("certificate")));
@@ -148,7 +148,7 @@ final class StoreOnlyServer implements NodeServer {
   private void startStoreAndDependents(
       StorageBackend backend,
       ServerKeys keys,
-      EtcdEndpointHolder etcd,
+      EtcdEndpointLifecycle etcd,
       ServerRotation rotation,
       StoreOnlyRequests requests)
       throws SpiException, InterruptedException {

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// Holds the certificates of a server's [EtcdEndpoint], and the endpoint once it runs. Thread-safe.
-final class EtcdEndpointHolder implements AutoCloseable {
+final class EtcdEndpointLifecycle implements AutoCloseable {
   private final EtcdEndpointOptions options;
   private final String host;
   private final String nodeName;
@@ -33,7 +33,7 @@ final class EtcdEndpointHolder implements AutoCloseable {
   /// Guarded by this.
   private boolean closed;
 
-  private EtcdEndpointHolder(
+  private EtcdEndpointLifecycle(
       EtcdEndpointOptions options, String host, String nodeName, SSLContext tls, Clock clock) {
     this.options = options;
     this.host = host;
@@ -46,14 +46,14 @@ final class EtcdEndpointHolder implements AutoCloseable {
   ///
   /// @param server options with those of an endpoint
   /// @throws SpiException naming the file that cannot be read or written
-  static EtcdEndpointHolder open(ServerOptions server, Clock clock, FileWatcher watcher)
+  static EtcdEndpointLifecycle open(ServerOptions server, Clock clock, FileWatcher watcher)
       throws SpiException {
     EtcdEndpointOptions options = server.etcd().orElseThrow();
     ServerNames names = new ServerNames(server);
     Path directory = server.dataDirectory().resolve("pki");
     DerivedKey.ETCD_AUTHORITY.requireAvailable(directory);
     EtcdPki pki = EtcdPki.open(directory, names.etcdCertificateNames(options.bindAddress()), clock);
-    return new EtcdEndpointHolder(
+    return new EtcdEndpointLifecycle(
         options,
         names.etcdHost(options.bindAddress()),
         server.peers().map(PeerSettings::name).orElseGet(ServerNames::hostName),
