@@ -46,7 +46,7 @@
       <version>${fabric8.version}</version>
       <scope>provided</scope>
       <exclusions>
-        <!-- Its transport of choice is not on Central in this version; the one on Vert.x 4 is. -->
+        <!-- Its transport of choice is not on Central in this version; the one on the JDK's client is. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx-5</artifactId>
@@ -61,7 +61,7 @@
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-vertx</artifactId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
       <version>${fabric8.version}</version>
       <scope>test</scope>
     </dependency>

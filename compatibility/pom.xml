@@ -12,6 +12,8 @@
   <description>Real clients driven against the built jar</description>
 
   <properties>
+    <!-- There are only tests, and so no jar. -->
+    <maven.install.skip>true</maven.install.skip>
     <fabric8.version>8.0.0</fabric8.version>
     <client-java.version>27.0.0</client-java.version>
     <!-- The newest that is on Central: it goes with later clients. -->
@@ -24,6 +26,19 @@
     <jetcd.grpc.version>1.82.0</jetcd.grpc.version>
     <jetcd.netty.version>4.2.15.Final</jetcd.netty.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- For fabric8's transport. The patch release that it names is not complete on Central. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-stack-depchain</artifactId>
+        <version>4.5.36</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <!-- How the built jar is run. Nothing of the product itself comes on the class path. -->

@@ -21,7 +21,7 @@
       <artifactId>kubernetes-client</artifactId>
       <version>${fabric8.version}</version>
       <exclusions>
-        <!-- Version 8.0.0 of this one is not on Central; the one on Vert.x 4 is. -->
+        <!-- Version 8.0.0 of this one is not on Central; the one on the JDK's client is. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx-5</artifactId>
@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-vertx</artifactId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
       <version>${fabric8.version}</version>
     </dependency>
     <dependency>
