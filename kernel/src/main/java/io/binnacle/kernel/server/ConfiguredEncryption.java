@@ -5,14 +5,17 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
+import io.binnacle.kernel.encryption.KeyService;
 import io.binnacle.kernel.encryption.SecretsKeyFile;
 import io.binnacle.kernel.encryption.StorageResources;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.metrics.ConfigurationMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.rotation.DerivedKey;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.encryption.KeyManagement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -39,6 +42,41 @@ final class ConfiguredEncryption {
     this.keyProvider = keyProvider;
     this.factory = factory;
     this.metrics = metrics;
+  }
+
+  /// Starts the key provider of a server and the checks of its key services, and loads its
+  /// encryption as [#open] does.
+  static Supplier<Encryption> start(ServerContext server) throws SpiException {
+    Optional<ExtensionChoice> choice = server.options().encryption().keyProvider();
+    Optional<KeyManagement> keyProvider =
+        choice.isPresent()
+            ? Optional.of(server.extensions().start(ExtensionPoint.ENCRYPTION, choice.get()))
+            : Optional.empty();
+    Supplier<Encryption> encryption =
+        open(
+            server.options(),
+            new EncryptionFactory(
+                builtInResources(),
+                server.metrics().encryption(),
+                server
+                    .metrics()
+                    .encryption()
+                    .registerEnvelopes(server.names().serverId(), server.clock()),
+                server.random(),
+                provider ->
+                    keyProvider
+                        .filter(_ -> provider.isKeyProvider(choice.orElseThrow().name()))
+                        .<KeyService>map(ExtensionKeyService::new)
+                        .orElseGet(
+                            () -> new GrpcKeyService(provider, server.metrics().encryption()))),
+            server.fileWatcher(),
+            new ConfigurationMetrics(
+                server.metrics().kubernetesMeters(),
+                server.clock(),
+                "encryption",
+                server.names().serverId()));
+    server.background().start("key-services", new KeyServiceChecks(encryption)::run);
+    return encryption;
   }
 
   /// Loads the file that the options name, or the one that `--encrypt-secrets` has made here or on

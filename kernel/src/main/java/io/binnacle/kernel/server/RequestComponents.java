@@ -4,6 +4,8 @@ import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.aggregation.ApiAggregator;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.kernel.strategy.ServiceIpRange;
 import java.util.List;
@@ -14,7 +16,13 @@ record RequestComponents(
     ServerKeys keys,
     List<ServiceIpRange> ranges,
     RequestPipeline pipeline,
+    RequestLimits limits,
     AuthenticationChain authentication,
     AuthorizationChain authorization,
     AdmissionChain admission,
-    ApiAggregator aggregation) {}
+    ApiAggregator aggregation) {
+  /// Handles one of the server's own requests.
+  Response handleAsServer(RawRequest request) {
+    return pipeline.handleAs(ServerContext.SELF, request);
+  }
+}

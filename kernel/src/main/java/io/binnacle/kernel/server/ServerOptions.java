@@ -3,11 +3,14 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.audit.AuditOptions;
 import io.binnacle.kernel.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.strategy.ServiceIpRange;
 import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.kernel.token.TokenSettings;
+import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The options of a server, from flags, environment variables, the configuration file and defaults.
 ///
@@ -116,6 +119,15 @@ public record ServerOptions(
         AuditOptions.NONE,
         Optional.empty(),
         Optional.empty());
+  }
+
+  /// Returns the ranges of the cluster IPs of Services, the primary one first.
+  List<ServiceIpRange> serviceRanges() throws SpiException {
+    try {
+      return Stream.of(serviceClusterIpRange.split(",", -1)).map(ServiceIpRange::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw SpiException.misconfigured("--service-cluster-ip-range: " + e.getMessage());
+    }
   }
 
   /// Whether the node has the store and the etcd endpoint, but no Kubernetes API.

@@ -31,7 +31,7 @@ public final class StartCheck {
   /// @throws SpiException with the error that the server would fail to start with
   public static void run(ServerOptions options, PluginRegistry plugins) throws SpiException {
     // Only to see whether the ranges can be parsed.
-    var _ = BinnacleServer.serviceRanges(options);
+    var _ = options.serviceRanges();
     if (!options.ephemeral()) {
       Pki.check(options.dataDirectory().resolve("pki"));
       FrontProxyTls.check(options.dataDirectory().resolve("pki"));

@@ -17,6 +17,11 @@ public final class StartException extends SpiException {
     super(kind, "START", message, cause);
   }
 
+  /// Returns the error for a call that needs a server which has stopped.
+  static StartException stopped() {
+    return new StartException(ErrorKind.UNAVAILABLE, "the server has stopped");
+  }
+
   /// Returns an exception with the kind and message of its cause.
   public static StartException of(SpiException cause) {
     return new StartException(cause.kind(), String.valueOf(cause.getMessage()), cause);
