@@ -322,6 +322,7 @@ public final class BinnacleServer implements NodeServer {
     StorageBackend backend = unstarted.backend();
     ServerStorage storage = unstarted.storage();
     RequestComponents components;
+    boolean startsEtcdEarly;
     try (StartProgress progress = new StartProgress("starting the store", storage::quorumFailure)) {
       context.extensions().startStore(backend);
       components = await(whenListening);
@@ -329,7 +330,13 @@ public final class BinnacleServer implements NodeServer {
       unstarted
           .features()
           .turnOn(new FeatureCheck(backend, progress::enter), unstarted.encryption().get());
-      startEtcdEndpoint(unstarted);
+      // A store with keys of etcd's clients and without objects counts as that of a store-only
+      // node,
+      // so the first objects come first. Later starts serve these clients even without a quorum.
+      startsEtcdEarly = etcd.isPresent() && StoreOnlyData.hasLocalObjects(backend.store());
+      if (startsEtcdEarly) {
+        startEtcdEndpoint(unstarted);
+      }
       progress.enter("loading the watch cache");
       storage.open(components, etcd.map(EtcdEndpointLifecycle::quota), unstarted.existed());
       context
@@ -345,6 +352,9 @@ public final class BinnacleServer implements NodeServer {
       bootstrap.createSystemObjects();
     } else {
       bootstrap.skipSystemObjects();
+    }
+    if (!startsEtcdEarly) {
+      startEtcdEndpoint(unstarted);
     }
     bootstrap.startKernelControllers();
     newlyEnforced.log(context.client());

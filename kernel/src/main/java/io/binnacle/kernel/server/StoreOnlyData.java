@@ -68,11 +68,15 @@ public final class StoreOnlyData {
             + " holds the data of a store-only node; the Kubernetes API needs another --data-dir");
   }
 
+  /// Whether this member of a started store has objects of the API. Needs no quorum.
+  static boolean hasLocalObjects(Store store) throws StorageException, InterruptedException {
+    return hasKeys(store, StorageKeys.ROOT, ReadOptions::local);
+  }
+
   /// Checks that a started store has no objects of the API. Waits for a quorum, unless this member
   /// has some already.
   static void requireNoObjects(Store store, Path data) throws SpiException, InterruptedException {
-    if (hasKeys(store, StorageKeys.ROOT, ReadOptions::local)
-        || hasKeys(store, StorageKeys.ROOT, ReadOptions::latest)) {
+    if (hasLocalObjects(store) || hasKeys(store, StorageKeys.ROOT, ReadOptions::latest)) {
       throw new StartException(
           ErrorKind.CALLER,
           "--store-only: "

@@ -62,6 +62,26 @@ public final class NodesPlugin implements Plugin {
       ControllerOptions controllers,
       EncryptionOptions encryption,
       AuditOptions audit) {
+    return options(directory, member, controllers, encryption, audit, Optional.empty());
+  }
+
+  static ServerOptions options(Path directory, StorageBackend member, EtcdEndpointOptions etcd) {
+    return options(
+        directory,
+        member,
+        ControllerOptions.none(),
+        EncryptionOptions.NONE,
+        AuditOptions.NONE,
+        Optional.of(etcd));
+  }
+
+  private static ServerOptions options(
+      Path directory,
+      StorageBackend member,
+      ControllerOptions controllers,
+      EncryptionOptions encryption,
+      AuditOptions audit,
+      Optional<EtcdEndpointOptions> etcd) {
     MEMBERS.put(directory.resolve("store"), member);
     return new ServerOptions(
         directory,
@@ -88,7 +108,7 @@ public final class NodesPlugin implements Plugin {
         encryption,
         audit,
         Optional.empty(),
-        Optional.empty());
+        etcd);
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {
