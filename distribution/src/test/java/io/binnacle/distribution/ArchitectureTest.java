@@ -44,6 +44,7 @@ import org.slf4j.Logger;
 @AnalyzeClasses(packages = "io.binnacle", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String[] PURE = {
+    "io.binnacle.kernel.value..",
     "io.binnacle.kernel.name..",
     "io.binnacle.kernel.metadata..",
     "io.binnacle.kernel.address..",

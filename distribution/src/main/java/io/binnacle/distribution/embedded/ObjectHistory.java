@@ -4,6 +4,7 @@ import io.binnacle.embedded.ObjectChange;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
@@ -23,8 +24,6 @@ import java.util.Optional;
 /// [#MAX_BYTES]. Thread-safe.
 final class ObjectHistory {
   static final long MAX_BYTES = 16 << 20;
-
-  private static final String ROOT = "/registry/";
 
   private final Deque<RecordedChange> changes = new ArrayDeque<>();
   private long bytes;
@@ -135,6 +134,6 @@ final class ObjectHistory {
             .find(new GroupVersionResource(group, version, resource))
             .map(definition -> definition.storagePath())
             .orElse(group + "/" + resource);
-    return ROOT + directory + "/" + namespace + rest.get(isInNamespace ? 3 : 1);
+    return StorageKeys.ROOT + directory + "/" + namespace + rest.get(isInNamespace ? 3 : 1);
   }
 }

@@ -4,6 +4,7 @@ import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.schema.Times;
 import io.binnacle.kernel.selector.SelectorReader;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Credentials;
@@ -14,7 +15,6 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.net.InetAddress;
 import java.time.Clock;
@@ -70,11 +70,12 @@ public final class AccessReviews {
             ? AccessReviewValidation.subjectErrors(review)
             : AccessReviewValidation.localSubjectErrors(review, namespace));
     String name = review.text("spec", "user").orElse("");
-    List<String> groups = texts(review.items("spec", "groups"));
+    List<String> groups = TextLists.textsIn(review.items("spec", "groups"));
     Map<String, List<String>> extra = new HashMap<>();
     review
         .object("spec", "extra")
-        .ifPresent(all -> all.names().forEach(key -> extra.put(key, texts(all.items(key)))));
+        .ifPresent(
+            all -> all.names().forEach(key -> extra.put(key, TextLists.textsIn(all.items(key)))));
     UserInfo user = new UserInfo(name, review.text("spec", "uid").orElse(""), groups, extra);
     return withDecision(review, accessRequest(user, review));
   }
@@ -100,8 +101,8 @@ public final class AccessReviews {
                         .<Value>map(
                             rule ->
                                 ObjectValue.builder()
-                                    .put("verbs", listOf(rule.verbs()))
-                                    .put("nonResourceURLs", listOf(rule.paths()))
+                                    .put("verbs", TextLists.of(rule.verbs()))
+                                    .put("nonResourceURLs", TextLists.of(rule.paths()))
                                     .build())
                         .toList()))
             .put("incomplete", !rules.complete());
@@ -123,15 +124,15 @@ public final class AccessReviews {
   }
 
   private static ObjectValue ruleValue(RuleSet.ResourceRule rule) {
-    ObjectValue.Builder value = ObjectValue.builder().put("verbs", listOf(rule.verbs()));
+    ObjectValue.Builder value = ObjectValue.builder().put("verbs", TextLists.of(rule.verbs()));
     if (!rule.groups().isEmpty()) {
-      value.put("apiGroups", listOf(rule.groups()));
+      value.put("apiGroups", TextLists.of(rule.groups()));
     }
     if (!rule.resources().isEmpty()) {
-      value.put("resources", listOf(rule.resources()));
+      value.put("resources", TextLists.of(rule.resources()));
     }
     if (!rule.names().isEmpty()) {
-      value.put("resourceNames", listOf(rule.names()));
+      value.put("resourceNames", TextLists.of(rule.names()));
     }
     return value.build();
   }
@@ -144,7 +145,7 @@ public final class AccessReviews {
     if (token.isEmpty()) {
       throw ApiErrors.badRequest("token is required for TokenReview in authentication");
     }
-    List<String> requestedAudiences = texts(review.items("spec", "audiences"));
+    List<String> requestedAudiences = TextLists.textsIn(review.items("spec", "audiences"));
     List<String> audiences = requestedAudiences.isEmpty() ? ownAudiences : requestedAudiences;
     List<String> rejections = new ArrayList<>();
     Optional<AuthenticationResult.Authenticated> found =
@@ -166,7 +167,7 @@ public final class AccessReviews {
       status
           .put("authenticated", true)
           .put("user", userValue(found.orElseThrow().user()))
-          .put("audiences", listOf(validAudiences));
+          .put("audiences", TextLists.of(validAudiences));
     }
     return review.with("status", status.build());
   }
@@ -246,24 +247,13 @@ public final class AccessReviews {
       value.put("uid", user.uid());
     }
     if (!user.groups().isEmpty()) {
-      value.put("groups", listOf(user.groups()));
+      value.put("groups", TextLists.of(user.groups()));
     }
     if (!user.extra().isEmpty()) {
       ObjectValue.Builder extra = ObjectValue.builder();
-      new TreeMap<>(user.extra()).forEach((key, values) -> extra.put(key, listOf(values)));
+      new TreeMap<>(user.extra()).forEach((key, values) -> extra.put(key, TextLists.of(values)));
       value.put("extra", extra.build());
     }
     return value.build();
-  }
-
-  private static List<String> texts(List<Value> values) {
-    return values.stream()
-        .filter(TextValue.class::isInstance)
-        .map(value -> ((TextValue) value).text())
-        .toList();
-  }
-
-  private static ListValue listOf(List<String> texts) {
-    return new ListValue(texts.stream().<Value>map(TextValue::new).toList());
   }
 }

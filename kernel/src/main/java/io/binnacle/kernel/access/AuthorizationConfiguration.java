@@ -1,6 +1,7 @@
 package io.binnacle.kernel.access;
 
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.kernel.name.NameRules;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
@@ -20,7 +21,6 @@ import java.util.TreeMap;
 ///
 /// @param authorizers in the order in which they are asked
 public record AuthorizationConfiguration(List<Entry> authorizers) {
-  private static final String GROUP = "apiserver.config.k8s.io/";
   private static final Set<String> VERSIONS = Set.of("v1", "v1beta1", "v1alpha1");
   private static final String KIND = "AuthorizationConfiguration";
   private static final String WEBHOOK = "Webhook";
@@ -71,21 +71,9 @@ public record AuthorizationConfiguration(List<Entry> authorizers) {
   ///
   /// @throws SpiException with kube-apiserver's messages
   public static AuthorizationConfiguration of(ObjectValue file) throws SpiException {
-    String version = file.text("apiVersion").orElse("");
-    String kind = file.text("kind").orElse("");
-    if (!kind.equals(KIND)
-        || !version.startsWith(GROUP)
-        || !VERSIONS.contains(version.substring(GROUP.length()))) {
-      throw SpiException.misconfigured(
-          "no kind \""
-              + kind
-              + "\" is registered for version \""
-              + version
-              + "\"; write apiVersion: apiserver.config.k8s.io/v1 and kind: "
-              + KIND);
-    }
+    ConfigurationFiles.requireKind(file, KIND, VERSIONS);
     List<String> unknown = new ArrayList<>();
-    addUnknown(unknown, "", file, Set.of("apiVersion", "kind", "authorizers"));
+    ConfigurationFiles.addUnknown(unknown, "", file, Set.of("apiVersion", "kind", "authorizers"));
     List<FieldError> errors = new ArrayList<>();
     List<Entry> entries = new ArrayList<>();
     List<Value> items = items(file, "authorizers");
@@ -98,7 +86,7 @@ public record AuthorizationConfiguration(List<Entry> authorizers) {
     for (int i = 0; i < items.size(); i++) {
       String path = "authorizers[" + i + "]";
       ObjectValue item = items.get(i) instanceof ObjectValue object ? object : ObjectValue.empty();
-      addUnknown(unknown, path + ".", item, Set.of("type", "name", "webhook"));
+      ConfigurationFiles.addUnknown(unknown, path + ".", item, Set.of("type", "name", "webhook"));
       readEntry(path, item, types, names, unknown, errors).ifPresent(entries::add);
     }
     if (!unknown.isEmpty()) {
@@ -109,15 +97,6 @@ public record AuthorizationConfiguration(List<Entry> authorizers) {
     }
     checkNames(entries);
     return new AuthorizationConfiguration(entries);
-  }
-
-  static void addUnknown(
-      List<String> unknown, String path, ObjectValue object, Set<String> knownFields) {
-    for (String name : object.names()) {
-      if (!knownFields.contains(name)) {
-        unknown.add("unknown field \"" + path + name + "\"");
-      }
-    }
   }
 
   private static List<Value> items(ObjectValue object, String name) throws SpiException {

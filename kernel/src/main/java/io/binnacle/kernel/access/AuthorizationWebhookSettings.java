@@ -1,6 +1,7 @@
 package io.binnacle.kernel.access;
 
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.kernel.schema.GoDuration;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -71,7 +72,7 @@ public record AuthorizationWebhookSettings(
   ///   the paths of its fields
   static Optional<AuthorizationWebhookSettings> read(
       String path, ObjectValue webhook, List<String> unknown, List<FieldError> errors) {
-    AuthorizationConfiguration.addUnknown(unknown, path + ".webhook.", webhook, FIELDS);
+    ConfigurationFiles.addUnknown(unknown, path + ".webhook.", webhook, FIELDS);
     return new Reader(path, webhook, unknown, errors).read();
   }
 
@@ -159,7 +160,7 @@ public record AuthorizationWebhookSettings(
 
     private Path kubeconfig() {
       ObjectValue connection = webhook.object("connectionInfo").orElse(ObjectValue.empty());
-      AuthorizationConfiguration.addUnknown(
+      ConfigurationFiles.addUnknown(
           unknown, path + ".webhook.connectionInfo.", connection, Set.of("type", "kubeConfigFile"));
       String type = connection.text("type").orElse("");
       String file = connection.text("kubeConfigFile").orElse("");
@@ -199,7 +200,7 @@ public record AuthorizationWebhookSettings(
         ObjectValue item =
             items.get(i) instanceof ObjectValue object ? object : ObjectValue.empty();
         String fieldPath = path + ".matchConditions[" + i + "]";
-        AuthorizationConfiguration.addUnknown(
+        ConfigurationFiles.addUnknown(
             unknown, path + ".webhook.matchConditions[" + i + "].", item, Set.of("expression"));
         String expression = item.text("expression").orElse("");
         if (expression.isBlank()) {

@@ -2,14 +2,13 @@ package io.binnacle.kernel.audit;
 
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.schema.Times;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -111,7 +110,7 @@ record AuditEvent(
           ObjectValue.of("impersonationConstraint", Value.of(constraint)));
     }
     if (!request.sourceIps().isEmpty()) {
-      event.append("sourceIPs", texts(request.sourceIps()));
+      event.append("sourceIPs", TextLists.of(request.sourceIps()));
     }
     if (!request.userAgent().isEmpty()) {
       event.append("userAgent", Value.of(request.userAgent()));
@@ -144,21 +143,13 @@ record AuditEvent(
       value.append("uid", Value.of(user.uid()));
     }
     if (!user.groups().isEmpty()) {
-      value.append("groups", texts(user.groups()));
+      value.append("groups", TextLists.of(user.groups()));
     }
     if (!user.extra().isEmpty()) {
       ObjectValue.Builder extra = ObjectValue.builder(user.extra().size());
-      new TreeMap<>(user.extra()).forEach((key, values) -> extra.append(key, texts(values)));
+      new TreeMap<>(user.extra()).forEach((key, values) -> extra.append(key, TextLists.of(values)));
       value.append("extra", extra.build());
     }
     return value.build();
-  }
-
-  private static ListValue texts(List<String> texts) {
-    Value[] values = new Value[texts.size()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = Value.of(texts.get(i));
-    }
-    return new ListValue(List.of(values));
   }
 }

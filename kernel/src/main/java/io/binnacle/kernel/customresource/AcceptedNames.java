@@ -2,11 +2,10 @@ package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.customresource.DefinitionConditions.Condition;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +33,7 @@ record AcceptedNames(ObjectValue names, Condition condition) {
               definition.object("status", "acceptedNames").orElse(ObjectValue.empty());
           used.resources.add(names.text("plural").orElse(""));
           used.resources.add(names.text("singular").orElse(""));
-          used.resources.addAll(texts(names, SHORT_NAMES));
+          used.resources.addAll(TextLists.textsIn(names.items(SHORT_NAMES)));
           used.kinds.add(names.text("kind").orElse(""));
           used.kinds.add(names.text("listKind").orElse(""));
         }
@@ -65,9 +64,9 @@ record AcceptedNames(ObjectValue names, Condition condition) {
         condition = conflict(member, inUseMessage(name));
       }
     }
-    List<String> acceptedShortNames = texts(accepted, SHORT_NAMES);
+    List<String> acceptedShortNames = TextLists.textsIn(accepted.items(SHORT_NAMES));
     List<String> conflicts =
-        texts(requested, SHORT_NAMES).stream()
+        TextLists.textsIn(requested.items(SHORT_NAMES)).stream()
             .filter(name -> !acceptedShortNames.contains(name) && used.resources.contains(name))
             .map(AcceptedNames::inUseMessage)
             .distinct()
@@ -113,15 +112,5 @@ record AcceptedNames(ObjectValue names, Condition condition) {
   private static ObjectValue withMember(ObjectValue names, ObjectValue requested, String member) {
     Value value = requested.get(member).orElse(ListValue.empty());
     return value.equals(ListValue.empty()) ? names.without(member) : names.with(member, value);
-  }
-
-  private static List<String> texts(ObjectValue names, String member) {
-    List<String> texts = new ArrayList<>();
-    for (Value value : names.items(member)) {
-      if (value instanceof TextValue text) {
-        texts.add(text.text());
-      }
-    }
-    return texts;
   }
 }

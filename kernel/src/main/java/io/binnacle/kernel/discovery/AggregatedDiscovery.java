@@ -5,6 +5,7 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.discovery.DiscoveredGroups.DiscoveredVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -70,12 +71,12 @@ final class AggregatedDiscovery {
             .put("responseKind", kind(resource.kind(), showsGroup))
             .put("scope", resource.namespaced() ? "Namespaced" : "Cluster")
             .put("singularResource", resource.singular())
-            .put("verbs", UnaggregatedDiscovery.listOf(served.discoveryVerbs()));
+            .put("verbs", TextLists.of(served.discoveryVerbs()));
     if (!resource.shortNames().isEmpty()) {
-      entry.put("shortNames", UnaggregatedDiscovery.listOf(resource.shortNames()));
+      entry.put("shortNames", TextLists.of(resource.shortNames()));
     }
     if (!resource.categories().isEmpty()) {
-      entry.put("categories", UnaggregatedDiscovery.listOf(resource.categories()));
+      entry.put("categories", TextLists.of(resource.categories()));
     }
     if (!resource.subresources().isEmpty()) {
       entry.put(
@@ -92,7 +93,7 @@ final class AggregatedDiscovery {
     return ObjectValue.builder()
         .put("subresource", subresource.name())
         .put("responseKind", kind(subresource.kind(), showsGroup || subresource.hasForeignKind()))
-        .put("verbs", UnaggregatedDiscovery.listOf(subresource.verbs()))
+        .put("verbs", TextLists.of(subresource.verbs()))
         .build();
   }
 

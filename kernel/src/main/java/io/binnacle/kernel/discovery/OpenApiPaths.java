@@ -4,6 +4,7 @@ import io.binnacle.kernel.discovery.ApiOperation.Body;
 import io.binnacle.kernel.discovery.ApiOperation.OperationResponse;
 import io.binnacle.kernel.discovery.ApiOperation.Parameter;
 import io.binnacle.kernel.structural.CustomResourceOpenApi.Format;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -48,7 +49,7 @@ final class OpenApiPaths {
   private ObjectValue operation(ApiOperation operation, List<Parameter> shared) {
     ObjectValue.Builder written = ObjectValue.builder();
     if (!isOpenApi3) {
-      written.put("consumes", UnaggregatedDiscovery.listOf(operation.consumes()));
+      written.put("consumes", TextLists.of(operation.consumes()));
     }
     written.put("description", operation.description());
     written.put("operationId", operation.id());
@@ -65,7 +66,7 @@ final class OpenApiPaths {
     if (isOpenApi3) {
       operation.body().ifPresent(body -> written.put("requestBody", requestBody(body)));
     } else {
-      written.put("produces", UnaggregatedDiscovery.listOf(operation.produces()));
+      written.put("produces", TextLists.of(operation.produces()));
     }
     ObjectValue.Builder responses = ObjectValue.builder();
     operation

@@ -12,6 +12,7 @@ import io.binnacle.kernel.schema.ScalarType;
 import io.binnacle.kernel.schema.Schema;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.structural.CustomResourceOpenApi.Format;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
@@ -163,7 +164,7 @@ final class OpenApiSchemas {
     }
     addType(property, field.schema(), name);
     if (!values.isEmpty()) {
-      property.put("enum", UnaggregatedDiscovery.listOf(values));
+      property.put("enum", TextLists.of(values));
     }
     addExtensions(property, name, field);
     return property.build();
@@ -200,7 +201,7 @@ final class OpenApiSchemas {
   private void addExtensions(ObjectValue.Builder property, String name, Field field) {
     if (field.schema() instanceof ListSchema list) {
       if (!list.mapKeys().isEmpty()) {
-        property.put("x-kubernetes-list-map-keys", UnaggregatedDiscovery.listOf(list.mapKeys()));
+        property.put("x-kubernetes-list-map-keys", TextLists.of(list.mapKeys()));
       }
       if (list.type() != ListSchema.ListType.UNSPECIFIED) {
         property.put("x-kubernetes-list-type", list.type().name().toLowerCase(Locale.ROOT));
@@ -258,7 +259,7 @@ final class OpenApiSchemas {
     addType(element, schema, field);
     List<String> values = extras.itemEnumValues(field);
     if (!values.isEmpty()) {
-      element.put("enum", UnaggregatedDiscovery.listOf(values));
+      element.put("enum", TextLists.of(values));
     }
     return element.build();
   }

@@ -5,6 +5,7 @@ import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.kernel.discovery.DiscoveredGroups.DiscoveredVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -103,12 +104,12 @@ final class UnaggregatedDiscovery {
             .put("singularName", resource.singular())
             .put("namespaced", resource.namespaced())
             .put("kind", resource.kind().kind())
-            .put("verbs", listOf(served.discoveryVerbs()));
+            .put("verbs", TextLists.of(served.discoveryVerbs()));
     if (!resource.shortNames().isEmpty()) {
-      entry.put("shortNames", listOf(resource.shortNames()));
+      entry.put("shortNames", TextLists.of(resource.shortNames()));
     }
     if (!resource.categories().isEmpty()) {
-      entry.put("categories", listOf(resource.categories()));
+      entry.put("categories", TextLists.of(resource.categories()));
     }
     if (resource.isStored()) {
       entry.put("storageVersionHash", storageVersionHash(served.storageKind()));
@@ -134,11 +135,7 @@ final class UnaggregatedDiscovery {
     }
     return entry
         .put("kind", subresource.kind().kind())
-        .put("verbs", listOf(subresource.verbs()))
+        .put("verbs", TextLists.of(subresource.verbs()))
         .build();
-  }
-
-  static ListValue listOf(List<String> texts) {
-    return new ListValue(texts.stream().<Value>map(Value::of).toList());
   }
 }

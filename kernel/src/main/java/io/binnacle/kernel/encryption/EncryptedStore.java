@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 /// A store whose callers see plain values, while the wrapped one has encrypted ones. A value that
 /// cannot be decrypted becomes an [UnreadableValue]. The entries that a commit has replaced stay
 /// encrypted, since nobody reads them. Thread-safe.
-final class EncryptedStore implements Store {
+public final class EncryptedStore implements Store {
   private final Store store;
   private final Supplier<Encryption> encryption;
 
   /// @param encryption returns the current encryption, which may change
-  EncryptedStore(Store store, Supplier<Encryption> encryption) {
+  public EncryptedStore(Store store, Supplier<Encryption> encryption) {
     this.store = store;
     this.encryption = encryption;
   }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.encryption;
 
 import io.binnacle.kernel.encryption.EncryptionProvider.KeyService;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -17,7 +18,6 @@ import java.util.Set;
 ///
 /// @param rules in their order; the first that has a resource applies
 public record EncryptionConfiguration(List<Rule> rules) {
-  private static final String VERSION = "apiserver.config.k8s.io/v1";
   private static final String KIND = "EncryptionConfiguration";
 
   /// How the objects of some resources are encrypted.
@@ -65,22 +65,10 @@ public record EncryptionConfiguration(List<Rule> rules) {
   /// @throws SpiException with kube-apiserver's messages
   public static EncryptionConfiguration of(ObjectValue file, Optional<String> keyProvider)
       throws SpiException {
-    String version = file.text("apiVersion").orElse("");
-    String kind = file.text("kind").orElse("");
-    if (!kind.equals(KIND) || !version.equals(VERSION)) {
-      throw SpiException.misconfigured(
-          "no kind \""
-              + kind
-              + "\" is registered for version \""
-              + version
-              + "\"; write apiVersion: "
-              + VERSION
-              + " and kind: "
-              + KIND);
-    }
+    ConfigurationFiles.requireKind(file, KIND, Set.of("v1"));
     List<String> unknown = new ArrayList<>();
     List<FieldError> errors = new ArrayList<>();
-    addUnknown(unknown, "", file, Set.of("apiVersion", "kind", "resources"));
+    ConfigurationFiles.addUnknown(unknown, "", file, Set.of("apiVersion", "kind", "resources"));
     ProviderReader providers = new ProviderReader(unknown, errors, keyProvider);
     List<Rule> rules = new ArrayList<>();
     List<Value> items = items(file, "resources");
@@ -90,7 +78,7 @@ public record EncryptionConfiguration(List<Rule> rules) {
     for (int i = 0; i < items.size(); i++) {
       String path = "resources[" + i + "]";
       ObjectValue item = object(items.get(i), path);
-      addUnknown(unknown, path + ".", item, Set.of("resources", "providers"));
+      ConfigurationFiles.addUnknown(unknown, path + ".", item, Set.of("resources", "providers"));
       List<String> resources = texts(item, path);
       errors.addAll(ResourceNameRules.check(resources, path + ".resources"));
       rules.add(new Rule(resources, providers.read(items(item, "providers"), path + ".providers")));
@@ -102,15 +90,6 @@ public record EncryptionConfiguration(List<Rule> rules) {
       throw SpiException.misconfigured(FieldError.aggregate(errors));
     }
     return new EncryptionConfiguration(rules);
-  }
-
-  static void addUnknown(
-      List<String> unknown, String path, ObjectValue object, Set<String> knownFields) {
-    for (String name : object.names()) {
-      if (!knownFields.contains(name)) {
-        unknown.add("unknown field \"" + path + name + "\"");
-      }
-    }
   }
 
   static List<Value> items(ObjectValue object, String name) throws SpiException {

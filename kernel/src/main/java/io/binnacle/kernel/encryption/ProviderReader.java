@@ -1,8 +1,8 @@
 package io.binnacle.kernel.encryption;
 
-import static io.binnacle.kernel.encryption.EncryptionConfiguration.addUnknown;
 import static io.binnacle.kernel.encryption.EncryptionConfiguration.items;
 import static io.binnacle.kernel.encryption.EncryptionConfiguration.object;
+import static io.binnacle.kernel.file.ConfigurationFiles.addUnknown;
 
 import io.binnacle.kernel.encryption.EncryptionProvider.NamedKey;
 import io.binnacle.kernel.error.FieldError;

@@ -1,5 +1,5 @@
 /// Encrypts the values of objects in the store, in the form and with the configuration of
-/// kube-apiserver. [EncryptedBackend] is the store in which everything else sees plain values.
+/// kube-apiserver. [EncryptedStore] is the store in which everything else sees plain values.
 @NullMarked
 package io.binnacle.kernel.encryption;
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.maintenance;
 
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.Release;
@@ -8,7 +9,6 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class MemberList {
       Optional<Release> release = releases.join().getOrDefault(member.id(), Optional.empty());
       if (release.isPresent()) {
         item.put("version", release.get().version())
-            .put("knownFeatures", sorted(release.get().features()));
+            .put("knownFeatures", TextLists.sorted(release.get().features()));
       }
       members.add(item.build());
     }
@@ -45,9 +45,5 @@ final class MemberList {
         .put("self", membership.self())
         .put("members", new ListValue(members))
         .build();
-  }
-
-  static ListValue sorted(Collection<String> features) {
-    return new ListValue(features.stream().sorted().<Value>map(Value::of).toList());
   }
 }

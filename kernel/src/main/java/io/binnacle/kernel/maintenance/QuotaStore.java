@@ -33,7 +33,7 @@ import java.util.function.LongSupplier;
 /// that are being deleted, such as namespaces, and the Leases of controllers, nodes and servers.
 ///
 /// Thread-safe.
-final class QuotaStore implements Store {
+public final class QuotaStore implements Store {
   /// The keys that controllers, nodes and servers write to show that they run.
   private static final List<String> PRESENCE =
       List.of(
@@ -68,7 +68,7 @@ final class QuotaStore implements Store {
 
   private volatile long measuredAt;
 
-  QuotaStore(StorageBackend storage, StorageQuota quota, LongSupplier nanoTime) {
+  public QuotaStore(StorageBackend storage, StorageQuota quota, LongSupplier nanoTime) {
     this.storage = storage;
     this.store = storage.store();
     this.quota = quota;

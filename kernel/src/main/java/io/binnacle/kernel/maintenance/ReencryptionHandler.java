@@ -6,12 +6,10 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.List;
 import java.util.Optional;
 
 /// Handles `/binnacle/reencrypt`. A POST writes objects again with the current key for some
@@ -70,12 +68,8 @@ public final class ReencryptionHandler implements PathHandler {
     HistoryPurge.Progress progress = purge.progress(Long.parseLong(number));
     return JsonResponses.of(
         ObjectValue.builder()
-            .put("waitingFor", texts(progress.waitingFor()))
-            .put("uncertain", texts(progress.uncertain()))
+            .put("waitingFor", TextLists.of(progress.waitingFor()))
+            .put("uncertain", TextLists.of(progress.uncertain()))
             .build());
-  }
-
-  private static ListValue texts(List<String> texts) {
-    return new ListValue(texts.stream().<Value>map(Value::of).toList());
   }
 }

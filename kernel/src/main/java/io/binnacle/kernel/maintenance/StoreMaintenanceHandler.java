@@ -8,6 +8,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.release.ClusterFeatures;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Leadership;
@@ -15,11 +16,9 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.StorageStatus;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +93,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
     if (storage.membership().isPresent()) {
       try {
         response.putAll(MemberList.of(storage.membership().get()));
-        response.put("featuresInUse", MemberList.sorted(new ClusterFeatures(storage).inUse()));
+        response.put("featuresInUse", TextLists.sorted(new ClusterFeatures(storage).inUse()));
       } catch (StorageException e) {
         LOG.atDebug().setCause(e).log("cannot read the members");
       }
@@ -106,8 +105,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
 
   private static void addServers(Leadership leadership, ObjectValue.Builder response) {
     leadership.leader().ifPresent(name -> response.put("leader", name));
-    List<Value> servers = leadership.servers().stream().sorted().<Value>map(Value::of).toList();
-    response.put("servers", new ListValue(servers));
+    response.put("servers", TextLists.sorted(leadership.servers()));
   }
 
   private void addFigures(StorageStatus status, ObjectValue.Builder store) {

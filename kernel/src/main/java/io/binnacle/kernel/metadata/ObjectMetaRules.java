@@ -3,6 +3,7 @@ package io.binnacle.kernel.metadata;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.name.NameRules;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -125,8 +126,8 @@ public final class ObjectMetaRules {
 
   private static void checkNoNewFinalizers(
       List<FieldError> errors, ObjectValue metadata, ObjectValue before) {
-    Set<String> added = new TreeSet<>(texts(metadata, "finalizers"));
-    added.removeAll(texts(before, "finalizers"));
+    Set<String> added = new TreeSet<>(TextLists.textsIn(metadata.items("finalizers")));
+    added.removeAll(TextLists.textsIn(before.items("finalizers")));
     if (!added.isEmpty()) {
       errors.add(
           FieldError.forbidden(
@@ -197,7 +198,7 @@ public final class ObjectMetaRules {
 
   private static List<FieldError> finalizerErrors(ObjectValue metadata) {
     List<FieldError> errors = new ArrayList<>();
-    List<String> finalizers = texts(metadata, "finalizers");
+    List<String> finalizers = TextLists.textsIn(metadata.items("finalizers"));
     for (String finalizer : finalizers) {
       addInvalid(errors, "finalizers", finalizer, NameRules.labelKey(finalizer));
     }
@@ -224,12 +225,5 @@ public final class ObjectMetaRules {
 
   private static String text(ObjectValue metadata, String name) {
     return metadata.text(name).orElse("");
-  }
-
-  private static List<String> texts(ObjectValue metadata, String name) {
-    return metadata.items(name).stream()
-        .filter(TextValue.class::isInstance)
-        .map(value -> ((TextValue) value).text())
-        .toList();
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.migration;
 
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -17,8 +18,8 @@ import java.util.Optional;
 /// @param audiences `--api-audiences`; empty if they are the issuers
 public record ClusterSettings(
     List<String> serviceRanges, List<String> issuers, List<String> audiences) {
-  static final String SERVICE_CIDR_KEY = RegistryKeys.ROOT + "servicecidrs/kubernetes";
-  static final String KUBEADM_KEY = RegistryKeys.ROOT + "configmaps/kube-system/kubeadm-config";
+  static final String SERVICE_CIDR_KEY = StorageKeys.ROOT + "servicecidrs/kubernetes";
+  static final String KUBEADM_KEY = StorageKeys.ROOT + "configmaps/kube-system/kubeadm-config";
 
   public ClusterSettings {
     serviceRanges = List.copyOf(serviceRanges);

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.migration;
 
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import java.util.List;
@@ -17,7 +18,7 @@ public final class ObjectExport {
     Map<Bytes, Entry> objects = new TreeMap<>();
     for (Entry entry : stored) {
       String key = entry.key().utf8();
-      if (key.startsWith(RegistryKeys.ROOT) && !RegistryKeys.isOfServers(key)) {
+      if (key.startsWith(StorageKeys.ROOT) && !RegistryKeys.isOfServers(key)) {
         objects.put(entry.key(), entry);
       }
       RegistryKeys.fromUnconverted(entry).ifPresent(kept -> objects.putIfAbsent(kept.key(), kept));

@@ -9,6 +9,7 @@ import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.migration.UpstreamDecoder.BuiltInObject;
 import io.binnacle.kernel.operation.AllocationObjects;
 import io.binnacle.kernel.registry.ControllerDefaults;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.strategy.Allocation;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
@@ -31,9 +32,9 @@ import java.util.random.RandomGenerator;
 /// thread.
 public final class ObjectImport {
   private static final String DEFINITIONS =
-      RegistryKeys.ROOT + "apiextensions.k8s.io/customresourcedefinitions/";
+      StorageKeys.ROOT + "apiextensions.k8s.io/customresourcedefinitions/";
 
-  private static final String SERVICES = RegistryKeys.ROOT + "services/specs/";
+  private static final String SERVICES = StorageKeys.ROOT + "services/specs/";
 
   /// Its address is in the cluster's first range.
   private static final String API_SERVICE = SERVICES + "default/kubernetes";
@@ -89,8 +90,7 @@ public final class ObjectImport {
     this.allocationObjects = new AllocationObjects(catalog, clock, random);
     for (ServedResource resource : catalog.allServed()) {
       if (resource.definition().isStored()) {
-        builtIn.putIfAbsent(
-            RegistryKeys.ROOT + resource.definition().storagePath() + "/", resource);
+        builtIn.putIfAbsent(StorageKeys.ROOT + resource.definition().storagePath() + "/", resource);
       }
     }
   }
@@ -119,7 +119,7 @@ public final class ObjectImport {
       String key = entry.key().utf8();
       if (key.equals(COMPACTION_KEY) || RegistryKeys.isOfServers(key)) {
         findings.add(new Finding(Outcome.DROPPED, entry.key().toString(), ""));
-      } else if (!key.startsWith(RegistryKeys.ROOT)) {
+      } else if (!key.startsWith(StorageKeys.ROOT)) {
         others.add(entry);
       } else if (!comesFirst(key)) {
         add(entry);
@@ -163,7 +163,7 @@ public final class ObjectImport {
   /// The prefix of a resource has one part or two, as in `pods` and `services/specs`.
   private static <T> Optional<T> find(Map<String, T> byPrefix, Entry entry) {
     String key = entry.key().utf8();
-    int first = key.indexOf('/', RegistryKeys.ROOT.length()) + 1;
+    int first = key.indexOf('/', StorageKeys.ROOT.length()) + 1;
     int second = key.indexOf('/', first) + 1;
     return Optional.ofNullable(byPrefix.get(key.substring(0, first)))
         .or(() -> Optional.ofNullable(byPrefix.get(key.substring(0, second))));
@@ -190,7 +190,7 @@ public final class ObjectImport {
     if (key.startsWith(DEFINITIONS)) {
       String group = object.text("spec", "group").orElse("");
       String plural = object.text("spec", "names", "plural").orElse("");
-      definitions.put(RegistryKeys.ROOT + group + "/" + plural + "/", object);
+      definitions.put(StorageKeys.ROOT + group + "/" + plural + "/", object);
     } else if (key.equals(API_SERVICE)) {
       primaryFamily = ServiceUpgrade.family(object);
     } else if (key.equals(ClusterSettings.SERVICE_CIDR_KEY)) {
@@ -222,7 +222,7 @@ public final class ObjectImport {
     for (Map.Entry<Allocation, ObjectKey> owned : allocations.entrySet()) {
       Allocation allocation = owned.getKey();
       String path = allocationObjects.resource(allocation.type()).storagePath();
-      Bytes key = Bytes.utf8(RegistryKeys.ROOT + path + "/" + allocation.item());
+      Bytes key = Bytes.utf8(StorageKeys.ROOT + path + "/" + allocation.item());
       if (!converted.containsKey(key)) {
         put(
             new Entry(key, Bytes.empty(), revision, revision, 1, 0),

@@ -9,8 +9,6 @@ import java.util.Optional;
 
 /// The keys that are no objects, or not where their objects belong.
 final class RegistryKeys {
-  static final String ROOT = StorageKeys.ROOT;
-
   /// Below it are, with their whole keys, the values that no object could be made of. The server
   /// never reads them.
   private static final Bytes UNCONVERTED = Bytes.utf8("/binnacle/unconverted");
@@ -19,10 +17,10 @@ final class RegistryKeys {
   /// kube-apiserver's bitmaps of allocations, and this server's allocations of node ports.
   private static final List<String> OF_SERVERS =
       List.of(
-          ROOT + "masterleases/",
-          ROOT + "peerserverleases/",
-          ROOT + "ranges/",
-          ROOT + "nodeports/");
+          StorageKeys.ROOT + "masterleases/",
+          StorageKeys.ROOT + "peerserverleases/",
+          StorageKeys.ROOT + "ranges/",
+          StorageKeys.ROOT + "nodeports/");
 
   private RegistryKeys() {}
 

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -180,27 +181,22 @@ final class Metadata {
     ObjectValue metadata = of(object);
     ObjectValue before = of(old);
     if (metadata.text("uid").orElse("").isEmpty()) {
-      metadata = copy(metadata, before, "uid");
+      metadata = ObjectValues.copyMember(metadata, before, "uid");
     }
     if (before.has("creationTimestamp")) {
-      metadata = copy(metadata, before, "creationTimestamp");
+      metadata = ObjectValues.copyMember(metadata, before, "creationTimestamp");
     }
     if (before.has("deletionTimestamp")) {
-      metadata = copy(metadata, before, "deletionTimestamp");
+      metadata = ObjectValues.copyMember(metadata, before, "deletionTimestamp");
     }
     if (before.has("deletionGracePeriodSeconds") && !metadata.has("deletionGracePeriodSeconds")) {
-      metadata = copy(metadata, before, "deletionGracePeriodSeconds");
+      metadata = ObjectValues.copyMember(metadata, before, "deletionGracePeriodSeconds");
     }
     return object.with("metadata", metadata);
   }
 
   static ObjectValue withGenerationOf(ObjectValue object, ObjectValue old) {
-    return object.with("metadata", copy(of(object), of(old), "generation"));
-  }
-
-  private static ObjectValue copy(ObjectValue to, ObjectValue from, String name) {
-    Optional<Value> value = from.get(name);
-    return value.isPresent() ? to.with(name, value.get()) : to.without(name);
+    return object.with("metadata", ObjectValues.copyMember(of(object), of(old), "generation"));
   }
 
   /// Marks an object that waits for its finalizers as being deleted.

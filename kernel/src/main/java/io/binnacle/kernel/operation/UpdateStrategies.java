@@ -1,6 +1,6 @@
 package io.binnacle.kernel.operation;
 
-import static io.binnacle.kernel.strategy.KindTraits.copyMember;
+import static io.binnacle.kernel.value.ObjectValues.copyMember;
 
 import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.error.FieldError;

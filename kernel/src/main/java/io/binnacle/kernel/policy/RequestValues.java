@@ -4,18 +4,17 @@ import io.binnacle.kernel.cel.library.AuthorizationLibrary;
 import io.binnacle.kernel.cel.value.CelNull;
 import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.cel.value.JsonValues;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -137,17 +136,13 @@ final class RequestValues {
     appendUnlessEmpty(value, "username", user.name());
     appendUnlessEmpty(value, "uid", user.uid());
     if (!user.groups().isEmpty()) {
-      value.append("groups", texts(user.groups()));
+      value.append("groups", TextLists.of(user.groups()));
     }
     if (!user.extra().isEmpty()) {
       ObjectValue.Builder extra = ObjectValue.builder(user.extra().size());
-      user.extra().forEach((name, values) -> extra.append(name, texts(values)));
+      user.extra().forEach((name, values) -> extra.append(name, TextLists.of(values)));
       value.append("extra", extra.build());
     }
     return value.build();
-  }
-
-  private static ListValue texts(List<String> texts) {
-    return new ListValue(texts.stream().<Value>map(TextValue::new).toList());
   }
 }

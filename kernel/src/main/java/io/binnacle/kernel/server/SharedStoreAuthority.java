@@ -13,9 +13,7 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -142,10 +140,7 @@ final class SharedStoreAuthority {
 
   /// Reads the file each time, since it can be replaced while the server runs.
   private Authorities own(Leadership leadership) throws SpiException {
-    List<String> hashes = new ArrayList<>();
-    for (X509Certificate authority : PemFile.read(file).certificates()) {
-      hashes.add(AuthorityHash.of(authority));
-    }
-    return new Authorities(leadership.self(), hashes);
+    return new Authorities(
+        leadership.self(), AuthorityHash.ofAll(PemFile.read(file).certificates()));
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.encryption.EncryptedBackend;
+import io.binnacle.kernel.encryption.EncryptedStore;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.Reencryption;
 import io.binnacle.kernel.maintenance.BackupSchedule;
@@ -8,7 +8,7 @@ import io.binnacle.kernel.maintenance.EtcdQuota;
 import io.binnacle.kernel.maintenance.HistoryPurge;
 import io.binnacle.kernel.maintenance.LeaderChangeCounter;
 import io.binnacle.kernel.maintenance.MaintenanceOptions;
-import io.binnacle.kernel.maintenance.QuotaBackend;
+import io.binnacle.kernel.maintenance.QuotaStore;
 import io.binnacle.kernel.maintenance.ReencryptionHandler;
 import io.binnacle.kernel.maintenance.ScheduledBackups;
 import io.binnacle.kernel.maintenance.ServerIdentity;
@@ -17,6 +17,7 @@ import io.binnacle.kernel.maintenance.StoreBackup;
 import io.binnacle.kernel.maintenance.StoreMaintenanceHandler;
 import io.binnacle.kernel.maintenance.StoreMetrics;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
@@ -75,7 +76,9 @@ final class StoreMaintenance {
   ///
   /// @param encryption returns the current encryption
   StorageBackend storageForObjects(Supplier<Encryption> encryption) {
-    return new QuotaBackend(new EncryptedBackend(storage, encryption), quota, System::nanoTime);
+    StorageBackend encrypted =
+        new WrappedBackend(storage, new EncryptedStore(storage.store(), encryption));
+    return new WrappedBackend(encrypted, new QuotaStore(encrypted, quota, System::nanoTime));
   }
 
   /// Returns the handler of the paths for operators, such as backups.

@@ -1,7 +1,8 @@
 package io.binnacle.kernel.strategy;
 
+import io.binnacle.kernel.value.ObjectValues;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -26,13 +27,13 @@ record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy 
       spec = spec.with("uid", Value.of(user.uid()));
     }
     if (!user.groups().isEmpty()) {
-      spec = spec.with("groups", texts(user.groups()));
+      spec = spec.with("groups", TextLists.of(user.groups()));
     }
     if (!user.extra().isEmpty()) {
       ObjectValue.Builder extra = ObjectValue.builder();
       user.extra().keySet().stream()
           .sorted()
-          .forEach(k -> extra.put(k, texts(user.extra().getOrDefault(k, List.of()))));
+          .forEach(k -> extra.put(k, TextLists.of(user.extra().getOrDefault(k, List.of()))));
       spec = spec.with("extra", extra.build());
     }
     return object.with("spec", spec).without("status");
@@ -40,7 +41,7 @@ record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy 
 
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
-    return traits.keepStatus(KindTraits.copyMember(object, old, "spec"), old);
+    return traits.keepStatus(ObjectValues.copyMember(object, old, "spec"), old);
   }
 
   @Override
@@ -48,9 +49,5 @@ record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy 
     ObjectValue kept = Strategy.super.prepareForStatus(object, old, context);
     return CertificateRequestConditions.withTimes(
         CertificateRequestConditions.withStoredDecisions(kept, old), old, context.now());
-  }
-
-  private static ListValue texts(List<String> texts) {
-    return new ListValue(texts.stream().<Value>map(Value::of).toList());
   }
 }

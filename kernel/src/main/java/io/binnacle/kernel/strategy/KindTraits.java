@@ -1,5 +1,6 @@
 package io.binnacle.kernel.strategy;
 
+import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -149,7 +150,7 @@ public record KindTraits(
 
   /// Returns `object` with the status of `old`, if only `/status` changes it.
   ObjectValue keepStatus(ObjectValue object, ObjectValue old) {
-    return status == StatusRule.FREE ? object : copyMember(object, old, "status");
+    return status == StatusRule.FREE ? object : ObjectValues.copyMember(object, old, "status");
   }
 
   /// Sets the generation of a new object to 1, if the kind has one.
@@ -209,15 +210,9 @@ public record KindTraits(
     ObjectValue metadata = object.object("metadata").orElse(ObjectValue.empty());
     ObjectValue before = old.object("metadata").orElse(ObjectValue.empty());
     for (String name : names) {
-      metadata = copyMember(metadata, before, name);
+      metadata = ObjectValues.copyMember(metadata, before, name);
     }
     return object.with("metadata", metadata);
-  }
-
-  /// Returns `object` with the field `name` of `from`, or without this field if `from` lacks it.
-  public static ObjectValue copyMember(ObjectValue object, ObjectValue from, String name) {
-    Optional<Value> value = from.get(name);
-    return value.isPresent() ? object.with(name, value.get()) : object.without(name);
   }
 
   /// Compares as Go's `Semantic.DeepEqual` does: an absent value equals null and an empty one. In

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.strategy;
 
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -34,7 +35,7 @@ record NamespaceStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
-    ObjectValue kept = KindTraits.copyMember(object, old, "spec");
+    ObjectValue kept = ObjectValues.copyMember(object, old, "spec");
     return withNameLabel(traits.keepStatus(kept, old), context);
   }
 

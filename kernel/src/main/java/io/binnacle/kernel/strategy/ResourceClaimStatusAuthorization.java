@@ -2,6 +2,7 @@ package io.binnacle.kernel.strategy;
 
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.name.NameRules;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -144,7 +145,7 @@ final class ResourceClaimStatusAuthorization {
             && field.text("operator").orElse("").equals("In");
     List<String> names =
         selectsByName
-            ? Services.texts(((ObjectValue) fields.getFirst()).items("values"))
+            ? TextLists.textsIn(((ObjectValue) fields.getFirst()).items("values"))
             : List.of();
     return names.size() == 1 ? names : List.of();
   }

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.strategy;
 
 import io.binnacle.kernel.address.Cidr;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -26,7 +27,7 @@ public final class ServiceCidrs {
   }
 
   public static List<Cidr> networks(ObjectValue serviceCidr) {
-    return Services.texts(serviceCidr.items("spec", "cidrs")).stream()
+    return TextLists.textsIn(serviceCidr.items("spec", "cidrs")).stream()
         .flatMap(text -> Cidr.parse(text).stream())
         .toList();
   }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.strategy;
 
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -81,8 +82,8 @@ final class ServiceIpFamilies {
     ObjectValue service = submitted;
     boolean single = policy(service).equals(SINGLE);
     for (String member : List.of("clusterIPs", "ipFamilies")) {
-      List<String> now = Services.texts(service.items("spec", member));
-      List<String> before = Services.texts(old.items("spec", member));
+      List<String> now = TextLists.textsIn(service.items("spec", member));
+      List<String> before = TextLists.textsIn(old.items("spec", member));
       if (single && now.equals(before) && now.size() > 1) {
         service = service.withAt(ListValue.of(Value.of(now.getFirst())), "spec", member);
       } else if (!single && !now.isEmpty() && now.size() < before.size()) {

@@ -1,10 +1,9 @@
 package io.binnacle.kernel.strategy;
 
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -54,18 +53,11 @@ public final class Services {
   }
 
   static List<String> families(ObjectValue service) {
-    return texts(service.items("spec", "ipFamilies"));
+    return TextLists.textsIn(service.items("spec", "ipFamilies"));
   }
 
   static List<String> clusterIps(ObjectValue service) {
-    return texts(service.items("spec", "clusterIPs"));
-  }
-
-  static List<String> texts(List<Value> values) {
-    return values.stream()
-        .filter(TextValue.class::isInstance)
-        .map(v -> ((TextValue) v).text())
-        .toList();
+    return TextLists.textsIn(service.items("spec", "clusterIPs"));
   }
 
   /// Formats a list of strings as Go prints it in messages.

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.table;
 
 import io.binnacle.kernel.selector.LabelSelector;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -99,10 +100,7 @@ public record PrintedObject(ObjectValue object, Instant now) {
 
   /// Returns the texts in the list at `path`.
   List<String> texts(String... path) {
-    return object.items(path).stream()
-        .filter(TextValue.class::isInstance)
-        .map(item -> ((TextValue) item).text())
-        .toList();
+    return TextLists.textsIn(object.items(path));
   }
 
   /// Returns the time since the timestamp at `path`; `<unknown>` if there is none.

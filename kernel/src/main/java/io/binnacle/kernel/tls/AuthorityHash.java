@@ -1,17 +1,15 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.kernel.crypto.Sha256;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -27,13 +25,8 @@ public final class AuthorityHash {
     return FORM.matcher(text).matches();
   }
 
-  public static String of(X509Certificate authority) throws SpiException {
-    try {
-      byte[] key = authority.getPublicKey().getEncoded();
-      return "sha256:" + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
-    } catch (GeneralSecurityException e) {
-      throw failed(e);
-    }
+  public static String of(X509Certificate authority) {
+    return "sha256:" + Sha256.hex(authority.getPublicKey().getEncoded());
   }
 
   /// @param authority the CA certificate as PEM
@@ -51,18 +44,16 @@ public final class AuthorityHash {
 
   /// Returns the hashes of all certificates in a text, such as `ca.crt` during a rotation; none if
   /// it is not PEM.
-  public static List<String> ofAll(String authorities) throws SpiException {
-    Collection<? extends Certificate> certificates;
+  public static List<String> ofAll(String authorities) {
     try {
-      certificates = ClientTls.certificates(authorities);
+      return ofAll(ClientTls.certificates(authorities));
     } catch (GeneralSecurityException notPem) {
       return List.of();
     }
-    List<String> hashes = new ArrayList<>();
-    for (Certificate certificate : certificates) {
-      hashes.add(of((X509Certificate) certificate));
-    }
-    return hashes;
+  }
+
+  public static List<String> ofAll(Collection<? extends Certificate> authorities) {
+    return authorities.stream().map(authority -> of((X509Certificate) authority)).toList();
   }
 
   private static SpiException failed(GeneralSecurityException cause) {

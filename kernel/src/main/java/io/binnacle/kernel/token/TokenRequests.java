@@ -4,6 +4,7 @@ import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.token.TokenClaims.Binding;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationContext;
@@ -12,7 +13,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Instant;
@@ -89,7 +89,7 @@ public final class TokenRequests {
               + ")");
     }
     Instant now = clock.instant();
-    List<String> audiences = texts(request.items("spec", "audiences"));
+    List<String> audiences = TextLists.textsIn(request.items("spec", "audiences"));
     if (audiences.isEmpty()) {
       audiences = settings.audiences();
     }
@@ -268,13 +268,6 @@ public final class TokenRequests {
       throw ApiException.causeOf(e)
           .orElseGet(() -> ApiErrors.internal(String.valueOf(e.getMessage()), e));
     }
-  }
-
-  private static List<String> texts(List<Value> values) {
-    return values.stream()
-        .filter(TextValue.class::isInstance)
-        .map(value -> ((TextValue) value).text())
-        .toList();
   }
 
   /// Returns a random UUID of version 4, in which some bits are fixed (RFC 9562).

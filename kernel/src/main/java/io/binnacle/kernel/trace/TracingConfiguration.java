@@ -1,6 +1,7 @@
 package io.binnacle.kernel.trace;
 
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.util.Set;
 ///   for OTLP over HTTP
 /// @param samplingRatePerMillion of so many requests without a trace of their client, one is traced
 public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
-  private static final String GROUP = "apiserver.config.k8s.io/";
   private static final Set<String> VERSIONS = Set.of("v1", "v1beta1", "v1alpha1");
   private static final Set<String> FIELDS =
       Set.of("apiVersion", "kind", "endpoint", "samplingRatePerMillion");
@@ -28,19 +28,7 @@ public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
   ///
   /// @throws SpiException with what is wrong; kube-apiserver's words where it has the error too
   public static TracingConfiguration of(ObjectValue file) throws SpiException {
-    String version = file.text("apiVersion").orElse("");
-    String kind = file.text("kind").orElse("");
-    if (!kind.equals(KIND)
-        || !version.startsWith(GROUP)
-        || !VERSIONS.contains(version.substring(GROUP.length()))) {
-      throw SpiException.misconfigured(
-          "no kind \""
-              + kind
-              + "\" is registered for version \""
-              + version
-              + "\"; write apiVersion: apiserver.config.k8s.io/v1 and kind: "
-              + KIND);
-    }
+    ConfigurationFiles.requireKind(file, KIND, VERSIONS);
     for (String field : file.names()) {
       if (!FIELDS.contains(field)) {
         throw SpiException.misconfigured("unknown field \"" + field + "\"");

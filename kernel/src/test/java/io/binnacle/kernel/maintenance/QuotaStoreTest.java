@@ -25,7 +25,7 @@ class QuotaStoreTest {
   private final AtomicLong time = new AtomicLong();
   private final FakeBackend storage = new FakeBackend();
   private final StorageQuota quota = new StorageQuota(storage, new QuotaSetting.Fixed(QUOTA));
-  private final Store store = new QuotaBackend(storage, quota, time::get).store();
+  private final Store store = new QuotaStore(storage, quota, time::get);
 
   @BeforeEach
   void fill() throws Exception {

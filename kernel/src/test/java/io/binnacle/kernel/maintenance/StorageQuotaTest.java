@@ -27,7 +27,7 @@ class StorageQuotaTest {
 
   private final FakeBackend storage = new FakeBackend();
   private final StorageQuota quota = quota(1000);
-  private final Store store = new QuotaBackend(storage, quota, System::nanoTime).store();
+  private final Store store = new QuotaStore(storage, quota, System::nanoTime);
 
   private StorageQuota quota(long bytes) {
     return new StorageQuota(storage, new QuotaSetting.Fixed(bytes));
@@ -60,7 +60,7 @@ class StorageQuotaTest {
     storage.store().commit(Commit.create(Bytes.utf8("/etcd/k"), Bytes.wrap(new byte[5000])));
     long ofClients = storage.status().bytesInUse();
     StorageQuota shared = besideEtcd(8000, ofClients);
-    Store objects = new QuotaBackend(storage, shared, System::nanoTime).store();
+    Store objects = new QuotaStore(storage, shared, System::nanoTime);
     shared.applyAndCheck();
 
     assertThat(shared.isReached(storage.status())).isFalse();

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.kernel.encryption.EncryptedBackend;
+import io.binnacle.kernel.encryption.EncryptedStore;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
@@ -95,7 +95,7 @@ class UnreadableObjectsTest {
   private ObjectStore open() throws Exception {
     ObjectStore store =
         new ObjectStore(
-            new EncryptedBackend(backend, encryption::get),
+            new WrappedBackend(backend, new EncryptedStore(backend.store(), encryption::get)),
             List.of(
                 new StoredResource(MAPS, StorageConversion.none()),
                 new StoredResource(OTHERS, StorageConversion.none())),
@@ -167,7 +167,7 @@ class UnreadableObjectsTest {
                 MAPS, "", _ -> true, new WatchStart.Now(new ListVersion.Latest()), soon())) {
       ObjectStore other =
           new ObjectStore(
-              new EncryptedBackend(backend, newer::get),
+              new WrappedBackend(backend, new EncryptedStore(backend.store(), newer::get)),
               List.of(new StoredResource(MAPS, StorageConversion.none())),
               new RecentChanges(),
               new StorageMetrics(),

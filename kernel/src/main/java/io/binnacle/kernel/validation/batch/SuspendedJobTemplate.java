@@ -1,11 +1,11 @@
 package io.binnacle.kernel.validation.batch;
 
+import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Copies the fields of a pod template that may change in a suspended Job, so that the rest can be
 /// compared. Pure.
@@ -17,11 +17,11 @@ final class SuspendedJobTemplate {
     ObjectValue pod = template.object("spec").orElse(ObjectValue.empty());
     ObjectValue otherPod = other.object("spec").orElse(ObjectValue.empty());
     for (String name : List.of("nodeSelector", "tolerations", "schedulingGates")) {
-      pod = withField(pod, otherPod, name);
+      pod = ObjectValues.copyMember(pod, otherPod, name);
     }
     ObjectValue affinity = pod.object("affinity").orElse(ObjectValue.empty());
     affinity =
-        withField(
+        ObjectValues.copyMember(
             affinity, otherPod.object("affinity").orElse(ObjectValue.empty()), "nodeAffinity");
     pod =
         affinity.isEmpty() && !otherPod.has("affinity")
@@ -30,7 +30,7 @@ final class SuspendedJobTemplate {
     ObjectValue metadata = template.object("metadata").orElse(ObjectValue.empty());
     ObjectValue otherMetadata = other.object("metadata").orElse(ObjectValue.empty());
     for (String name : List.of("labels", "annotations")) {
-      metadata = withField(metadata, otherMetadata, name);
+      metadata = ObjectValues.copyMember(metadata, otherMetadata, name);
     }
     return template.with("metadata", metadata).with("spec", pod);
   }
@@ -49,15 +49,11 @@ final class SuspendedJobTemplate {
         ObjectValue container = (ObjectValue) items.get(i);
         ObjectValue otherContainer = (ObjectValue) otherItems.get(i);
         boolean same = container.text("name").equals(otherContainer.text("name"));
-        containers.add(same ? withField(container, otherContainer, "resources") : container);
+        containers.add(
+            same ? ObjectValues.copyMember(container, otherContainer, "resources") : container);
       }
       result = result.with(list, new ListValue(containers));
     }
     return result;
-  }
-
-  private static ObjectValue withField(ObjectValue object, ObjectValue from, String name) {
-    Optional<Value> value = from.get(name);
-    return value.isPresent() ? object.with(name, value.get()) : object.without(name);
   }
 }

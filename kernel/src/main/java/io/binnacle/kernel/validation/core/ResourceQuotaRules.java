@@ -3,6 +3,7 @@ package io.binnacle.kernel.validation.core;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.ResourceRules;
 import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +50,7 @@ final class ResourceQuotaRules implements KindRules {
     ValidatedField spec = object.field("spec");
     checkSpec(spec);
     ValidatedField scopes = spec.field("scopes");
-    Set<String> before = new HashSet<>(ServiceRules.texts(old.items("spec", "scopes")));
+    Set<String> before = new HashSet<>(TextLists.textsIn(old.items("spec", "scopes")));
     Set<String> after = new HashSet<>();
     scopes.items().forEach(scope -> after.add(scope.text()));
     if (!after.equals(before)) {

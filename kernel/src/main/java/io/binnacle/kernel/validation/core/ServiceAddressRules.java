@@ -3,6 +3,7 @@ package io.binnacle.kernel.validation.core;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ public final class ServiceAddressRules {
     List<ValidatedField> all = addresses.items();
     requireMatchingFirst(spec.field("clusterIP"), addresses);
     checkFamilies(spec);
-    if (!checkNotation(addresses, ServiceRules.texts(old.items("spec", "clusterIPs")))) {
+    if (!checkNotation(addresses, TextLists.textsIn(old.items("spec", "clusterIPs")))) {
       return;
     }
     if (all.size() > 1

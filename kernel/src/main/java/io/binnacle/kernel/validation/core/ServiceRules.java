@@ -8,10 +8,9 @@ import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.PortRules;
 import io.binnacle.kernel.validation.SelectorRules;
 import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +64,7 @@ final class ServiceRules implements KindRules {
     ports.items().forEach(port -> checkPort(port, ports.size() > 1, names));
     SelectorRules.checkLabels(spec.field("selector"));
     checkAffinity(spec);
-    List<String> storedAddresses = texts(old.items("spec", "externalIPs"));
+    List<String> storedAddresses = TextLists.textsIn(old.items("spec", "externalIPs"));
     for (ValidatedField address : spec.field("externalIPs").items()) {
       if (AddressRules.checkLegacyIp(address, storedAddresses)) {
         AddressRules.checkEndpointIp(address);
@@ -81,13 +80,6 @@ final class ServiceRules implements KindRules {
   static boolean isHeadless(ValidatedField spec) {
     List<ValidatedField> addresses = spec.field("clusterIPs").items();
     return addresses.size() == 1 && addresses.getFirst().is("None");
-  }
-
-  static List<String> texts(List<Value> values) {
-    return values.stream()
-        .filter(TextValue.class::isInstance)
-        .map(value -> ((TextValue) value).text())
-        .toList();
   }
 
   private static void checkTopology(ValidatedField annotations) {

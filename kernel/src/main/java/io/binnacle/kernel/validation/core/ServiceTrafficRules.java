@@ -6,6 +6,7 @@ import io.binnacle.kernel.strategy.Services;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.PortRules;
 import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class ServiceTrafficRules {
         ranges.reportForbidden(LOAD_BALANCER_ONLY);
       }
       List<String> storedRanges =
-          ServiceRules.texts(old.items("spec", "loadBalancerSourceRanges")).stream()
+          TextLists.textsIn(old.items("spec", "loadBalancerSourceRanges")).stream()
               .map(String::strip)
               .toList();
       ranges.items().forEach(r -> AddressRules.checkLegacyCidr(r, r.text().strip(), storedRanges));

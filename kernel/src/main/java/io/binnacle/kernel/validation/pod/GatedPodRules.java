@@ -2,6 +2,7 @@ package io.binnacle.kernel.validation.pod;
 
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -71,7 +72,7 @@ final class GatedPodRules {
   /// Returns the changed specification, but with the stored values of the fields that may change in
   /// a gated pod.
   static ObjectValue withoutAllowedChanges(ObjectValue spec, ObjectValue old) {
-    ObjectValue kept = PodUpdateRules.withField(spec, old, "nodeSelector");
+    ObjectValue kept = ObjectValues.copyMember(spec, old, "nodeSelector");
     Optional<Value> nodes = old.at("affinity", "nodeAffinity");
     if (nodes.equals(kept.at("affinity", "nodeAffinity"))) {
       return kept;

@@ -3,6 +3,7 @@ package io.binnacle.kernel.validation.pod;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.validation.JsonDiff;
 import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -95,25 +96,22 @@ final class PodUpdateRules {
       }
     }
     for (String name : List.of("activeDeadlineSeconds", "schedulingGates", "tolerations")) {
-      kept = withField(kept, old, name);
+      kept = ObjectValues.copyMember(kept, old, name);
     }
     boolean correctsNegativeValue =
         old.integer("terminationGracePeriodSeconds").orElse(0L) < 0
             && Objects.equals(spec.integer("terminationGracePeriodSeconds"), Optional.of(1L));
-    return correctsNegativeValue ? withField(kept, old, "terminationGracePeriodSeconds") : kept;
-  }
-
-  /// Returns an object with one member copied from another object; without the member if the other
-  /// has none.
-  static ObjectValue withField(ObjectValue object, ObjectValue from, String name) {
-    Optional<Value> value = from.get(name);
-    return value.isPresent() ? object.with(name, value.get()) : object.without(name);
+    return correctsNegativeValue
+        ? ObjectValues.copyMember(kept, old, "terminationGracePeriodSeconds")
+        : kept;
   }
 
   private static ListValue withImages(List<Value> containers, List<Value> old) {
     List<Value> kept = new ArrayList<>();
     for (int i = 0; i < containers.size(); i++) {
-      kept.add(withField((ObjectValue) containers.get(i), (ObjectValue) old.get(i), "image"));
+      kept.add(
+          ObjectValues.copyMember(
+              (ObjectValue) containers.get(i), (ObjectValue) old.get(i), "image"));
     }
     return new ListValue(kept);
   }

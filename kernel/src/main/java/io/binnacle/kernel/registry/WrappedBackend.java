@@ -1,4 +1,4 @@
-package io.binnacle.kernel.encryption;
+package io.binnacle.kernel.registry;
 
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
@@ -10,20 +10,12 @@ import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.Store;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
-/// A storage backend that has objects in encrypted form, which its callers do not notice. Backups
-/// stay encrypted. The owner of the wrapped backend starts and closes it.
+/// A storage backend whose store is wrapped, for example to encrypt or to limit what is written.
+/// The owner of the backend starts and closes it.
 ///
-/// @param backend the wrapped backend
-/// @param store encrypts what callers write to the store of the wrapped backend, and decrypts what
-///   they read
-public record EncryptedBackend(StorageBackend backend, Store store) implements StorageBackend {
-  /// @param encryption returns the current encryption, which may change
-  public EncryptedBackend(StorageBackend backend, Supplier<Encryption> encryption) {
-    this(backend, new EncryptedStore(backend.store(), encryption));
-  }
-
+/// @param store takes the place of the backend's store
+public record WrappedBackend(StorageBackend backend, Store store) implements StorageBackend {
   @Override
   public Leases leases() {
     return backend.leases();
