@@ -32,16 +32,6 @@ record DeleteOptions(
   private static final GroupVersionKind KIND =
       new GroupVersionKind("meta.k8s.io", "v1", "DeleteOptions");
 
-  static DeleteOptions immediately() {
-    return new DeleteOptions(
-        OptionalLong.of(0),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        /* dryRun= */ false);
-  }
-
   /// The options in the query, which are used when there is no body.
   static DeleteOptions of(Query query) {
     return validate(

@@ -47,11 +47,6 @@ public final class SelectableFields {
     return path.startsWith(".") ? path.substring(1) : path;
   }
 
-  /// Returns the names of the fields that the version declares.
-  public List<String> declaredNames() {
-    return declared.stream().map(Field::name).toList();
-  }
-
   /// Checks that field selectors can use a field.
   ///
   /// @throws io.binnacle.kernel.error.ApiException if they cannot

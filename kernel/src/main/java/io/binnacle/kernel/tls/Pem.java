@@ -21,7 +21,6 @@ import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Encoding;
@@ -124,15 +123,6 @@ final class Pem {
       return parsePrivateKey(text(file), algorithm);
     } catch (IOException | GeneralSecurityException e) {
       throw unreadable(file, "private key", e);
-    }
-  }
-
-  static PublicKey readPublicKey(Path file, String algorithm) throws SpiException {
-    try {
-      return KeyFactory.getInstance(algorithm)
-          .generatePublic(new X509EncodedKeySpec(der(text(file))));
-    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-      throw unreadable(file, "public key", e);
     }
   }
 

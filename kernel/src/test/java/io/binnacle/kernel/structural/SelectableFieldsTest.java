@@ -21,7 +21,6 @@ class SelectableFieldsTest {
   void declaredFieldsHaveTheirValuesAsText() {
     SelectableFields fields = SelectableFields.of(VERSION, true);
     ObjectValue object = json("{'spec':{'size':5}}");
-    assertThat(fields.declaredNames()).containsExactly("spec.color", "spec.size");
     assertThat(fields.value(object, "spec.size")).contains("5");
     assertThat(fields.value(object, "spec.color")).contains("");
     assertThat(fields.value(object, "metadata.name")).isEmpty();
