@@ -2,8 +2,8 @@ package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.BackupRestore;
-import io.binnacle.backend.raft.peer.MemberSalvage;
 import io.binnacle.backend.raft.peer.RaftMember;
+import io.binnacle.backend.raft.peer.StoppedMember;
 import io.binnacle.backend.raft.peer.StoreVerifier;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.RecentLatencies;
@@ -88,7 +88,7 @@ final class RaftMaintenance implements Maintenance {
   public Salvage salvage(OutputStream out) throws StorageException {
     backend.checkNotStarted();
     try {
-      return MemberSalvage.salvage(directory, out);
+      return StoppedMember.salvage(directory, out);
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.TIMEOUT, "the state cannot be copied: " + e.getMessage(), e);
@@ -99,7 +99,7 @@ final class RaftMaintenance implements Maintenance {
   public void supersede(Salvage.Replica former) throws StorageException {
     backend.checkNotStarted();
     try {
-      MemberSalvage.supersede(directory, former);
+      StoppedMember.supersede(directory, former);
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.NO_SPACE, "the cluster cannot be begun: " + e.getMessage(), e);

@@ -53,7 +53,8 @@ public final class CommandLineInterface {
   }
 
   private Optional<Invocation> parse(String... words) throws SpiException {
-    Optional<Invocation> plain = plainServer(words).or(() -> PlainCommands.read(List.of(words)));
+    Optional<Invocation> plain =
+        plainServer(words).or(() -> PlainOperatorCommands.read(List.of(words)));
     return plain.isPresent() ? plain : new CommandParser(environment, starter).parse(words);
   }
 

@@ -38,10 +38,10 @@ final class DeletedRangeSweep {
   /// @return false if the state has changed, so that nothing is left to do
   boolean run(List<KeyRange> deletedRanges) throws StorageException {
     for (KeyRange deleted : deletedRanges) {
-      Pages pages = new Pages(store, StoreKeys.range(deleted));
-      while (pages.hasNext()) {
+      RangePager pager = new RangePager(store, StoreKeys.range(deleted));
+      while (pager.hasNext()) {
         if (!delete(
-            pages.next(new ListOptions(ReadOptions.latest(), PAGE_KEYS, /* keysOnly= */ true)))) {
+            pager.next(new ListOptions(ReadOptions.latest(), PAGE_KEYS, /* keysOnly= */ true)))) {
           return false;
         }
       }

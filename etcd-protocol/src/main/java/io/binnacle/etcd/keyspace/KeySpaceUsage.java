@@ -39,9 +39,9 @@ public final class KeySpaceUsage {
     KeySpaceUsage loaded = new KeySpaceUsage();
     ListOptions onePage =
         new ListOptions(Revision.localAt(revision), PAGE_ENTRIES, /* keysOnly= */ false);
-    Pages pages = new Pages(store, StoreKeys.ROOT);
-    while (pages.hasNext()) {
-      pages.next(onePage).forEach(loaded::add);
+    RangePager pager = new RangePager(store, StoreKeys.ROOT);
+    while (pager.hasNext()) {
+      pager.next(onePage).forEach(loaded::add);
     }
     keysByStoreLease = loaded.keysByStoreLease;
     bytes.set(loaded.bytes());

@@ -120,9 +120,9 @@ public final class Revision {
       throws EtcdException, StorageException {
     ListOptions onePage = new ListOptions(options, StorageLimits.COMMIT_CHANGES, keysOnly);
     for (Segment segment : segments(range)) {
-      Pages pages = new Pages(store, segment.storeRange());
-      while (pages.hasNext()) {
-        for (Entry entry : pages.next(onePage)) {
+      RangePager pager = new RangePager(store, segment.storeRange());
+      while (pager.hasNext()) {
+        for (Entry entry : pager.next(onePage)) {
           if (!visitor.visit(segment.toClient().apply(entry))) {
             return false;
           }

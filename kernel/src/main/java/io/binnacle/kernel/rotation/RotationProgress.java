@@ -22,7 +22,7 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
   }
 
   /// @param report empty while the node has reported nothing about the phase
-  record NodeProgress(RotationStore.Node node, Optional<NodeReport> report) {
+  record NodeProgress(RotationStore.Node node, Optional<RotationReport> report) {
     /// Returns why the node is not in the phase; empty if it is.
     Optional<String> obstacle() {
       if (report.isPresent()) {
@@ -41,7 +41,8 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
               .put("ready", obstacle().isEmpty())
               .put("pending", report.isEmpty() && node.reachable())
               .put(
-                  "oldClients", report.map(NodeReport::oldClientsJson).orElse(ObjectValue.empty()));
+                  "oldClients",
+                  report.map(RotationReport::oldClientsJson).orElse(ObjectValue.empty()));
       obstacle().ifPresent(reason -> json.put("reason", reason));
       return json.build();
     }
@@ -59,7 +60,8 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
     for (RotationStore.Node node : store.nodes()) {
       nodes.add(new NodeProgress(node, store.report(node.name(), record.get())));
     }
-    return nodes.stream().allMatch(node -> node.report().filter(NodeReport::unrelated).isPresent())
+    return nodes.stream()
+            .allMatch(node -> node.report().filter(RotationReport::unrelated).isPresent())
         ? Optional.empty()
         : Optional.of(new RotationProgress(record.get(), nodes));
   }

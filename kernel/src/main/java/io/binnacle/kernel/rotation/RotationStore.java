@@ -76,17 +76,17 @@ public final class RotationStore {
   }
 
   /// Returns what a node has reported about the record's phase.
-  Optional<NodeReport> report(String node, RotationRecord record) throws StorageException {
+  Optional<RotationReport> report(String node, RotationRecord record) throws StorageException {
     return storage
         .store()
         .read(reportKey(node), ReadOptions.latest())
         .entry()
         .map(RotationStore::json)
-        .map(NodeReport::of)
+        .map(RotationReport::of)
         .filter(report -> report.answers(record));
   }
 
-  void writeOwnReport(NodeReport report) throws StorageException {
+  void writeOwnReport(RotationReport report) throws StorageException {
     Change put = new Change.Put(reportKey(self()), bytes(report.toJson()), 0);
     var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
   }

@@ -3,8 +3,8 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.rotation.OldAuthorityClients;
-import io.binnacle.kernel.rotation.RotationFollower;
 import io.binnacle.kernel.rotation.RotationHandler;
+import io.binnacle.kernel.rotation.RotationParticipant;
 import io.binnacle.kernel.rotation.RotationStore;
 import io.binnacle.kernel.tls.PkiRotation;
 import io.binnacle.spi.storage.StorageBackend;
@@ -42,8 +42,9 @@ final class ServerRotation {
   /// Starts to follow the store. The server must have written the admin's kubeconfig by now, since
   /// a phase changes that file too.
   void start(
-      BackgroundTasks background, FileWatcher watcher, RotationFollower.Publisher publisher) {
+      BackgroundTasks background, FileWatcher watcher, RotationParticipant.Publisher publisher) {
     background.start(
-        "rotation", new RotationFollower(store, pki, watcher, oldClients, publisher, clock)::run);
+        "rotation",
+        new RotationParticipant(store, pki, watcher, oldClients, publisher, clock)::run);
   }
 }

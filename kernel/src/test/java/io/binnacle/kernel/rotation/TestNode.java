@@ -45,7 +45,7 @@ final class TestNode {
   private final PeerTls peers;
   private final ClientCertificates clients;
   private final RotationHandler handler;
-  private final RotationFollower follower;
+  private final RotationParticipant participant;
 
   TestNode(Path data, FakeMember storage, Clock clock, Meters meters) throws SpiException {
     pki = data.resolve("pki");
@@ -77,8 +77,8 @@ final class TestNode {
     RotationStore store = new RotationStore(storage, storage::self);
     PkiRotation files = new PkiRotation(data, clock);
     handler = new RotationHandler(store, files, oldClients, clock, new SecureRandom());
-    follower =
-        new RotationFollower(
+    participant =
+        new RotationParticipant(
             store,
             files,
             watcher,
@@ -87,15 +87,15 @@ final class TestNode {
             clock);
   }
 
-  /// Lets the follower take one step, before the server has reloaded anything.
+  /// Lets the participant take one step, before the server has reloaded anything.
   void step() throws Exception {
-    follower.step();
+    participant.step();
   }
 
   /// Does all that the node would do within a few seconds.
   void catchUp() throws Exception {
-    for (int i = 0; i < RotationFollower.STEPS_PER_CLIENT_REPORT; i++) {
-      follower.step();
+    for (int i = 0; i < RotationParticipant.STEPS_PER_CLIENT_REPORT; i++) {
+      participant.step();
       // A file is reloaded when it has been the same at two checks.
       watcher.reloadChanged();
       watcher.reloadChanged();

@@ -22,9 +22,9 @@ final class PostgresBackend implements StorageBackend, Checkable {
   private final Optional<String> name;
   private final Path directory;
   private final NewestRevision newest = new NewestRevision();
-  private final BackgroundWork background = new BackgroundWork();
+  private final RepeatedTasks background = new RepeatedTasks();
   private final Database database;
-  private final Election election;
+  private final LeaderElection election;
   private final PostgresStore store;
   private final PostgresLeases leases;
   private final PostgresMaintenance maintenance;
@@ -41,7 +41,7 @@ final class PostgresBackend implements StorageBackend, Checkable {
     this.name = name;
     this.directory = directory;
     this.database = new Database(config, newest, stopServer);
-    this.election = new Election(database);
+    this.election = new LeaderElection(database);
     this.store = new PostgresStore(database, newest);
     this.leases = new PostgresLeases(database, newest, election::isLeader);
     this.maintenance = new PostgresMaintenance(database, directory, election::isLeader);
@@ -56,7 +56,7 @@ final class PostgresBackend implements StorageBackend, Checkable {
   public void start() throws SpiException {
     database.open();
     election.enter(ServerIdentity.load(directory, name));
-    background.repeat("renew the row of this server", Election.INTERVAL, election::renew);
+    background.repeat("renew the row of this server", LeaderElection.INTERVAL, election::renew);
     background.repeat("listen for commits", Duration.ofMillis(200), database::listen);
     background.repeat("expire leases", Duration.ofMillis(250), leases::expire);
     background.repeat("compact the history", config.compactionInterval(), maintenance::compactOld);

@@ -128,7 +128,7 @@ final class PostgresLeases implements Leases {
               if (transaction.execute(deletion, id) == 0) {
                 return OptionalLong.empty();
               }
-              Entries entries = new Entries(transaction);
+              EntriesTable entries = new EntriesTable(transaction);
               List<Change.Delete> keys =
                   entries.keysOfLease(id).stream().map(Change.Delete::new).toList();
               return OptionalLong.of(entries.apply(state, keys).revision());

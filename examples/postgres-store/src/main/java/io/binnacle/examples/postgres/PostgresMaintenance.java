@@ -68,7 +68,8 @@ final class PostgresMaintenance implements Maintenance {
             transaction.execute(
                 "UPDATE binnacle_state SET purged = greatest(purged, ?)", revision));
     database.update(
-        Deadline.after(LONG), (transaction, _) -> new Entries(transaction).deleteHistory(revision));
+        Deadline.after(LONG),
+        (transaction, _) -> new EntriesTable(transaction).deleteHistory(revision));
   }
 
   @Override
@@ -143,7 +144,7 @@ final class PostgresMaintenance implements Maintenance {
         Deadline.after(LONG),
         (transaction, state) -> {
           MessageDigest digest = Snapshots.sha256();
-          new Entries(transaction)
+          new EntriesTable(transaction)
               .visitAll(state.readable(OptionalLong.of(revision)), entry -> add(entry, digest));
           return new StoreHash(revision, state.compacted(), Bytes.wrap(digest.digest()));
         });

@@ -45,7 +45,7 @@ final class PostgresStore implements Store {
         options.deadline(),
         (transaction, state) -> {
           long revision = state.readable(options.atRevision());
-          return new ReadResult(revision, new Entries(transaction).get(key, revision));
+          return new ReadResult(revision, new EntriesTable(transaction).get(key, revision));
         });
   }
 
@@ -56,7 +56,7 @@ final class PostgresStore implements Store {
         options.read().deadline(),
         (transaction, state) -> {
           long revision = state.readable(options.read().atRevision());
-          Entries entries = new Entries(transaction);
+          EntriesTable entries = new EntriesTable(transaction);
           List<Entry> found = new ArrayList<>();
           entries.visit(range, revision, limit + 1, options.keysOnly(), found::add);
           if (found.size() <= limit) {
@@ -73,7 +73,7 @@ final class PostgresStore implements Store {
     return database.read(
         options.deadline(),
         (transaction, state) ->
-            new Entries(transaction).count(range, state.readable(options.atRevision())));
+            new EntriesTable(transaction).count(range, state.readable(options.atRevision())));
   }
 
   @Override
@@ -88,7 +88,7 @@ final class PostgresStore implements Store {
 
   private static CommitResult commit(Commit commit, Transaction transaction, State state)
       throws SQLException, StorageException {
-    Entries entries = new Entries(transaction);
+    EntriesTable entries = new EntriesTable(transaction);
     List<Optional<Entry>> current = new ArrayList<>();
     boolean conditionsHold = true;
     for (Condition condition : commit.conditions()) {

@@ -113,12 +113,12 @@ final class PostgresSubscription implements Subscription {
   }
 
   private void deliverChanges(long startRevision) throws StorageException, InterruptedException {
-    Entries.History history;
+    EntriesTable.History history;
     try {
       history =
           database.read(
               Deadline.usual(),
-              (transaction, state) -> read(new Entries(transaction), state, startRevision));
+              (transaction, state) -> read(new EntriesTable(transaction), state, startRevision));
     } catch (StorageException e) {
       if (e.reason() != Code.NO_LEADER && e.reason() != Code.TIMEOUT) {
         throw e;
@@ -130,7 +130,7 @@ final class PostgresSubscription implements Subscription {
     position = history.through();
   }
 
-  private Entries.History read(Entries entries, State state, long startRevision)
+  private EntriesTable.History read(EntriesTable entries, State state, long startRevision)
       throws SQLException, StorageException {
     // A compaction alone does not end a watch that runs: the rows stay until they are purged.
     if (position < state.purged()) {

@@ -47,7 +47,7 @@ final class Snapshots {
         data.writeLong(lease.ttl().toMillis());
       }
       data.writeInt(Math.toIntExact(state.keys()));
-      new Entries(transaction).visitAll(state.revision(), entry -> writeEntry(entry, data));
+      new EntriesTable(transaction).visitAll(state.revision(), entry -> writeEntry(entry, data));
       data.flush();
       out.write(digest.digest());
       out.flush();
@@ -86,8 +86,8 @@ final class Snapshots {
       long bytes = 0;
       for (int position = 0; position < keys; position++) {
         Entry entry = readEntry(data);
-        new Entries(transaction).insert(entry, position);
-        bytes += Entries.size(entry);
+        new EntriesTable(transaction).insert(entry, position);
+        bytes += EntriesTable.size(entry);
       }
       if (!Arrays.equals(digest.digest(), in.readNBytes(digest.getDigestLength()))) {
         throw new IOException("its checksum does not match");

@@ -107,7 +107,7 @@ class TwoServersTest {
       delays.add(Duration.ofNanos(System.nanoTime() - acknowledged));
     }
     assertThat(delays.stream().sorted().toList().get(10))
-        .isLessThan(Election.INTERVAL.dividedBy(2));
+        .isLessThan(LeaderElection.INTERVAL.dividedBy(2));
   }
 
   @Test

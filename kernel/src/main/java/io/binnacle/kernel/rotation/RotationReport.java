@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 ///   restored beside other keys
 /// @param derivedKeys those that the node has
 /// @param oldClients when clients last showed a certificate of the old authority, by its subject
-record NodeReport(
+record RotationReport(
     String id,
     RotationPhase phase,
     Optional<String> problem,
@@ -27,23 +27,23 @@ record NodeReport(
     Map<String, Instant> oldClients) {
   private static final int MAX_CLIENTS = 20;
 
-  NodeReport {
+  RotationReport {
     derivedKeys = Set.copyOf(derivedKeys);
     oldClients = Map.copyOf(oldClients);
   }
 
-  static NodeReport entered(RotationRecord record, Set<DerivedKey> derivedKeys) {
-    return new NodeReport(
+  static RotationReport entered(RotationRecord record, Set<DerivedKey> derivedKeys) {
+    return new RotationReport(
         record.id(), record.phase(), Optional.empty(), false, derivedKeys, Map.of());
   }
 
-  static NodeReport failed(RotationRecord record, String problem) {
-    return new NodeReport(
+  static RotationReport failed(RotationRecord record, String problem) {
+    return new RotationReport(
         record.id(), record.phase(), Optional.of(problem), false, Set.of(), Map.of());
   }
 
-  static NodeReport unrelatedTo(RotationRecord record) {
-    return new NodeReport(
+  static RotationReport unrelatedTo(RotationRecord record) {
+    return new RotationReport(
         record.id(),
         record.phase(),
         Optional.of("its DATA/pki does not have the keys of this rotation"),
@@ -58,7 +58,7 @@ record NodeReport(
   }
 
   /// Returns this report with further clients. Only those that were seen last are kept.
-  NodeReport withOldClients(Map<String, Instant> more) {
+  RotationReport withOldClients(Map<String, Instant> more) {
     Map<String, Instant> all = new HashMap<>(oldClients);
     more.forEach((subject, seen) -> all.merge(subject, seen, (a, b) -> a.isAfter(b) ? a : b));
     Map<String, Instant> latest =
@@ -66,12 +66,12 @@ record NodeReport(
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
             .limit(MAX_CLIENTS)
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    return new NodeReport(id, phase, problem, unrelated, derivedKeys, latest);
+    return new RotationReport(id, phase, problem, unrelated, derivedKeys, latest);
   }
 
-  static NodeReport of(ObjectValue json) {
+  static RotationReport of(ObjectValue json) {
     ObjectValue clients = json.object("oldClients").orElse(ObjectValue.empty());
-    return new NodeReport(
+    return new RotationReport(
         json.text("id").orElseThrow(),
         json.text("phase").flatMap(RotationPhase::parse).orElseThrow(),
         json.text("problem"),

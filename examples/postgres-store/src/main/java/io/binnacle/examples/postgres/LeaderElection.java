@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 
 /// Chooses the leader: of the servers that keep renewing their row, the one that came first. Rows
 /// expire by the clock of the database, so those of the servers need not agree. Thread-safe.
-final class Election {
+final class LeaderElection {
   static final Duration INTERVAL = Duration.ofMillis(500);
 
-  private static final Logger LOG = LoggerFactory.getLogger(Election.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
   /// How long a row lasts, and so how long a dead leader is waited for.
   private static final Duration TIME_TO_LIVE = Duration.ofSeconds(5);
@@ -42,7 +42,7 @@ final class Election {
     }
   }
 
-  Election(Database database) {
+  LeaderElection(Database database) {
     this.database = database;
   }
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The statements on `binnacle_entries`, within one transaction.
-record Entries(Transaction transaction) {
+record EntriesTable(Transaction transaction) {
   private static final long CURRENT = Long.MAX_VALUE;
 
   /// The part of a key that is in the index. Sorting by it first does not change the order of keys.
@@ -233,7 +233,7 @@ record Entries(Transaction transaction) {
       }
       Optional<Entry> after = entryIfPresent(row, 1);
       Optional<Entry> before = entryIfPresent(row, 1 + COLUMN_COUNT);
-      bytes += after.map(Entries::size).orElse(0L) + before.map(Entries::size).orElse(0L);
+      bytes += after.map(EntriesTable::size).orElse(0L) + before.map(EntriesTable::size).orElse(0L);
       events
           .computeIfAbsent(revision, _ -> new ArrayList<>())
           .add(

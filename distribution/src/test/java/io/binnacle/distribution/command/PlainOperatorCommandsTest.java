@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Commands mean the same whether or not picocli reads them.
-class PlainCommandsTest {
+class PlainOperatorCommandsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -33,7 +33,7 @@ class PlainCommandsTest {
               throw new AssertionError("a server was started");
             });
     Invocation parsed = parser.parse(words).orElseThrow();
-    Invocation plain = PlainCommands.read(List.of(words)).orElseThrow();
+    Invocation plain = PlainOperatorCommands.read(List.of(words)).orElseThrow();
     assertThat(plain.settings()).isEqualTo(parsed.settings());
     assertThat(plain.arguments()).isEqualTo(parsed.arguments());
   }
@@ -56,6 +56,6 @@ class PlainCommandsTest {
         "status --data-dir -o json data"
       })
   void allElseIsLeftToTheParser(String line) {
-    assertThat(PlainCommands.read(List.of(line.split(" ", -1)))).isEmpty();
+    assertThat(PlainOperatorCommands.read(List.of(line.split(" ", -1)))).isEmpty();
   }
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /// Takes the state out of the files of a stopped member, and begins a new cluster in its place.
-public final class MemberSalvage {
-  private MemberSalvage() {}
+public final class StoppedMember {
+  private StoppedMember() {}
 
   /// Writes the state of a member as a backup. Changes none of its files.
   ///

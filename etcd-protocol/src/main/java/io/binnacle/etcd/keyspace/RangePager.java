@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// Lists a range of the store page by page. Confined to one thread.
-final class Pages {
+final class RangePager {
   private final Store store;
   private final KeyRange range;
   private Optional<KeyRange> rest;
 
-  Pages(Store store, KeyRange range) {
+  RangePager(Store store, KeyRange range) {
     this.store = store;
     this.range = range;
     this.rest = Optional.of(range);

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Repeats tasks, each on a thread of its own, until it is closed. Thread-safe.
-final class BackgroundWork implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(BackgroundWork.class);
+final class RepeatedTasks implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RepeatedTasks.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -37,7 +37,10 @@ final class BackgroundWork implements AutoCloseable {
         return;
       } catch (StorageException | RuntimeException e) {
         if (!hasFailed && !closed) {
-          LOG.atWarn().addKeyValue("cause", e.toString()).log("cannot {}; trying again", what);
+          LOG.atWarn()
+              .addKeyValue("task", what)
+              .addKeyValue("cause", e.toString())
+              .log("a background task of the store failed; trying again");
         }
         hasFailed = true;
       }

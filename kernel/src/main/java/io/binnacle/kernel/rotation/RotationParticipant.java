@@ -18,8 +18,11 @@ import org.slf4j.LoggerFactory;
 
 /// Takes this node into the phase that the store names, and reports when the server is in it. A
 /// node that was down does so when it is back. Confined to one thread.
-public final class RotationFollower {
-  private static final Logger LOG = LoggerFactory.getLogger(RotationFollower.class);
+public final class RotationParticipant {
+  private static final Logger LOG = LoggerFactory.getLogger(RotationParticipant.class);
+
+  /// A look at this member's own data. A watch would be offered every commit of the store, for a
+  /// key that changes a few times in the life of a cluster.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// Limits the writes to the store while clients of the old authority send requests.
@@ -41,9 +44,9 @@ public final class RotationFollower {
   private long enteredRevision = NONE;
 
   /// This node's report about the followed record, with the clients that are not written yet.
-  private Optional<NodeReport> report = Optional.empty();
+  private Optional<RotationReport> report = Optional.empty();
 
-  private Optional<NodeReport> writtenReport = Optional.empty();
+  private Optional<RotationReport> writtenReport = Optional.empty();
   private long steps;
   private String loggedFailure = "";
 
@@ -55,7 +58,7 @@ public final class RotationFollower {
   }
 
   /// @param watcher the one that reloads the server's certificates
-  public RotationFollower(
+  public RotationParticipant(
       RotationStore store,
       PkiRotation pki,
       FileWatcher watcher,
@@ -126,7 +129,7 @@ public final class RotationFollower {
     RotationRecord record = stored.record().get();
     try {
       if (stored.revision() != enteredRevision && !enter(own, record)) {
-        report(record, NodeReport.unrelatedTo(record));
+        report(record, RotationReport.unrelatedTo(record));
         followedRevision = stored.revision();
         return;
       }
@@ -134,14 +137,14 @@ public final class RotationFollower {
       if (watcher.hasLoaded(pki.files())) {
         publisher.publish(record.droppedAuthority());
         oldClients.setRotation(pki.current());
-        report(record, NodeReport.entered(record, DerivedKey.presentIn(pki.directory())));
+        report(record, RotationReport.entered(record, DerivedKey.presentIn(pki.directory())));
         followedRevision = stored.revision();
       }
     } catch (StorageException e) {
       throw e;
     } catch (SpiException e) {
       enteredRevision = NONE;
-      report(record, NodeReport.failed(record, String.valueOf(e.getMessage())));
+      report(record, RotationReport.failed(record, String.valueOf(e.getMessage())));
       throw e;
     }
   }
@@ -182,12 +185,12 @@ public final class RotationFollower {
   }
 
   /// Keeps the clients that this node has reported before a restart.
-  private void report(RotationRecord record, NodeReport fresh) throws StorageException {
+  private void report(RotationRecord record, RotationReport fresh) throws StorageException {
     writtenReport = store.report(store.self(), record);
     write(writtenReport.map(before -> fresh.withOldClients(before.oldClients())).orElse(fresh));
   }
 
-  private void write(NodeReport newReport) throws StorageException {
+  private void write(RotationReport newReport) throws StorageException {
     report = Optional.of(newReport);
     if (!report.equals(writtenReport)) {
       store.writeOwnReport(newReport);

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /// Reads the command lines of `status` and `member` without picocli, for the reason and by the
 /// rules of [PlainFlags]: operators wait for these commands, and scripts repeat them.
-final class PlainCommands {
-  private PlainCommands() {}
+final class PlainOperatorCommands {
+  private PlainOperatorCommands() {}
 
   /// Returns what [CommandParser] would; empty for other commands, or if a word is not plain.
   static Optional<Invocation> read(List<String> words) {
