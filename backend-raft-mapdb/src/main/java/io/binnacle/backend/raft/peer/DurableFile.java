@@ -1,10 +1,10 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.snapshot.Fsync;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,18 +32,6 @@ final class DurableFile {
     }
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     Path directory = file.toAbsolutePath().resolveSibling("");
-    forceDirectory(directory);
-  }
-
-  /// Forces the names of the files in a directory to the disk. Forcing a file does not include its
-  /// name.
-  static void forceDirectory(Path directory) throws IOException {
-    // Windows cannot open a directory as a file.
-    if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Fsync.force(directory);
   }
 }

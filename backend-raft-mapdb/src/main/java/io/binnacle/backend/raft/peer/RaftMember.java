@@ -9,6 +9,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.snapshot.Fsync;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
@@ -96,7 +97,7 @@ public final class RaftMember {
       network.get().setMemberId(identity.member());
     }
     MemberAddressFile addresses = new MemberAddressFile(directory);
-    LogDirectory logDirectory = new LogDirectory(DurableFile::forceDirectory, failure::fail);
+    LogDirectory logDirectory = new LogDirectory(Fsync::force, failure::fail);
     RatisStateMachine machine = new RatisStateMachine(limits, logDirectory, failure::fail);
     stateMachine = machine;
     members = new MemberLookup(() -> machine.store().registry(), addresses);

@@ -1,14 +1,13 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.snapshot.Fsync;
 import io.binnacle.backend.raft.snapshot.SnapshotFile;
 import io.binnacle.backend.raft.snapshot.SnapshotStore;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -71,12 +70,6 @@ final class RatisSnapshotStorage implements StateMachineStorage {
     store().force();
   }
 
-  private static void force(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
-  }
-
   Optional<Long> newestIndex() {
     return newestFile().map(SnapshotFile::index);
   }
@@ -109,7 +102,7 @@ final class RatisSnapshotStorage implements StateMachineStorage {
         Files.deleteIfExists(file.path());
       }
     }
-    force(log.toPath());
+    Fsync.force(log.toPath());
   }
 
   /// Lists the log files in the order of their entries. They are deleted in this order, so that a

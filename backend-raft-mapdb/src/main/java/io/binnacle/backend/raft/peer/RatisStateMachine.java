@@ -5,6 +5,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.snapshot.EntryPlacement;
+import io.binnacle.backend.raft.snapshot.Fsync;
 import io.binnacle.backend.raft.snapshot.SnapshotStore;
 import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
 import io.binnacle.mvcc.LargeValues;
@@ -164,7 +165,7 @@ final class RatisStateMachine extends BaseStateMachine {
   public void reinitialize() throws IOException {
     StoreStateMachine previous = store;
     snapshots.forceSnapshots();
-    DurableFile.forceDirectory(logDirectory.groupDirectory());
+    Fsync.force(logDirectory.groupDirectory());
     loadNewestSnapshot();
     listener.onStateReplaced(previous);
     isLoadingSnapshot = false;

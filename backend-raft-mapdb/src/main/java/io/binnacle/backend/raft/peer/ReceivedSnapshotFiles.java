@@ -1,10 +1,9 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.snapshot.Fsync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,7 +39,7 @@ record ReceivedSnapshotFiles(Path group) {
   void force() throws IOException {
     for (Path snapshot : children(group.resolve(RECEIVED_DIRECTORY), PREFIX)) {
       for (Path path : filesIn(snapshot)) {
-        force(path);
+        Fsync.force(path);
       }
     }
   }
@@ -58,7 +57,7 @@ record ReceivedSnapshotFiles(Path group) {
               "installing a received snapshot was interrupted; continuing with the previous"
                   + " snapshots");
       Files.move(movedAside.getLast(), own);
-      force(group);
+      Fsync.force(group);
       movedAside = movedAside.subList(0, movedAside.size() - 1);
     }
     for (Path snapshot : movedAside) {
@@ -92,12 +91,6 @@ record ReceivedSnapshotFiles(Path group) {
     LOG.atInfo().addKeyValue("file", root).log("removing the remains of an interrupted snapshot");
     for (Path path : filesIn(root)) {
       Files.deleteIfExists(path);
-    }
-  }
-
-  private static void force(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 }

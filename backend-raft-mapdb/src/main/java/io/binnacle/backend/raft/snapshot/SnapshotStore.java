@@ -3,13 +3,10 @@ package io.binnacle.backend.raft.snapshot;
 import io.binnacle.backend.raft.machine.StoreState;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +38,8 @@ public final class SnapshotStore {
   /// @param directory created when it is missing; contains only snapshots
   public SnapshotStore(Path directory) throws IOException {
     this.directory = Files.createDirectories(directory).toAbsolutePath();
-    force(this.directory.resolveSibling(".")); // The parent, which contains the directory's name.
+    Fsync.force(
+        this.directory.resolveSibling(".")); // The parent, which contains the directory's name.
   }
 
   /// Lists the undamaged snapshots, the newest last.
@@ -148,7 +146,7 @@ public final class SnapshotStore {
 
   private void publish(Path from, SnapshotFile to) throws IOException {
     Files.move(from, to.path(), StandardCopyOption.ATOMIC_MOVE);
-    force(directory);
+    Fsync.force(directory);
     damaged.remove(to.path());
     removeOld();
   }
@@ -196,19 +194,8 @@ public final class SnapshotStore {
   /// snapshot into the directory.
   public void force() throws IOException {
     for (SnapshotFile file : allFiles()) {
-      force(file.path());
+      Fsync.force(file.path());
     }
-    force(directory);
-  }
-
-  private static void force(Path path) throws IOException {
-    // Windows cannot open a directory as a file.
-    if (Files.isDirectory(path)
-        && !FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Fsync.force(directory);
   }
 }

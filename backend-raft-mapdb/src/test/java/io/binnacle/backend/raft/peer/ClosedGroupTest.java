@@ -6,6 +6,7 @@ import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.snapshot.Fsync;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +35,7 @@ class ClosedGroupTest {
     RatisStateMachine machine =
         new RatisStateMachine(
             LogLimits.DEFAULT,
-            new LogDirectory(DurableFile::forceDirectory, (reason, _) -> failed.complete(reason)),
+            new LogDirectory(Fsync::force, (reason, _) -> failed.complete(reason)),
             (reason, _) -> failed.complete(reason));
     machine.setListener(
         new RatisStateMachine.Listener() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
+import io.binnacle.backend.raft.snapshot.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,7 +205,7 @@ class LogDirectoryTest {
     LogDirectory real =
         new LogDirectory(
             path -> {
-              DurableFile.forceDirectory(path);
+              Fsync.force(path);
               forced.add(path);
             },
             (why, cause) -> failures.add(why));
