@@ -9,6 +9,7 @@ import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.release.ClusterFeatures;
 import io.binnacle.kernel.release.Feature;
 import io.binnacle.spi.storage.StorageException;
+import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,14 +19,23 @@ import org.slf4j.LoggerFactory;
 final class CustomResourceGate implements OperationDispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(CustomResourceGate.class);
 
+  /// Clients repeat what is refused, and a silent member delays each question to the members.
+  private static final Duration ASK_INTERVAL = Duration.ofSeconds(1);
+
   private final OperationDispatcher next;
   private final ClusterFeatures features;
   private final ResourceCatalog builtIn = ResourceCatalog.builtIn();
+  private final RecentAnswer<Optional<String>> refusalOfMembers;
   private volatile boolean isOpen;
 
   CustomResourceGate(OperationDispatcher next, ClusterFeatures features) {
     this.next = next;
     this.features = features;
+    this.refusalOfMembers =
+        new RecentAnswer<>(
+            () -> features.obstacles(Feature.CUSTOM_RESOURCES).refusal(),
+            ASK_INTERVAL,
+            System::nanoTime);
   }
 
   @Override
@@ -33,7 +43,7 @@ final class CustomResourceGate implements OperationDispatcher {
     if (isOpen || !mayCreateCustomResource(request) || isInUse()) {
       return next.dispatch(request);
     }
-    Optional<String> refusal = features.obstacles(Feature.CUSTOM_RESOURCES).refusal();
+    Optional<String> refusal = refusalOfMembers.get();
     if (refusal.isPresent()) {
       throw ApiErrors.unavailable(refusal.get(), ApiErrors.NO_RETRY_AFTER);
     }

@@ -120,7 +120,9 @@ class MixedReleasesTest {
       assertThat(refused.body().text("message")).contains("the feature custom-resources" + REFUSAL);
 
       otherMemberRuns(Optional.empty());
-      assertThat(node.send(create + "?dryRun=All", boat).code()).isEqualTo(201);
+      SharedStore.eventually(
+          "the members are asked again",
+          () -> node.send(create + "?dryRun=All", boat).code() == 201);
       assertThat(features.inUse()).isEmpty();
       assertThat(node.send(create, boat).code()).isEqualTo(201);
       assertThat(node.get("/binnacle/status").text())
