@@ -8,7 +8,6 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -127,22 +126,7 @@ record EnabledExtensions(
     String storeIfUnset = configuration.isTrue(Setting.EPHEMERAL) ? MEMORY : defaultStore;
     String name =
         configuration.isSet(Setting.STORE) ? configuration.text(Setting.STORE) : storeIfUnset;
-    ExtensionChoice store = choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE);
-    return configuration.isTrue(Setting.STORE_ONLY) ? keepingHistoryOfAnyAge(store) : store;
-  }
-
-  /// etcd's clients compact by themselves, and resume an idle watch from a revision of any age. The
-  /// durable stores still limit the number of revisions; `memory` would have no limit left.
-  private static ExtensionChoice keepingHistoryOfAnyAge(ExtensionChoice store) {
-    String maxAge = "compaction-interval";
-    if (!List.of("raft-mapdb", "h2").contains(store.name()) || store.section().has(maxAge)) {
-      return store;
-    }
-    return new ExtensionChoice(
-        store.name(),
-        store.section().with(maxAge, Value.of("PT0S")),
-        store.path(),
-        store.chosenBy());
+    return choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE);
   }
 
   /// Returns the names of the enabled admission plugins.

@@ -38,17 +38,6 @@ class EnabledExtensionsTest {
   }
 
   @Test
-  void aStoreOnlyNodeKeepsHistoryOfAnyAge() throws Exception {
-    assertThat(
-            choices(Map.of(Setting.STORE_ONLY, "true"))
-                .storage()
-                .section()
-                .text("compaction-interval"))
-        .contains("PT0S");
-    assertThat(choices(Map.of()).storage().section()).isEqualTo(ObjectValue.empty());
-  }
-
-  @Test
   void certificateRequestsAreJudgedUnlessThatIsSwitchedOff() throws Exception {
     assertThat(admission(choices(Map.of()))).containsAll(CERTIFICATES);
     assertThat(

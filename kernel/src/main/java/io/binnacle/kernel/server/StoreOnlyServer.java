@@ -44,6 +44,7 @@ final class StoreOnlyServer implements NodeServer {
   private static final Logger LOG = LoggerFactory.getLogger(StoreOnlyServer.class);
 
   private final ServerOptions options;
+  private final PluginRegistry plugins;
   private final ServerNames names;
   private final ServerEnvironment environment = ServerEnvironment.ofProcess();
   private final Clock clock = environment.time().clock();
@@ -66,6 +67,7 @@ final class StoreOnlyServer implements NodeServer {
 
   private StoreOnlyServer(ServerOptions options, PluginRegistry plugins) {
     this.options = options;
+    this.plugins = plugins;
     this.names = new ServerNames(options);
     this.address = names.url(options.securePort());
     this.extensions =
@@ -100,7 +102,7 @@ final class StoreOnlyServer implements NodeServer {
     runningParts.add(CertificateRenewalTask.start(options, metrics.meters("certificate")));
     background.start("file-watcher", fileWatcher::run);
 
-    StorageBackend backend = extensions.create(ExtensionPoint.STORAGE, options.storage());
+    StorageBackend backend = createStore();
     ServerCertificates certificates = keys.certificates();
     ServerRotation rotation = new ServerRotation(backend, options.dataDirectory(), clock);
     HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
@@ -129,6 +131,13 @@ final class StoreOnlyServer implements NodeServer {
     address = names.url(http.address().getPort());
     lifecycle.finishInBackground(
         () -> startStoreAndDependents(backend, keys, etcd, rotation, requests));
+  }
+
+  private StorageBackend createStore() throws SpiException {
+    Class<? extends Record> configType =
+        plugins.factory(ExtensionPoint.STORAGE, options.storage()).configType();
+    return extensions.create(
+        ExtensionPoint.STORAGE, StoreOnlyHistory.ofAnyAge(options.storage(), configType));
   }
 
   private List<HealthCheck> healthChecks(StorageBackend backend) {
