@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.distribution.webhook.WebhookedServer.Answer;
+import io.binnacle.kernel.error.FailureSource;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.value.ObjectValue;
@@ -152,9 +153,9 @@ class BrokenWebhooksTest {
   private static void expectFailure(String clientConfig, String end) throws Exception {
     ObjectValue closed = TestWebhooks.at(clientConfig, webhooks.webhook("dead", ALLOW, "{}"));
     String configuration = server.configure("validating", closed);
-    assertThat(server.createConfigMap("closed").message())
-        .startsWith(FAILED.formatted("dead"))
-        .endsWith(end);
+    WebhookedServer.Answer refused = server.createConfigMap("closed");
+    assertThat(refused.message()).startsWith(FAILED.formatted("dead")).endsWith(end);
+    assertThat(refused.source()).isEqualTo(FailureSource.WEBHOOK);
     server.remove(configuration);
 
     ObjectValue open = closed.with("failurePolicy", Value.of("Ignore"));

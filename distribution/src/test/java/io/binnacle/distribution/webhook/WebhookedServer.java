@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.fuzz.FuzzedServer;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.error.FailureSource;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -47,7 +48,7 @@ final class WebhookedServer implements AutoCloseable {
   }
 
   /// What came back.
-  record Answer(int code, ObjectValue body, List<String> warnings) {
+  record Answer(int code, ObjectValue body, List<String> warnings, FailureSource source) {
     String message() {
       return body.text("message").orElse("");
     }
@@ -79,7 +80,8 @@ final class WebhookedServer implements AutoCloseable {
         response.headers().stream()
             .filter(header -> header.name().equals("Warning"))
             .map(header -> header.value())
-            .toList());
+            .toList(),
+        ((Response.Content) response).failureSource());
   }
 
   Answer create(String path, String object) {

@@ -126,7 +126,7 @@ public final class AdmissionChain {
               changed.warnings().forEach(scope.warnings());
               yield request.withObject(changed.object());
             }
-            case Mutation.Denied denied -> throw new ApiException(denied.status());
+            case Mutation.Denied denied -> throw admission.denial(denied.status());
           };
       rejected = false;
       return mutated;
@@ -168,7 +168,7 @@ public final class AdmissionChain {
     try {
       switch (plugin.validate(request, admission.contextOf(entry.name()))) {
         case Verdict.Allowed allowed -> allowed.warnings().forEach(scope.warnings());
-        case Verdict.Denied denied -> throw new ApiException(denied.status());
+        case Verdict.Denied denied -> throw admission.denial(denied.status());
       }
       rejected = false;
     } catch (SpiException e) {

@@ -1,6 +1,8 @@
 package io.binnacle.kernel.admission;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.error.FailureSource;
 import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
@@ -15,6 +17,7 @@ import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.ScopedResource;
 import io.binnacle.spi.admission.WebhookCall;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +39,7 @@ final class RequestAdmission {
   private final RequestTrace trace = RequestTrace.current();
   private volatile boolean reinvocation;
   private volatile boolean reinvocationRequested;
+  private volatile boolean webhookRejected;
   private @Nullable Namespace namespace;
 
   /// The Namespace of the request's object, once it has been read.
@@ -60,6 +64,11 @@ final class RequestAdmission {
   boolean startReinvocation() {
     reinvocation = reinvocationRequested;
     return reinvocation;
+  }
+
+  /// Returns the error for the denial of a plugin.
+  ApiException denial(Status status) {
+    return new ApiException(status, webhookRejected ? FailureSource.WEBHOOK : FailureSource.NONE);
   }
 
   /// Returns the context for a plugin.
@@ -197,6 +206,7 @@ final class RequestAdmission {
       if (call.result() == WebhookCall.Result.FAILED_OPEN) {
         metrics.countWebhookFailOpen(call.webhook(), type);
       } else if (rejected) {
+        webhookRejected = true;
         metrics.countWebhookRejection(
             call.webhook(), type, operation, errorType(call.result()), call.code());
       }

@@ -4,7 +4,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.encryption.StoredKeyName;
+import io.binnacle.kernel.error.FailureSource;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -117,7 +117,7 @@ public final class ObjectReconciler {
     boolean logged = false;
     while (true) {
       Response response = createOrUpdate(object, source);
-      if (isRefusedByWebhook(response)) {
+      if (hasFailedBy(response, FailureSource.WEBHOOK)) {
         // The server must start even with a broken webhook. Otherwise the webhook's configuration
         // could not be removed.
         LOG.atError()
@@ -126,7 +126,7 @@ public final class ObjectReconciler {
             .log("cannot create or update a required object: an admission webhook prevents it");
         return;
       }
-      if (response.status() == 500 && StoredKeyName.isIn(text(response))) {
+      if (hasFailedBy(response, FailureSource.ENCRYPTION)) {
         // A missing key must not keep the server from serving the resources that do not need it.
         LOG.atError()
             .addKeyValue("object", path(object))
@@ -170,9 +170,8 @@ public final class ObjectReconciler {
     }
   }
 
-  /// Whether a webhook refused the request or could not be called.
-  private static boolean isRefusedByWebhook(Response response) {
-    return response.status() / 100 != 2 && text(response).contains("webhook \"");
+  private static boolean hasFailedBy(Response response, FailureSource source) {
+    return response instanceof Response.Content content && content.failureSource() == source;
   }
 
   /// Creates or updates the objects, without waiting.

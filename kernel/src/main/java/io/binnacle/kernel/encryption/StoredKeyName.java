@@ -7,20 +7,13 @@ import java.util.regex.Pattern;
 
 /// Tells from a stored value which key has encrypted it. Names and ids of keys are no secrets.
 /// Pure.
-public final class StoredKeyName {
+final class StoredKeyName {
   /// The kind of provider, and the name of its key or of its service.
   private static final Pattern PREFIX = Pattern.compile("k8s:enc:([a-z]+):v\\d:([^:]+):");
 
   private static final int MAX_PREFIX_BYTES = 256;
 
-  private static final String ENCRYPTED_WITH = "; the object is encrypted with ";
-
   private StoredKeyName() {}
-
-  /// Whether an error's message names a key, and so is about a value that cannot be decrypted.
-  public static boolean isIn(String message) {
-    return message.contains(ENCRYPTED_WITH);
-  }
 
   /// Adds the key to the reason why a value cannot be decrypted, if the value names one.
   static String addTo(String reason, byte[] stored) {
@@ -41,6 +34,6 @@ public final class StoredKeyName {
                 + " of the kms provider "
                 + name
             : "the " + kind + " key " + name;
-    return reason + ENCRYPTED_WITH + key;
+    return reason + "; the object is encrypted with " + key;
   }
 }

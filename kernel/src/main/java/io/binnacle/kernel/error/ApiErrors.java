@@ -163,6 +163,11 @@ public final class ApiErrors {
     return internal(message, Optional.of(cause));
   }
 
+  /// Returns the error for a stored object that cannot be decrypted.
+  public static ApiException undecryptable(String message) {
+    return new ApiException(internal(message).status(), FailureSource.ENCRYPTION);
+  }
+
   private static ApiException internal(String message, Optional<Throwable> cause) {
     Status status =
         new Status(

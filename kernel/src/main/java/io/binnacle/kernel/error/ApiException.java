@@ -12,6 +12,7 @@ public final class ApiException extends RuntimeException {
 
   private final transient Status status;
   private final String continueToken;
+  private final FailureSource source;
 
   public ApiException(Status status) {
     this(status, "");
@@ -22,9 +23,18 @@ public final class ApiException extends RuntimeException {
   ///
   /// @param continueToken the token to continue with; empty for none
   public ApiException(Status status, String continueToken) {
+    this(status, continueToken, FailureSource.NONE);
+  }
+
+  public ApiException(Status status, FailureSource source) {
+    this(status, "", source);
+  }
+
+  private ApiException(Status status, String continueToken, FailureSource source) {
     super(status.message());
     this.status = status;
     this.continueToken = continueToken;
+    this.source = source;
   }
 
   /// Creates an error whose cause is logged but not sent to the client.
@@ -32,6 +42,7 @@ public final class ApiException extends RuntimeException {
     super(status.message(), cause);
     this.status = status;
     this.continueToken = "";
+    this.source = FailureSource.NONE;
   }
 
   /// Returns the server's error that made a plugin fail, for example because the store is
@@ -47,6 +58,10 @@ public final class ApiException extends RuntimeException {
 
   public Status status() {
     return status;
+  }
+
+  public FailureSource source() {
+    return source;
   }
 
   /// Returns the `Status` that is sent to clients.

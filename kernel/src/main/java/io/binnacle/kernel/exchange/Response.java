@@ -1,5 +1,6 @@
 package io.binnacle.kernel.exchange;
 
+import io.binnacle.kernel.error.FailureSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,15 +23,26 @@ public sealed interface Response {
   /// A response whose body is complete.
   ///
   /// @param auditObject the API object that the audit log records for the response
+  /// @param failureSource what has made the request fail
   record Content(
       int status,
       String contentType,
       List<Header> headers,
       ContentBody body,
-      AuditObject auditObject)
+      AuditObject auditObject,
+      FailureSource failureSource)
       implements Response {
     public Content {
       headers = List.copyOf(headers);
+    }
+
+    public Content(
+        int status,
+        String contentType,
+        List<Header> headers,
+        ContentBody body,
+        AuditObject auditObject) {
+      this(status, contentType, headers, body, auditObject, FailureSource.NONE);
     }
 
     public Content(int status, String contentType, List<Header> headers, ContentBody body) {
@@ -49,12 +61,17 @@ public sealed interface Response {
 
     /// Returns the response with the API object that the audit log records for it.
     public Content withAuditObject(AuditObject object) {
-      return new Content(status, contentType, headers, body, object);
+      return new Content(status, contentType, headers, body, object, failureSource);
+    }
+
+    public Content withFailureSource(FailureSource source) {
+      return new Content(status, contentType, headers, body, auditObject, source);
     }
 
     @Override
     public Content withHeaders(List<Header> more) {
-      return new Content(status, contentType, join(headers, more), body, auditObject);
+      return new Content(
+          status, contentType, join(headers, more), body, auditObject, failureSource);
     }
   }
 

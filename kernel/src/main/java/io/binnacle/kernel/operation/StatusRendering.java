@@ -35,7 +35,7 @@ public final class StatusRendering {
             ? render(failure.status().code(), format.get(), status)
                 .withAuditObject(new AuditObject.StatusObject(status))
             : json(failure.status().code(), List.of(JsonWriter.pretty(status)));
-    return response.withHeaders(retryAfter(failure.status()));
+    return response.withFailureSource(failure.source()).withHeaders(retryAfter(failure.status()));
   }
 
   private Response.Content render(int code, OutputFormat format, ObjectValue status) {

@@ -133,7 +133,7 @@ public final class ObjectVersion implements ObjectHandle {
   private static void requireReadable(Bytes stored) {
     Optional<String> reason = UnreadableValue.reasonOf(stored);
     if (reason.isPresent()) {
-      throw ApiErrors.internal(reason.get());
+      throw ApiErrors.undecryptable(reason.get());
     }
   }
 

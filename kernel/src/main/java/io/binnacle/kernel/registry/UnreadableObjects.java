@@ -59,7 +59,7 @@ final class UnreadableObjects {
     Map<String, String> current = reasons;
     String reason = current.isEmpty() ? null : current.get(StorageKeys.relative(key));
     if (reason != null) {
-      throw ApiErrors.internal(reason);
+      throw ApiErrors.undecryptable(reason);
     }
   }
 
@@ -68,7 +68,7 @@ final class UnreadableObjects {
     Map<String, String> current = reasons;
     if (!current.isEmpty()) {
       Map.Entry<String, String> first = current.entrySet().iterator().next();
-      throw ApiErrors.internal(
+      throw ApiErrors.undecryptable(
           "unable to transform key \"" + prefix + first.getKey() + "\": " + first.getValue());
     }
   }

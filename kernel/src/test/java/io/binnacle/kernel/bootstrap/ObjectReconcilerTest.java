@@ -8,6 +8,7 @@ import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
+import io.binnacle.kernel.error.FailureSource;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.BootstrapObjects;
@@ -75,13 +76,13 @@ class ObjectReconcilerTest {
     ApiException error =
         request.method().equals("GET") ? ApiErrors.notFound(NAMESPACES, "n") : failure;
     return new Response.Content(
-        error.status().code(), "application/json", JsonWriter.write(error.toValue()));
+            error.status().code(), "application/json", JsonWriter.write(error.toValue()))
+        .withFailureSource(error.source());
   }
 
   @Test
   void theServerStartsWithoutWhatAWebhookRefuses() throws Exception {
-    reconcile(
-        ApiErrors.internal("failed calling webhook \"w.example.com\": failed to call webhook"));
+    reconcile(new ApiException(ApiErrors.internal("no answer").status(), FailureSource.WEBHOOK));
     assertThat(requests).containsExactly("GET", "POST");
   }
 
@@ -105,7 +106,7 @@ class ObjectReconcilerTest {
 
   @Test
   void otherErrorsPreventTheStart() {
-    assertThatThrownBy(() -> reconcile(ApiErrors.internal("it is broken")))
-        .hasMessageContaining("it is broken");
+    assertThatThrownBy(() -> reconcile(ApiErrors.internal("the webhook \"w\" is not to blame")))
+        .hasMessageContaining("is not to blame");
   }
 }
