@@ -133,7 +133,7 @@ final class CronJobController implements Controller {
         reconciliation.startIfDue(parsed, lastStart(cronJob, now), now);
       }
     } catch (ParseException e) {
-      reconciliation.reportInvalidSchedule(e);
+      reconciliation.reportUnparseableSchedule(e);
     } finally {
       reconciliation.writeStatus();
     }

@@ -110,7 +110,7 @@ final class CronJobReconciliation {
     return !cronJob.flag("spec", "suspend");
   }
 
-  void reportInvalidSchedule(ParseException failure) {
+  void reportUnparseableSchedule(ParseException failure) {
     recordWarning(
         "UnparseableSchedule",
         "unparseable schedule: \"%s\" : %s".formatted(scheduleText(), failure.getMessage()));
@@ -139,6 +139,14 @@ final class CronJobReconciliation {
             .filter(seconds -> seconds <= Integer.MAX_VALUE);
     Instant since =
         deadline.map(now::minusSeconds).filter(earliest -> earliest.isAfter(last)).orElse(last);
+    if (schedule.next(since).isEmpty()) {
+      // Upstream's words for a day that does not exist, such as 31 February.
+      recordWarning(
+          "InvalidSchedule",
+          "invalid schedule: %s : time difference between two schedules is less than 1 second"
+              .formatted(scheduleText()));
+      return;
+    }
     Optional<Instant> due = schedule.latest(since, now);
     if (due.isEmpty()) {
       return;

@@ -128,6 +128,13 @@ class CronJobControllerTest {
   }
 
   @Test
+  void warnsOfADayThatDoesNotExist() {
+    create("59 23 31 2 *", "");
+    eventually("an Event tells", () -> hasEvent("InvalidSchedule"));
+    assertThat(jobs()).isEmpty();
+  }
+
+  @Test
   void startsJobsByTheSchedule() {
     create("@every 1s", "");
     eventually("a Job exists", () -> !jobs().isEmpty());
