@@ -1,6 +1,7 @@
 package io.binnacle.controllers.history;
 
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.SortedJson;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -22,11 +23,12 @@ public record Revision(ObjectValue object) {
           .thenComparing(revision -> ObjectMeta.created(revision.object).orElse(Instant.EPOCH))
           .thenComparing(Revision::name);
 
-  /// Returns the `data` of a workload's current template.
+  /// Returns the `data` of a workload's current template. Its members are sorted: kubectl and
+  /// kube-controller-manager compare it byte by byte with the JSON that they write.
   static ObjectValue dataOf(ObjectValue workload) {
     ObjectValue template = workload.object("spec", "template").orElse(ObjectValue.empty());
-    return ObjectValue.empty()
-        .withAt(template.with(PATCH_DIRECTIVE, new TextValue("replace")), "spec", "template");
+    Value patch = SortedJson.sorted(template.with(PATCH_DIRECTIVE, new TextValue("replace")));
+    return ObjectValue.empty().withAt(patch, "spec", "template");
   }
 
   public String name() {

@@ -17,19 +17,34 @@ public final class SortedJson {
 
   public static String of(Value value) {
     SortedJson json = new SortedJson();
-    json.write(value);
+    json.write(sorted(value));
     return json.text.toString();
+  }
+
+  /// Returns a value with the members of its objects in that order.
+  public static Value sorted(Value value) {
+    return switch (value) {
+      case ObjectValue object -> {
+        ObjectValue.Builder members = ObjectValue.builder(object.size());
+        object.names().stream()
+            .sorted()
+            .forEach(name -> members.append(name, sorted(object.get(name).orElseThrow())));
+        yield members.build();
+      }
+      case ListValue list -> new ListValue(list.items().stream().map(SortedJson::sorted).toList());
+      default -> value;
+    };
   }
 
   private void write(Value value) {
     switch (value) {
       case ObjectValue object -> {
         String separator = "{";
-        for (String name : object.names().stream().sorted().toList()) {
+        for (int i = 0; i < object.size(); i++) {
           text.append(separator);
-          writeText(name);
+          writeText(object.nameAt(i));
           text.append(':');
-          write(object.get(name).orElse(NullValue.NULL));
+          write(object.valueAt(i));
           separator = ",";
         }
         text.append(object.isEmpty() ? "{}" : "}");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ContentHash;
+import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.OptionalLong;
@@ -45,6 +46,13 @@ class RevisionTest {
     assertThat(new Revision(ObjectValue.of("data", Revision.dataOf(older))).isTemplateOf(WORKLOAD))
         .as("a template that an older Kubernetes wrote is the same")
         .isTrue();
+  }
+
+  @Test
+  void hasTheOrderOfMembersThatKubectlCompares() {
+    ObjectValue template = Revision.dataOf(WORKLOAD).object("spec", "template").orElseThrow();
+    assertThat(template.names()).containsExactly("$patch", "metadata", "spec");
+    assertThat(FieldValues.objects(template, "spec", "containers").getFirst().names()).isSorted();
   }
 
   @Test
