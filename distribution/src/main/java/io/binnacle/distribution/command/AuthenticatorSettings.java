@@ -136,8 +136,9 @@ final class AuthenticatorSettings {
     return switch (name) {
       // A configuration file may have its own settings for anonymous requests.
       case ANONYMOUS ->
-          configuration.isTrue(Setting.ANONYMOUS_AUTH)
-              || configuration.isSet(Setting.AUTHENTICATION_CONFIG);
+          !overrulesAnonymous(configuration)
+              && (configuration.isTrue(Setting.ANONYMOUS_AUTH)
+                  || configuration.isSet(Setting.AUTHENTICATION_CONFIG));
       case "client-certificate" -> configuration.isSet(Setting.CLIENT_CA_FILE);
       case "service-account" ->
           configuration.isSet(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
@@ -148,6 +149,18 @@ final class AuthenticatorSettings {
               .filter(flag -> flag.enables() && flag.authenticator().equals(name))
               .anyMatch(flag -> configuration.isSet(flag.setting()));
     };
+  }
+
+  /// Whether anonymous requests are refused although `--anonymous-auth` is true, as kube-apiserver
+  /// does with `AlwaysAllow`: anybody could do everything. Who wants that names the authenticator,
+  /// or configures it in the AuthenticationConfiguration.
+  static boolean overrulesAnonymous(Configuration configuration) {
+    return configuration.isTrue(Setting.ANONYMOUS_AUTH)
+        && AuthorizerSettings.allowsAlways(configuration)
+        && !configuration.list(Setting.AUTHENTICATORS).contains(ANONYMOUS)
+        && NamedFile.contentOf(configuration, Setting.AUTHENTICATION_CONFIG)
+            .flatMap(content -> content.object(ANONYMOUS))
+            .isEmpty();
   }
 
   private static void checkOidc(Configuration configuration) throws ConfigurationException {

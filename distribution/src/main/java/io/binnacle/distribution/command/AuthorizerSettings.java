@@ -3,16 +3,12 @@ package io.binnacle.distribution.command;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.kernel.access.AuthorizationConfiguration;
-import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,6 +21,7 @@ import java.util.Set;
 /// of them, or a file.
 final class AuthorizerSettings {
   private static final String ABAC = "abac";
+  private static final String ALWAYS_ALLOW = "always-allow";
   private static final String NODE = "node";
   private static final String WEBHOOK = "webhook";
 
@@ -128,18 +125,23 @@ final class AuthorizerSettings {
 
   /// Whether the authorizer for nodes is on, which needs the admission plugin NodeRestriction.
   static boolean usesNodeAuthorizer(Configuration configuration) {
-    Optional<Path> file = configuration.path(Setting.AUTHORIZATION_CONFIG);
-    if (file.isEmpty()) {
+    if (configuration.path(Setting.AUTHORIZATION_CONFIG).isEmpty()) {
       return EnabledExtensions.names(configuration, Setting.AUTHORIZATION_MODE).contains(NODE);
     }
+    Optional<ObjectValue> file = NamedFile.contentOf(configuration, Setting.AUTHORIZATION_CONFIG);
     try {
-      return YamlReader.parseFile(Files.readAllBytes(file.get())).value()
-              instanceof ObjectValue content
-          && AuthorizationConfiguration.of(content).authorizers().stream()
+      return file.isPresent()
+          && AuthorizationConfiguration.of(file.get()).authorizers().stream()
               .anyMatch(authorizer -> authorizer.plugin().equals(NODE));
-    } catch (IOException | MalformedException | SpiException e) {
+    } catch (SpiException e) {
       // The server reports it when it reads the file.
       return false;
     }
+  }
+
+  /// Whether `AlwaysAllow` is among the modes.
+  static boolean allowsAlways(Configuration configuration) {
+    return EnabledExtensions.names(configuration, Setting.AUTHORIZATION_MODE)
+        .contains(ALWAYS_ALLOW);
   }
 }

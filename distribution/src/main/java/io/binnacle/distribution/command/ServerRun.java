@@ -64,6 +64,12 @@ final class ServerRun {
             .addKeyValue("problem", problem.message())
             .log("plugin not loaded");
       }
+      if (AuthenticatorSettings.overrulesAnonymous(configuration)) {
+        LOG.atWarn()
+            .log(
+                "anonymous requests are refused because the authorizer AlwaysAllow is on; use"
+                    + " another authorizer, or set --anonymous-auth=false");
+      }
       ConfigCommands.checkSections(configuration, plugins);
       extensions.check(plugins);
       EtcdSettings.check(configuration);

@@ -8,10 +8,13 @@ import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +39,9 @@ class AuthenticatorSettingsTest {
           """
           ''                                                    | client-certificate service-account anonymous
           --anonymous-auth=false                                | client-certificate service-account
+          --authorization-mode=RBAC,AlwaysAllow                 | client-certificate service-account
+          --authorization-mode=AlwaysAllow --anonymous-auth=true | client-certificate service-account
+          --authorization-mode=AlwaysAllow --authenticators=anonymous | anonymous
           --token-auth-file=t --basic-auth-file=p               | client-certificate password-file token-file service-account anonymous
           --enable-bootstrap-token-auth=true                    | client-certificate service-account bootstrap-token anonymous
           --oidc-issuer-url=https://i --oidc-client-id=c        | client-certificate service-account oidc anonymous
@@ -51,6 +57,15 @@ class AuthenticatorSettingsTest {
     assertThat(AuthenticatorSettings.of(configuration(flags)))
         .extracting(ExtensionChoice::name)
         .containsExactly(names.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'jwt: []', oidc", "'anonymous: {enabled: true}', anonymous"})
+  void withAlwaysAllowOnlyItsSectionInTheFileEnablesAnonymous(
+      String content, String last, @TempDir Path folder) throws Exception {
+    Path file = Files.writeString(folder.resolve("authentication.yaml"), content);
+    String flags = "--authorization-mode=AlwaysAllow --authentication-config=" + file;
+    assertThat(AuthenticatorSettings.of(configuration(flags)).getLast().name()).isEqualTo(last);
   }
 
   @ParameterizedTest

@@ -32,12 +32,15 @@ class EnvtestAssetsIT {
   /// Three JVMs start in turn, on machines that may be busy.
   private static final long SECONDS = 240;
 
+  private static final String TOKEN = "secret";
+
   @TempDir private static Path directory;
 
   private final List<ProcessHandle> started = new ArrayList<>();
 
   @BeforeAll
   static void writeFolder() throws Exception {
+    Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",tester,tester\n");
     JarProcess.Ended ended = JarProcess.run(directory, "envtest-assets", "the assets");
     assertThat(ended.status()).as(ended.err()).isZero();
     assertThat(ended.out())
@@ -145,6 +148,7 @@ class EnvtestAssetsIT {
         "--bind-address=127.0.0.1",
         "--secure-port=" + port,
         "--authorization-mode=AlwaysAllow",
+        "--token-auth-file=" + directory.resolve("tokens.csv"),
         "--allow-privileged=true",
         "--disable-admission-plugins=ServiceAccount",
         flag);
@@ -184,6 +188,7 @@ class EnvtestAssetsIT {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, new TrustManager[] {new TrustsAll()}, new SecureRandom());
       secure.setSSLSocketFactory(context.getSocketFactory());
+      secure.setRequestProperty("Authorization", "Bearer " + TOKEN);
     }
     connection.setRequestMethod(method);
     if (!body.isEmpty()) {
