@@ -8,8 +8,11 @@ import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DevicesTest {
   private static final String GROUP = "resource.k8s.io";
@@ -77,6 +80,43 @@ class DevicesTest {
       scheduling.createPod(
           "single", "1", "resourceClaims: [{name: gpu, resourceClaimTemplateName: any}]");
       scheduling.awaitNode("single", "b");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "allNodes: true",
+        "nodeSelector: {nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: DoesNotExist}]}]}"
+      })
+  void podsOnSeveralNodesShareADeviceOfTheNetwork(String reach) throws Exception {
+    try (TestCluster cluster =
+        TestCluster.start(directory, "scheduler", "resourceclaim-controller")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      ObjectValue slice =
+          cluster.create(
+              SLICES,
+              """
+              metadata: {name: remote}
+              spec:
+                driver: gpu.example.com
+                %s
+                pool: {name: remote, generation: 1, resourceSliceCount: 1}
+                devices: [{name: huge, attributes: {memory: {int: 800}}}]
+              """
+                  .formatted(reach));
+      createClaim(cluster, "shared", "device.attributes['gpu.example.com'].memory == 800");
+
+      for (String node : List.of("a", "b")) {
+        scheduling.createPod(
+            "at-" + node,
+            "1",
+            claim("shared") + "\n  nodeSelector: {kubernetes.io/hostname: " + node + "}");
+        scheduling.awaitNode("at-" + node, node);
+      }
+
+      assertThat(cluster.get(CLAIMS, "shared").at("status", "allocation", "nodeSelector"))
+          .isEqualTo(slice.at("spec", "nodeSelector"));
     }
   }
 

@@ -88,6 +88,15 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
     return topology().text("nodeName").orElse("");
   }
 
+  /// Returns the requirements of the selector of the nodes that can reach the device.
+  ///
+  /// @param sort `matchFields` or `matchExpressions`
+  List<Value> nodeRequirements(String sort) {
+    return FieldValues.objects(topology(), "nodeSelector", "nodeSelectorTerms").stream()
+        .flatMap(term -> term.items(sort).stream())
+        .toList();
+  }
+
   boolean isReachableFrom(Node node) {
     return topology().flag("allNodes")
         || nodeName().equals(node.name())

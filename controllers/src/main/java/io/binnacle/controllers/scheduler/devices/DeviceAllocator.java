@@ -7,7 +7,8 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,16 +35,18 @@ record DeviceAllocator(Map<String, List<Device>> devices, Informer classes) {
     if (!FieldValues.objects(claim, "spec", "devices", "constraints").isEmpty()) {
       return Optional.empty();
     }
-    Set<Device.Id> chosen = new HashSet<>();
+    Map<Device.Id, Device> chosen = new LinkedHashMap<>();
     List<Value> results = new ArrayList<>();
     List<Value> configurations = new ArrayList<>();
     for (ObjectValue request : FieldValues.objects(claim, "spec", "devices", "requests")) {
       boolean isSatisfied = false;
       for (DeviceRequest alternative : DeviceRequest.alternatives(request, classes)) {
-        List<Device.Id> found = find(alternative, node, taken, chosen);
+        List<Device> found = find(alternative, node, taken, chosen.keySet());
         if (!found.isEmpty()) {
-          chosen.addAll(found);
-          found.forEach(id -> results.add(result(alternative.name(), id)));
+          for (Device device : found) {
+            chosen.put(device.id(), device);
+            results.add(result(alternative.name(), device.id()));
+          }
           addConfigurations(alternative, configurations);
           isSatisfied = true;
           break;
@@ -53,7 +56,7 @@ record DeviceAllocator(Map<String, List<Device>> devices, Informer classes) {
         return Optional.empty();
       }
     }
-    taken.addAll(chosen);
+    taken.addAll(chosen.keySet());
     for (ObjectValue configuration : FieldValues.objects(claim, "spec", "devices", "config")) {
       configurations.add(configuration.with("source", Value.of("FromClaim")));
     }
@@ -61,24 +64,27 @@ record DeviceAllocator(Map<String, List<Device>> devices, Informer classes) {
     if (!configurations.isEmpty()) {
       allocated.put("config", new ListValue(configurations));
     }
-    return Optional.of(
-        ObjectValue.builder()
-            .put("devices", allocated.build())
-            .put("nodeSelector", selectorOf(node))
-            .build());
+    ObjectValue.Builder allocation = ObjectValue.builder().put("devices", allocated.build());
+    ObjectValue term = nodesOf(chosen.values(), node);
+    if (!term.isEmpty()) {
+      allocation.put(
+          "nodeSelector", ObjectValue.of("nodeSelectorTerms", new ListValue(List.of(term))));
+    }
+    return Optional.of(allocation.build());
   }
 
   /// Returns the devices for a request; an empty list if there are not enough.
-  private List<Device.Id> find(
+  private List<Device> find(
       DeviceRequest request, Node node, Set<Device.Id> taken, Set<Device.Id> chosen) {
-    List<Device.Id> suitable =
+    List<Device> suitable =
         Stream.of(node.name(), "")
             .flatMap(name -> devices.getOrDefault(name, List.of()).stream())
             .filter(device -> device.isReachableFrom(node) && request.selects(device))
-            .map(Device::id)
             .toList();
-    List<Device.Id> free =
-        suitable.stream().filter(id -> !taken.contains(id) && !chosen.contains(id)).toList();
+    List<Device> free =
+        suitable.stream()
+            .filter(device -> !taken.contains(device.id()) && !chosen.contains(device.id()))
+            .toList();
     long needed = request.count().orElse((long) suitable.size());
     return free.size() < needed ? List.of() : free.subList(0, (int) needed);
   }
@@ -101,14 +107,33 @@ record DeviceAllocator(Map<String, List<Device>> devices, Informer classes) {
     }
   }
 
-  private static ObjectValue selectorOf(Node node) {
+  /// Returns the term that selects the nodes which can reach all of the devices; an empty one if
+  /// every node can.
+  private static ObjectValue nodesOf(Collection<Device> devices, Node node) {
+    if (devices.stream().anyMatch(device -> !device.nodeName().isEmpty())) {
+      return only(node);
+    }
+    ObjectValue.Builder term = ObjectValue.builder();
+    for (String sort : List.of("matchExpressions", "matchFields")) {
+      List<Value> requirements =
+          devices.stream()
+              .flatMap(device -> device.nodeRequirements(sort).stream())
+              .distinct()
+              .toList();
+      if (!requirements.isEmpty()) {
+        term.put(sort, new ListValue(requirements));
+      }
+    }
+    return term.build();
+  }
+
+  private static ObjectValue only(Node node) {
     ObjectValue field =
         ObjectValue.builder()
             .put("key", "metadata.name")
             .put("operator", "In")
             .put("values", new ListValue(List.of(Value.of(node.name()))))
             .build();
-    ObjectValue term = ObjectValue.of("matchFields", new ListValue(List.of(field)));
-    return ObjectValue.of("nodeSelectorTerms", new ListValue(List.of(term)));
+    return ObjectValue.of("matchFields", new ListValue(List.of(field)));
   }
 }
