@@ -95,13 +95,14 @@ final class ResourceClaimStatusAuthorization {
     Map<List<String>, ObjectValue> before = new HashMap<>();
     for (Value device : old.items("status", "devices")) {
       if (device instanceof ObjectValue oldDevice) {
-        before.put(identity(oldDevice), oldDevice);
+        before.put(ResourceClaimStrategy.deviceId(oldDevice), oldDevice);
       }
     }
     TreeSet<String> drivers = new TreeSet<>();
     for (Value device : claim.items("status", "devices")) {
       if (device instanceof ObjectValue after) {
-        Optional<ObjectValue> oldDevice = Optional.ofNullable(before.remove(identity(after)));
+        Optional<ObjectValue> oldDevice =
+            Optional.ofNullable(before.remove(ResourceClaimStrategy.deviceId(after)));
         if (!oldDevice.equals(Optional.of(after))) {
           drivers.add(after.text("driver").orElse(""));
         }
@@ -109,14 +110,6 @@ final class ResourceClaimStatusAuthorization {
     }
     before.keySet().forEach(removed -> drivers.add(removed.getFirst()));
     return drivers;
-  }
-
-  private static List<String> identity(ObjectValue device) {
-    return List.of(
-        device.text("driver").orElse(""),
-        device.text("pool").orElse(""),
-        device.text("device").orElse(""),
-        device.text("shareID").orElse(""));
   }
 
   /// Whether the user is a service account whose token is bound to the node that the claim is

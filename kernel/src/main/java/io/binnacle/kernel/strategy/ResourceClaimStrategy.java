@@ -1,11 +1,15 @@
 package io.binnacle.kernel.strategy;
 
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The strategy for ResourceClaims and ResourceClaimTemplates. Admin access gives access even to
 /// devices that are in use, so only namespaces with a certain label allow it (KEP-5018).
@@ -27,6 +31,29 @@ record ResourceClaimStrategy(KindTraits traits, List<String> requestsPath) imple
   public List<FieldError> validateUpdate(
       ObjectValue object, ObjectValue old, WriteContext context) {
     return List.of();
+  }
+
+  /// Drops the status of devices that the update frees: whoever frees them need not know of it.
+  @Override
+  public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
+    ObjectValue claim = Strategy.super.prepareForStatus(object, old, context);
+    Set<List<String>> freed = new HashSet<>();
+    allocationResults(old).forEach(result -> freed.add(deviceId(result)));
+    allocationResults(claim).forEach(result -> freed.remove(deviceId(result)));
+    List<Value> kept =
+        claim.items("status", "devices").stream()
+            .filter(device -> !freed.contains(deviceId(device)))
+            .toList();
+    return kept.isEmpty()
+        ? claim.withoutAt("status", "devices")
+        : claim.withAt(new ListValue(kept), "status", "devices");
+  }
+
+  /// What identifies a device, in a result of the allocation and in `status.devices`.
+  static List<String> deviceId(Value device) {
+    return Stream.of("driver", "pool", "device", "shareID")
+        .map(field -> device instanceof ObjectValue fields ? fields.text(field).orElse("") : "")
+        .toList();
   }
 
   @Override

@@ -120,6 +120,21 @@ class ResourceClaimStrategyTest {
     assertThat(strategy.validateStatus(after, before, as("somebody", "n1"))).hasSize(1);
   }
 
+  @Test
+  void theStatusOfADeviceGoesWhenItIsFreed() {
+    String a = "{'driver':'x','pool':'p','device':'a'}";
+    String b = "{'driver':'x','pool':'p','device':'b'}";
+    String claim =
+        "{'metadata':{},'status':{'allocation':{'devices':{'results':[%s]}},'devices':[%s]}}";
+    ObjectValue old = object(claim.formatted(a + "," + b, a + "," + b));
+
+    assertThat(strategy.prepareForStatus(old, old, in("ns"))).isEqualTo(old);
+    assertThat(strategy.prepareForStatus(object(claim.formatted(b, a + "," + b)), old, in("ns")))
+        .isEqualTo(object(claim.formatted(b, b)));
+    assertThat(strategy.prepareForStatus(old.withoutAt("status", "allocation"), old, in("ns")))
+        .isEqualTo(object("{'metadata':{},'status':{}}"));
+  }
+
   private WriteContext as(String user, String node) {
     return TestWriteContext.of(
         new UserInfo(
