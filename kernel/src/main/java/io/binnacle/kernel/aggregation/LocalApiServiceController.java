@@ -1,7 +1,6 @@
 package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.discovery.ApiPriority;
 import io.binnacle.kernel.error.ShutdownLogging;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.controller.ControllerClient;
@@ -10,7 +9,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,10 +26,6 @@ import org.slf4j.LoggerFactory;
 final class LocalApiServiceController {
   private static final Logger LOG = LoggerFactory.getLogger(LocalApiServiceController.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final String LABEL = "kube-aggregator.kubernetes.io/automanaged";
-  private static final String AT_START = "onstart";
-  private static final String ALWAYS = "true";
-  private static final String OWN_GROUP = "apiregistration.k8s.io";
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
 
@@ -52,48 +46,6 @@ final class LocalApiServiceController {
   @FunctionalInterface
   private interface Change {
     void make() throws ApiFailure;
-  }
-
-  /// An API that this server serves.
-  ///
-  /// @param management the value of the label, which says when the APIService is reconciled:
-  ///   `onstart` or `true`
-  private record LocalApi(String group, String version, String management) {
-    String name() {
-      return version + "." + group;
-    }
-
-    ApiPriority priority() {
-      return ApiPriority.ofLocal(group, version);
-    }
-
-    ObjectValue spec() {
-      return ObjectValue.builder()
-          .put("group", group)
-          .put("version", version)
-          .put("groupPriorityMinimum", priority().group())
-          .put("versionPriority", priority().version())
-          .build();
-    }
-
-    ObjectValue apiService() {
-      return ObjectValue.builder()
-          .put("apiVersion", "apiregistration.k8s.io/v1")
-          .put("kind", "APIService")
-          .put(
-              "metadata",
-              ObjectValue.builder()
-                  .put("name", name())
-                  .put("labels", ObjectValue.of(LABEL, Value.of(management)))
-                  .build())
-          .put("spec", spec())
-          .build();
-    }
-
-    boolean isRegisteredBy(ObjectValue apiService) {
-      ObjectValue spec = apiService.object("spec").orElse(ObjectValue.empty());
-      return spec.object("service").isEmpty() && RemoteApiService.priority(spec).equals(priority());
-    }
   }
 
   LocalApiServiceController(
@@ -136,18 +88,18 @@ final class LocalApiServiceController {
   ///
   /// @return whether no change failed
   private boolean reconcile() throws InterruptedException {
-    Map<String, LocalApi> wanted = localApis();
+    Map<String, LocalApi> wanted = LocalApi.of(catalog.get());
     Map<String, ObjectValue> existing = apiServices.all();
     Set<String> failures = new TreeSet<>();
     for (LocalApi api : wanted.values()) {
-      if (!areBuiltInsReconciled || api.management().equals(ALWAYS)) {
+      if (!areBuiltInsReconciled || api.management().equals(LocalApi.ALWAYS)) {
         attempt(() -> reconcile(api, existing), failures);
       }
     }
     for (ObjectValue apiService : existing.values()) {
       boolean isOurs =
-          isManaged(apiService, ALWAYS)
-              || (!areBuiltInsReconciled && isManaged(apiService, AT_START));
+          isManaged(apiService, LocalApi.ALWAYS)
+              || (!areBuiltInsReconciled && isManaged(apiService, LocalApi.AT_START));
       if (isOurs && !wanted.containsKey(name(apiService))) {
         attempt(() -> delete(apiService), failures);
       } else if (lacksLocalCondition(apiService)) {
@@ -179,25 +131,6 @@ final class LocalApiServiceController {
         failures.add(e.status().message());
       }
     }
-  }
-
-  private Map<String, LocalApi> localApis() {
-    ResourceCatalog current = catalog.get();
-    Map<String, LocalApi> apis = new LinkedHashMap<>();
-    current
-        .groups()
-        .forEach(
-            (group, versions) -> {
-              for (String version : versions) {
-                boolean isCustom =
-                    current.of(group, version).getFirst().customResourceDefinition().isPresent();
-                if (!group.equals(OWN_GROUP)) {
-                  LocalApi api = new LocalApi(group, version, isCustom ? ALWAYS : AT_START);
-                  apis.put(api.name(), api);
-                }
-              }
-            });
-    return apis;
   }
 
   private void reconcile(LocalApi api, Map<String, ObjectValue> existing) throws ApiFailure {
@@ -233,7 +166,7 @@ final class LocalApiServiceController {
   }
 
   private static boolean isManaged(ObjectValue apiService, String management) {
-    return apiService.text("metadata", "labels", LABEL).orElse("").equals(management);
+    return apiService.text("metadata", "labels", LocalApi.LABEL).orElse("").equals(management);
   }
 
   private static String name(ObjectValue apiService) {

@@ -2,9 +2,12 @@ package io.binnacle.kernel.catalog;
 
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Deadline;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -12,6 +15,9 @@ import java.util.function.Supplier;
 /// Holds the current [ResourceCatalog], which changes with the CustomResourceDefinitions.
 /// Thread-safe.
 public final class LiveCatalog implements Supplier<ResourceCatalog> {
+  /// Discovery goes on without a quorum.
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+
   private final AtomicReference<ResourceCatalog> current =
       new AtomicReference<>(ResourceCatalog.builtIn());
 
@@ -19,6 +25,9 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
 
   private volatile BiFunction<GroupVersionResource, Deadline, ResourceCatalog> updater =
       (_, _) -> get();
+
+  /// Open unless a resource may be served whose definition is not yet established in the store.
+  private volatile CountDownLatch established = new CountDownLatch(0);
 
   /// Returns the current catalog.
   @Override
@@ -31,6 +40,30 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
   /// @param deadline when to give up; the result is then the current catalog
   public ResourceCatalog newest(GroupVersionResource wanted, Deadline deadline) {
     return updater.apply(wanted, deadline);
+  }
+
+  /// Returns the catalog for discovery, once its definitions are established in the store. A client
+  /// that has discovered a resource may read and update its definition, and expects no conflict.
+  public ResourceCatalog established() {
+    ResourceCatalog catalog = get();
+    try {
+      boolean _ = established.await(LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return catalog;
+  }
+
+  /// Runs what adds the resources of a definition, and then writes that it is established. One
+  /// thread at a time.
+  public void establish(Runnable addingAndWriting) {
+    CountDownLatch written = new CountDownLatch(1);
+    established = written;
+    try {
+      addingAndWriting.run();
+    } finally {
+      written.countDown();
+    }
   }
 
   /// Sets the function that [#newest] calls.

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.customresource;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.crypto.CaBundleCheck;
 import io.binnacle.kernel.customresource.DefinitionConditions.Condition;
 import io.binnacle.kernel.error.ApiException;
@@ -43,6 +43,7 @@ public final class DefinitionStatusController {
   /// The time between the assessments of two established definitions.
   private static final Duration PAUSE = Duration.ofMillis(20);
 
+  private final LiveCatalog catalog;
   private final ObjectStore store;
   private final DefinitionStatusWriter writer;
   private final ServedDefinitions served;
@@ -87,18 +88,19 @@ public final class DefinitionStatusController {
   /// @param served the definitions that this server serves: only these become established
   /// @param isLeader whether this server is the leader, which does the work
   public DefinitionStatusController(
-      ResourceCatalog catalog,
+      LiveCatalog catalog,
       ObjectStore store,
       OperationDispatcher operations,
       ServedDefinitions served,
       BooleanSupplier isLeader,
       Clock clock) {
+    this.catalog = catalog;
     this.store = store;
     this.writer = new DefinitionStatusWriter(operations);
     this.served = served;
     this.isLeader = isLeader;
     this.clock = clock;
-    this.definitions = catalog.find(ServedDefinitions.DEFINITIONS).orElseThrow();
+    this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
   }
 
   /// Runs until interrupted.
@@ -127,10 +129,14 @@ public final class DefinitionStatusController {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
+      if (!definition.known().isEstablished()) {
+        catalog.establish(() -> reconcile(definition.version(), definition.known()));
+        continue;
+      }
       reconcile(definition.version(), definition.known());
       // After a start, all established definitions are assessed again, slowly: neither new ones nor
       // the server wait for that.
-      if (definition.known().isEstablished() && served.awaitChange(seen, PAUSE) != seen) {
+      if (served.awaitChange(seen, PAUSE) != seen) {
         return;
       }
     }

@@ -12,6 +12,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -19,6 +20,8 @@ import java.util.function.Supplier;
 /// Serves the discovery documents and `/version`. Makes them on first use and caches them.
 /// Thread-safe.
 public final class DiscoveryHandler implements PathHandler {
+  private static final Set<String> ROOTS = Set.of("api", "apis", "version");
+
   private final Supplier<ResourceCatalog> catalog;
   private final Supplier<RemoteApis> remoteApis;
   private final Supplier<String> serverAddress;
@@ -74,6 +77,10 @@ public final class DiscoveryHandler implements PathHandler {
     String normalizedPath =
         path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     String[] parts = normalizedPath.substring(1).split("/", -1);
+    // The catalog may keep its caller waiting, which other requests need not.
+    if (parts.length > 3 || !ROOTS.contains(parts[0])) {
+      return Optional.empty();
+    }
     Documents current = current();
     ResourceCatalog served = current.catalog();
     Optional<Supplier<ObjectValue>> document = document(parts, current);

@@ -37,10 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Writes type errors in the expressions of ValidatingAdmissionPolicies into their status, as
-/// kube-controller-manager's validatingadmissionpolicy-status-controller does. Unlike that
-/// controller, does not write the status of a policy without errors, so that a client that updates
-/// a policy right after creating it gets no conflict. Both controllers can run at the same time,
-/// since they use the same field manager. Confined to the thread that runs it.
+/// kube-controller-manager's validatingadmissionpolicy-status-controller does. Both can run at the
+/// same time, since they use the same field manager. Confined to the thread that runs it.
 public final class PolicyStatusController {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyStatusController.class);
 
@@ -65,6 +63,7 @@ public final class PolicyStatusController {
   private final ObjectStore store;
   private final OperationDispatcher operations;
   private final BooleanSupplier isLeader;
+  private final boolean reportsSuccess;
 
   /// The generation of each policy that was found to have no errors, by the uid of the policy.
   private Map<String, Long> errorFreeGenerations = new HashMap<>();
@@ -74,16 +73,20 @@ public final class PolicyStatusController {
 
   /// @param resources the current resources, with whose schemas expressions are checked
   /// @param isLeader whether this server is the leader, which does the work
+  /// @param reportsSuccess whether policies without errors get a status too. Clients of an API
+  ///   server without controllers update a policy right after creating it, and expect no conflict
   public PolicyStatusController(
       Supplier<ResourceCatalog> resources,
       ObjectStore store,
       OperationDispatcher operations,
-      BooleanSupplier isLeader) {
+      BooleanSupplier isLeader,
+      boolean reportsSuccess) {
     this.policies = resources.get().find(POLICIES).orElseThrow();
     this.resources = resources;
     this.store = store;
     this.operations = operations;
     this.isLeader = isLeader;
+    this.reportsSuccess = reportsSuccess;
   }
 
   /// Runs until interrupted.
@@ -128,7 +131,9 @@ public final class PolicyStatusController {
           List<Value> warnings =
               new PolicyTypeChecker(resources.get())
                   .warnings(policy.object("spec").orElse(ObjectValue.empty()));
-          if (warnings.isEmpty() && policy.at("status", "observedGeneration").isEmpty()) {
+          if (!reportsSuccess
+              && warnings.isEmpty()
+              && policy.at("status", "observedGeneration").isEmpty()) {
             stillErrorFree.put(uid, generation);
           } else {
             writeStatus(name, generation, warnings);

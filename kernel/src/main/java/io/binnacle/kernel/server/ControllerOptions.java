@@ -19,6 +19,10 @@ public record ControllerOptions(
     admissionByDefault = List.copyOf(admissionByDefault);
   }
 
+  boolean isEmpty() {
+    return enabled.isEmpty() && byDefault.isEmpty();
+  }
+
   public static ControllerOptions none() {
     return new ControllerOptions(List.of(), List.of(), List.of());
   }

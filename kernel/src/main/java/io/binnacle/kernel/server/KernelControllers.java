@@ -52,11 +52,13 @@ final class KernelControllers {
   /// @param addresses the ranges of the Services' addresses
   /// @param self the address and port of this server
   /// @param runsNamespaceController whether to run the controller of namespaces
+  /// @param hasControllers whether the server does the work of kube-controller-manager too
   void start(
       DefaultServiceCidr addresses,
       Server self,
       ApiAggregator aggregation,
-      boolean runsNamespaceController) {
+      boolean runsNamespaceController,
+      boolean hasControllers) {
     tasks.start(
         "custom-resources",
         storage.servedDefinitions()::run,
@@ -64,7 +66,7 @@ final class KernelControllers {
     tasks.start(
         "definition-status",
         new DefinitionStatusController(
-                builtIn,
+                catalog,
                 storage.objects(),
                 storage::dispatch,
                 storage.servedDefinitions(),
@@ -116,7 +118,8 @@ final class KernelControllers {
         PostStartHook.SERVICE_CIDR);
     tasks.start(
         "policy-status",
-        new PolicyStatusController(catalog, storage.objects(), storage::dispatch, storage::isLeader)
+        new PolicyStatusController(
+                catalog, storage.objects(), storage::dispatch, storage::isLeader, hasControllers)
             ::run);
     tasks.start(
         "kubernetes-endpoints",

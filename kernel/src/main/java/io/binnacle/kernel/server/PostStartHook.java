@@ -29,10 +29,17 @@ enum PostStartHook {
   API_REGISTRATION("apiservice-registration-controller"),
   AGGREGATED_DISCOVERY("apiservice-discovery-controller"),
   LOCAL_REGISTRATION("kube-apiserver-autoregistration"),
+  /// A check of the start, though no hook.
+  LOCAL_REGISTRATION_COMPLETE("autoregister-completion") {
+    @Override
+    String checkName() {
+      return upstreamName;
+    }
+  },
   AGGREGATED_OPENAPI_V2("apiservice-openapi-controller"),
   AGGREGATED_OPENAPI_V3("apiservice-openapiv3-controller");
 
-  private final String upstreamName;
+  final String upstreamName;
 
   PostStartHook(String upstreamName) {
     this.upstreamName = upstreamName;

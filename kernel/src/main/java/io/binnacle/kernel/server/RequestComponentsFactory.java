@@ -171,7 +171,7 @@ final class RequestComponentsFactory {
     return List.of(
         new HealthAndMetricsHandler(health, server.metrics(), sliMetrics),
         new PathIndex(server.catalog(), aggregation::remoteApis, health),
-        new DiscoveryHandler(server.catalog(), aggregation::remoteApis, authority),
+        new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
         openApi,
         new IssuerDiscovery(server.options().tokens(), keys.tokenSigner(), authority),
         new PageHandler(),

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.aggregation.BuiltInApiServices;
 import io.binnacle.kernel.bootstrap.LegacyTokenTracking;
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.bootstrap.SystemObjects;
@@ -67,6 +68,8 @@ final class ServerBootstrap {
       hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
       reconciler.reconcile(new LegacyTokenTracking(server.clock()));
       hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
+      reconciler.reconcile(new BuiltInApiServices(server.builtIn()));
+      hooks.markFinished(PostStartHook.LOCAL_REGISTRATION_COMPLETE);
       for (BootstrapObjects wanted : server.extensions().bootstrapObjects()) {
         progress.enter("creating the objects of plugins");
         reconciler.reconcile(wanted);
@@ -85,6 +88,7 @@ final class ServerBootstrap {
             PostStartHook.FLOW_CONTROL,
             PostStartHook.CLUSTER_AUTHENTICATION,
             PostStartHook.LEGACY_TOKEN_TRACKING,
+            PostStartHook.LOCAL_REGISTRATION_COMPLETE,
             PostStartHook.ROLES);
   }
 
@@ -108,7 +112,8 @@ final class ServerBootstrap {
             addresses,
             new Server(AdvertisedAddress.of(server.names().advertisedHost()), port),
             components.aggregation(),
-            server.environment().runsNamespaceController());
+            server.environment().runsNamespaceController(),
+            !server.options().controllers().isEmpty());
     components
         .limits()
         .start(

@@ -55,12 +55,7 @@ final class DefinitionsFixture implements AutoCloseable {
     run(served::run);
     run(
         new DefinitionStatusController(
-                EngineFixture.CATALOG,
-                store,
-                engine.operations,
-                served,
-                () -> leads,
-                Clock.systemUTC())
+                engine.catalog, store, engine.operations, served, () -> leads, Clock.systemUTC())
             ::run);
     run(
         new InstanceDeletionController(

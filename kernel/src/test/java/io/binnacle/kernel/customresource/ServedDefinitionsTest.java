@@ -338,4 +338,24 @@ class ServedDefinitionsTest {
     }
     return next;
   }
+
+  @Test
+  void discoveryWaitsForTheStatusOfADefinitionThatIsServedAhead() throws Exception {
+    Thread discovery = Thread.ofPlatform().unstarted(fixture.engine.catalog::established);
+    CompletableFuture<Thread.State> whileAhead = new CompletableFuture<>();
+    fixture.engine.catalog.onChange(
+        () -> {
+          if (!whileAhead.isDone()) {
+            discovery.start();
+            while (discovery.getState() == Thread.State.RUNNABLE) {
+              Thread.onSpinWait();
+            }
+            whileAhead.complete(discovery.getState());
+          }
+        });
+
+    fixture.define(NAME, "Gadget", "v1");
+
+    assertThat(whileAhead.get()).isEqualTo(Thread.State.TIMED_WAITING);
+  }
 }

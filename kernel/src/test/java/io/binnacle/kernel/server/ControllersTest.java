@@ -70,6 +70,26 @@ class ControllersTest {
     return map.text("data", "server").orElse("") + map.text("data", "count").orElse("");
   }
 
+  @Test
+  void besideControllersAPolicyWithoutErrorsGetsAStatus() throws Exception {
+    String policies = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies";
+    String policy =
+        """
+        {"metadata": {"name": "right"}, "spec": {"validations": [{"expression": "has(object.data)"}],
+          "matchConstraints": {"resourceRules": [{"apiGroups": [""], "apiVersions": ["v1"],
+            "operations": ["CREATE"], "resources": ["configmaps"]}]}}}
+        """;
+    start("a");
+
+    assertThat(nodes.getLast().send("POST " + policies, policy).code()).isEqualTo(201);
+
+    eventually(
+        "the types are checked",
+        () -> get(policies + "/right").object("status", "typeChecking").isPresent());
+    assertThat(get(policies + "/right").items("status", "typeChecking", "expressionWarnings"))
+        .isEmpty();
+  }
+
   private String holder() {
     return get(LEASE).text("spec", "holderIdentity").orElse("none");
   }

@@ -37,6 +37,7 @@ class HealthTest {
           "poststarthook/apiservice-registration-controller",
           "poststarthook/apiservice-discovery-controller",
           "poststarthook/kube-apiserver-autoregistration",
+          "autoregister-completion",
           "poststarthook/apiservice-openapi-controller",
           "poststarthook/apiservice-openapiv3-controller");
 
