@@ -59,7 +59,7 @@ public final class AdmissionBenchmark {
 
   private AdmissionCosts measureKubeApiServer(Path program) throws Exception {
     try (KubeApiServer server = KubeApiServer.start(program)) {
-      return measure(() -> server.connect(threads), server::cpuMillis);
+      return measure(server.connector(threads)::get, server::cpuMillis);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.load.Costs.Aim;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -12,25 +13,25 @@ final class ApplyLoad {
   private static final int INTS_PER_CACHE_LINE = 16;
 
   private final ClosedLoop loop;
-  private final Report report;
+  private final Costs costs;
   private final List<ApiClient> clients;
 
-  ApplyLoad(ClosedLoop loop, Report report, List<ApiClient> clients) {
+  ApplyLoad(ClosedLoop loop, Costs costs, List<ApiClient> clients) {
     this.loop = loop;
-    this.report = report;
+    this.costs = costs;
     this.clients = clients;
   }
 
   void measureAll() throws InterruptedException {
     int[] versions = new int[clients.size() * INTS_PER_CACHE_LINE];
-    report.addCost(
+    costs.add(
         "server-side apply of a Deployment, changed, 16 clients",
-        Report.target("4").andUpstream("12.3"),
+        Aim.WRITE,
         loop.runClients(
             clients.size(), client -> apply(client, ++versions[client * INTS_PER_CACHE_LINE])));
-    report.addCost(
+    costs.add(
         "server-side apply of a Deployment, unchanged, 16 clients",
-        Report.target("1.5").andUpstream("9.7"),
+        Aim.WRITE,
         loop.runClients(
             clients.size(), client -> apply(client, versions[client * INTS_PER_CACHE_LINE])));
   }

@@ -268,7 +268,7 @@ public final class DefinitionsBenchmark {
       List<ApiClient> clients = new ArrayList<>();
       try {
         for (int i = 0; i < RESOURCE_CLIENTS; i++) {
-          clients.add(server.connect(threads));
+          clients.add(server.connector(threads).get());
         }
         return CustomResourceLoad.measure(clients, server::cpuMillis, options.timing());
       } finally {

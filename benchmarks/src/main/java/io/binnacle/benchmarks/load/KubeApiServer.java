@@ -13,6 +13,7 @@ import java.security.cert.CertificateFactory;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -49,8 +50,13 @@ final class KubeApiServer implements AutoCloseable {
     return new KubeApiServer(process, Files.readString(Path.of(file)));
   }
 
-  ApiClient connect(ExecutorService threads) throws IOException, GeneralSecurityException {
-    return new ApiClient(tls(), value("server"), threads, Optional.of(value("token")));
+  /// Returns what makes clients, each with a connection of its own.
+  Supplier<ApiClient> connector(ExecutorService threads)
+      throws IOException, GeneralSecurityException {
+    SSLContext tls = tls();
+    String address = value("server");
+    Optional<String> token = Optional.of(value("token"));
+    return () -> new ApiClient(tls, address, threads, token);
   }
 
   /// The processor time used since the start by kube-apiserver and etcd, in milliseconds.

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.load.Costs.Aim;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -24,12 +25,12 @@ final class LeaseLoad {
   private static final int INTS_PER_CACHE_LINE = 16;
 
   private final ClosedLoop loop;
-  private final Report report;
+  private final Costs costs;
   private final List<ApiClient> clients;
 
-  LeaseLoad(ClosedLoop loop, Report report, List<ApiClient> clients) {
+  LeaseLoad(ClosedLoop loop, Costs costs, List<ApiClient> clients) {
     this.loop = loop;
-    this.report = report;
+    this.costs = costs;
     this.clients = clients;
   }
 
@@ -37,9 +38,9 @@ final class LeaseLoad {
     Lease[] leases = IntStream.range(0, NODES).mapToObj(this::createLease).toArray(Lease[]::new);
     int[] renewals = new int[clients.size() * INTS_PER_CACHE_LINE];
     int leasesPerClient = NODES / clients.size();
-    report.addCost(
+    costs.add(
         "renewal of the lease of one of 500 nodes, protobuf, 16 clients",
-        Report.target("0.8").andUpstream("1.64"),
+        Aim.WRITE,
         loop.runClients(
             clients.size(),
             client -> {

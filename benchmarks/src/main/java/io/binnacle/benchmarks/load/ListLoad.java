@@ -1,5 +1,7 @@
 package io.binnacle.benchmarks.load;
 
+import io.binnacle.benchmarks.load.Costs.Aim;
+
 /// Measures lists of all pods in formats other than plain JSON, and streaming lists.
 final class ListLoad {
   private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
@@ -10,51 +12,44 @@ final class ListLoad {
 
   private final LoadOptions options;
   private final ClosedLoop loop;
-  private final Report report;
+  private final Costs costs;
   private final ApiClient client;
 
-  ListLoad(LoadOptions options, ClosedLoop loop, Report report, ApiClient client) {
+  ListLoad(LoadOptions options, ClosedLoop loop, Costs costs, ApiClient client) {
     this.options = options;
     this.loop = loop;
-    this.report = report;
+    this.costs = costs;
     this.client = client;
   }
 
   void measureAll(String path) throws InterruptedException {
-    list("list-protobuf", "protobuf", path, PROTOBUF, Report.target("100").andUpstream("336"));
-    list("list-table", "Table", path, TABLE, Report.target("120").andUpstream("393"));
-    list("list-metadata", "metadata only", path, METADATA, Report.upstream("269"));
-    stream("stream", "JSON", path, "application/json", Report.target("180").andUpstream("1,198"));
-    stream(
-        "stream-protobuf",
-        "protobuf",
-        path,
-        PROTOBUF + ";stream=watch",
-        Report.target("140").andUpstream("469"));
+    list("list-protobuf", "protobuf", path, PROTOBUF);
+    list("list-table", "Table", path, TABLE);
+    list("list-metadata", "metadata only", path, METADATA);
+    stream("stream", "JSON", path, "application/json");
+    stream("stream-protobuf", "protobuf", path, PROTOBUF + ";stream=watch");
   }
 
-  private void list(
-      String part, String format, String path, String accept, Report.Reference reference)
+  private void list(String part, String format, String path, String accept)
       throws InterruptedException {
     if (options.includes(part)) {
-      report.addCost(
+      costs.add(
           "LIST of %,d pods, %s".formatted(options.pods(), format),
-          reference,
+          Aim.READ,
           loop.runClients(1, _ -> client.drain(path, accept)));
     }
   }
 
-  private void stream(
-      String part, String format, String path, String accept, Report.Reference reference)
+  private void stream(String part, String format, String path, String accept)
       throws InterruptedException {
     if (options.includes(part)) {
       String watch =
           path
               + "?watch=true&sendInitialEvents=true&allowWatchBookmarks=true"
               + "&resourceVersionMatch=NotOlderThan";
-      report.addCost(
+      costs.add(
           "streaming list of %,d pods, %s".formatted(options.pods(), format),
-          reference,
+          Aim.READ,
           loop.runClients(1, _ -> client.drainUntil(watch, accept, "k8s.io/initial-events-end")));
     }
   }

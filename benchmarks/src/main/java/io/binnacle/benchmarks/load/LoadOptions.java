@@ -3,6 +3,7 @@ package io.binnacle.benchmarks.load;
 import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The options of `load`.
@@ -18,6 +19,7 @@ import java.util.Set;
 /// @param updatesPerSecond the number of pods that are updated per second while there are watchers
 /// @param only the parts of the benchmark to run, by the names in `USAGE`; empty for all
 /// @param jvmFlags flags for the server's JVM
+/// @param kubeApiServer the program that starts kube-apiserver, if that is measured too
 record LoadOptions(
     Path jar,
     String store,
@@ -29,7 +31,8 @@ record LoadOptions(
     int slices,
     int updatesPerSecond,
     Set<String> only,
-    List<String> jvmFlags) {
+    List<String> jvmFlags,
+    Optional<Path> kubeApiServer) {
 
   static final String USAGE =
       """
@@ -37,8 +40,8 @@ record LoadOptions(
            [--warm-up SECONDS] [--slice SECONDS] [--slices N] [--updates N]
            [--only get,list,list-gzip,list-label,list-protobuf,list-table,list-metadata,
                    stream,stream-protobuf,fan-out,heap,config-map,update,apply,lease,
-                   binding]
-           [--server-flag JVM-FLAG]...
+                   binding,first-seconds]
+           [--server-flag JVM-FLAG]... [--kube-apiserver PROGRAM]
       """;
 
   LoadOptions {
@@ -61,7 +64,8 @@ record LoadOptions(
                 flags.positive("--slices", 5),
                 flags.positive("--updates", 10),
                 flags.only(),
-                flags.jvmFlags()));
+                flags.jvmFlags(),
+                flags.path("--kube-apiserver")));
   }
 
   ClosedLoop.Timing timing() {

@@ -155,7 +155,7 @@ public final class MemoryBenchmark {
     String upstream = "";
     if (options.kubeApiServer().isPresent()) {
       try (KubeApiServer server = KubeApiServer.start(options.kubeApiServer().get())) {
-        upstream = resident(() -> server.connect(threads), server::residentMebibytes);
+        upstream = resident(server.connector(threads)::get, server::residentMebibytes);
       }
     }
     try (ServerProcess server = start()) {

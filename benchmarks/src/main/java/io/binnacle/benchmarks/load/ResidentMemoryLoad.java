@@ -52,7 +52,7 @@ final class ResidentMemoryLoad {
 
   private void load() throws Exception {
     ApiClient first = clients.getFirst();
-    PodManifests pods = PodManifests.withStoredSize(pod -> LoadBenchmark.storedSize(first, pod));
+    PodManifests pods = PodManifests.withStoredSize(pod -> RequestLoad.storedSize(first, pod));
     inParallel(POD_COUNT, (client, i) -> client.send("POST", PODS, pods.manifest(i)));
     inParallel(POD_COUNT, (client, i) -> client.drain(PODS + "/" + PodManifests.name(i)));
     for (int i = 0; i < LISTS; i++) {
@@ -61,8 +61,8 @@ final class ResidentMemoryLoad {
     inParallel(UPDATES, ResidentMemoryLoad::updatePod);
     inParallel(
         CONFIG_MAP_COUNT,
-        (client, i) -> client.send("POST", CONFIG_MAPS, LoadBenchmark.configMap(i)));
-    String revision = LoadBenchmark.revision(first.send("GET", PODS + "?limit=1", ""));
+        (client, i) -> client.send("POST", CONFIG_MAPS, RequestLoad.configMap(i)));
+    String revision = RequestLoad.revision(first.send("GET", PODS + "?limit=1", ""));
     WatchLoad watchers =
         WatchLoad.begin(clients, PODS + "?watch=true&resourceVersion=" + revision, WATCHERS);
     for (int i = 0; i < WATCHED_UPDATES; i++) {

@@ -2,6 +2,7 @@ package io.binnacle.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -17,10 +18,17 @@ class LoadIT {
                     + System.getProperty("binnacle.jar"))
                 .split(" ", -1));
 
-    String table = LoadBenchmark.run(little);
+    String[] tables = LoadBenchmark.run(little).split("\n\n", -1);
 
-    assertThat(table.lines().skip(2))
-        .hasSize(18)
-        .allSatisfy(row -> assertThat(row.split(" *\\| *", -1)[4]).matches("[0-9.,]+( \\(.*\\))?"));
+    assertThat(column(tables[0], 3)).hasSize(16).allMatch(LoadIT::isNumber);
+    assertThat(column(tables[1], 4)).hasSize(2).allMatch(LoadIT::isNumber);
+  }
+
+  private static Stream<String> column(String table, int number) {
+    return table.lines().skip(2).map(row -> row.split(" *\\| *", -1)[number]);
+  }
+
+  private static boolean isNumber(String cell) {
+    return cell.matches("[0-9.,]+( \\(.*\\))?");
   }
 }
