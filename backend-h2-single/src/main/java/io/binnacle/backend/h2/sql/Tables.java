@@ -2,39 +2,24 @@ package io.binnacle.backend.h2.sql;
 
 import io.binnacle.backend.h2.log.DamagedFileException;
 import io.binnacle.backend.h2.log.Frame;
-import io.binnacle.backend.h2.log.Journal;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.SortedMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import org.h2.Driver;
-import org.h2.api.ErrorCode;
-import org.h2.mvstore.DataUtils;
-import org.h2.mvstore.MVStoreException;
 
-/// The H2 database of the store, in one file. It contains a row for each change of a key, except
+/// The tables of the store, in one file of H2. They contain a row for each change of a key, except
 /// those that a compaction made obsolete, and the leases.
 ///
-/// Thread-safe: all calls run one after the other on a dedicated platform thread. That thread is
-/// never interrupted, since an interrupt closes the channel that H2 reads through.
+/// Thread-safe: all calls run one after the other on the thread of the [Database].
 ///
 /// Writes are not durable until [#checkpoint] returns; the journal contains the writes that a crash
 /// loses. After a crash, the file has the state between two transactions: H2's background thread,
@@ -42,18 +27,6 @@ import org.h2.mvstore.MVStoreException;
 /// So the store does not depend on how H2 recovers an interrupted transaction.
 public final class Tables implements AutoCloseable {
   private static final long FORMAT = 1;
-  private static final String NAME = "tables";
-
-  /// The new file of a defragmentation.
-  private static final String FRESH = "tables-fresh";
-
-  private static final String SUFFIX = ".mv.db";
-
-  /// Pages are rewritten when less than this percentage of the file is in use.
-  private static final int MIN_FILL_RATE = 50;
-
-  /// About how many bytes are rewritten at a time.
-  private static final int REWRITE_BYTES = 2 << 20;
 
   /// The maximum size of a transaction. It is far below the size at which H2 writes pages of an
   /// unfinished transaction.
@@ -61,27 +34,8 @@ public final class Tables implements AutoCloseable {
 
   private static final int TRANSACTION_ROWS = 500;
 
-  /// How long H2 keeps obsolete pages before it reuses their space. This can be short, since every
-  /// write is synchronous; H2's default of 45 seconds is for writes that may reach the disk in
-  /// another order.
-  private static final int RETENTION_MILLIS = 2000;
-
-  /// How long H2 delays its own small writes after it has opened a file, so that it does not change
-  /// a damaged one.
-  private static final int WRITE_DELAY_MILLIS = 3_600_000;
-
   private final Path directory;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("h2-tables").factory());
-  private Connection connection;
-
-  /// Whether the file is closed: by a defragmentation that replaces it, or by H2 after a failed
-  /// write. The next call opens it again. Used only by the tables' thread.
-  private boolean mustReopen;
-
-  /// Whether H2 writes changed pages at the end of each transaction. Used only by the tables'
-  /// thread.
-  private boolean writesPages;
+  private final Database database;
 
   /// Whether the last apply has not finished. If it failed, it may have left rows behind. Used by
   /// the thread that applies.
@@ -89,12 +43,20 @@ public final class Tables implements AutoCloseable {
 
   private Tables(Path directory) throws IOException {
     this.directory = directory;
-    boolean mayCreate = !Files.exists(file());
-    try {
-      connection = run(() -> connect(directory, NAME, mayCreate));
-    } catch (IOException e) {
-      thread.shutdown();
-      throw e;
+    this.database = new Database(directory, connection -> prepare(connection, directory));
+  }
+
+  private static void prepare(Connection connection, Path directory)
+      throws SQLException, DamagedFileException {
+    Database.execute(connection, ChangesTable.CREATE);
+    Database.execute(connection, MetaTable.CREATE);
+    Database.execute(connection, LeasesTable.CREATE);
+    Long format = MetaTable.read(connection).get(MetaTable.Name.FORMAT);
+    if (format == null) {
+      MetaTable.write(connection, MetaTable.Name.FORMAT, FORMAT);
+    } else if (format != FORMAT) {
+      throw new DamagedFileException(
+          file(directory), "its format has version " + format + ", supported is " + FORMAT);
     }
   }
 
@@ -130,7 +92,7 @@ public final class Tables implements AutoCloseable {
   /// @throws DamagedFileException when the file is damaged
   public static Tables open(Path directory) throws IOException {
     Files.createDirectories(directory);
-    Files.deleteIfExists(directory.resolve(FRESH + SUFFIX));
+    Database.deleteFreshFile(directory);
     return new Tables(directory);
   }
 
@@ -147,12 +109,12 @@ public final class Tables implements AutoCloseable {
 
   /// Returns the file of the tables in a directory.
   public static Path file(Path directory) {
-    return directory.resolve(NAME + SUFFIX);
+    return Database.file(directory);
   }
 
   public Metadata metadata() throws IOException {
-    return call(
-        () -> {
+    return database.call(
+        connection -> {
           Map<MetaTable.Name, Long> metadata = MetaTable.read(connection);
           return new Metadata(
               metadata.getOrDefault(MetaTable.Name.FRAME, 0L),
@@ -165,23 +127,23 @@ public final class Tables implements AutoCloseable {
   }
 
   public SortedMap<Long, Long> leases() throws IOException {
-    return call(() -> LeasesTable.read(connection));
+    return database.call(connection -> LeasesTable.read(connection));
   }
 
-  /// Visits every row in the order of revisions, on the tables' thread; fails at the first damaged
-  /// row.
+  /// Visits every row in the order of revisions, on the database's thread; fails at the first
+  /// damaged row.
   public void visitRows(Consumer<Row> visitor) throws IOException {
-    call(
-        () -> {
+    database.call(
+        connection -> {
           ChangesTable.visitRows(connection, visitor);
           return true;
         });
   }
 
-  /// Visits every row in the order of revisions, including damaged rows, on the tables' thread.
+  /// Visits every row in the order of revisions, including damaged rows, on the database's thread.
   public void visitRowsAndDamage(RowVisitor visitor) throws IOException {
-    call(
-        () -> {
+    database.call(
+        connection -> {
           ChangesTable.visitRowsAndDamage(connection, visitor);
           return true;
         });
@@ -190,7 +152,7 @@ public final class Tables implements AutoCloseable {
   /// Returns the rows with revisions above `after` up to `upTo` in order, each with the one it
   /// replaced.
   public List<RowWithPrevious> rowsBetween(long after, long upTo) throws IOException {
-    return call(() -> ChangesTable.rowsBetween(connection, after, upTo));
+    return database.call(connection -> ChangesTable.rowsBetween(connection, after, upTo));
   }
 
   /// Applies the changes in frames. The last transaction writes the number of the last frame and
@@ -212,10 +174,10 @@ public final class Tables implements AutoCloseable {
     }
     applyUnfinished = true;
     insert(rows);
-    transaction(
-        () -> {
+    database.transaction(
+        connection -> {
           for (StoreMutation mutation : others) {
-            applyMutation(mutation);
+            applyMutation(connection, mutation);
           }
           if (!rows.isEmpty()) {
             MetaTable.write(connection, MetaTable.Name.REVISION, rows.getLast().revision());
@@ -226,7 +188,8 @@ public final class Tables implements AutoCloseable {
     applyUnfinished = false;
   }
 
-  private void applyMutation(StoreMutation mutation) throws SQLException {
+  private static void applyMutation(Connection connection, StoreMutation mutation)
+      throws SQLException {
     switch (mutation) {
       case StoreMutation.LeaseGranted granted -> {
         LeasesTable.put(connection, granted.leaseId(), granted.ttlMillis());
@@ -249,8 +212,8 @@ public final class Tables implements AutoCloseable {
       bytes += rows.get(i).size();
       if (bytes >= TRANSACTION_BYTES || i - from == TRANSACTION_ROWS || i == rows.size() - 1) {
         List<Row> batch = rows.subList(from, i + 1);
-        transaction(
-            () -> {
+        database.transaction(
+            connection -> {
               ChangesTable.insert(connection, batch);
               return true;
             });
@@ -262,8 +225,8 @@ public final class Tables implements AutoCloseable {
 
   /// Deletes the rows above a revision, which are left over from an interrupted apply.
   public void deleteAbove(long revision) throws IOException {
-    transaction(
-        () -> {
+    database.transaction(
+        connection -> {
           ChangesTable.deleteAbove(connection, revision);
           return true;
         });
@@ -275,8 +238,8 @@ public final class Tables implements AutoCloseable {
   /// @param after the revision up to which they have been deleted already
   /// @param upTo the revision up to which to delete them now
   public void clean(long after, long upTo) throws IOException {
-    transaction(
-        () -> {
+    database.transaction(
+        connection -> {
           long last = ChangesTable.deleteReplaced(connection, after, upTo, TRANSACTION_BYTES);
           MetaTable.write(connection, MetaTable.Name.CLEANED, last);
           return true;
@@ -290,8 +253,8 @@ public final class Tables implements AutoCloseable {
   public void fill(List<Row> rows, long revision, SortedMap<Long, Long> leases) throws IOException {
     long lastLeaseId = leases.isEmpty() ? 0 : leases.lastKey();
     insert(rows);
-    transaction(
-        () -> {
+    database.transaction(
+        connection -> {
           for (Map.Entry<Long, Long> lease : leases.entrySet()) {
             LeasesTable.put(connection, lease.getKey(), lease.getValue());
           }
@@ -303,316 +266,38 @@ public final class Tables implements AutoCloseable {
         });
   }
 
-  /// Moves the contents of a few sparsely filled pages together, so that H2 can use their space
-  /// again.
+  /// Lets H2 use the space of a few sparsely filled pages again.
   public void reclaim() throws IOException {
-    call(() -> MvStoreAccess.of(connection).compact(MIN_FILL_RATE, REWRITE_BYTES));
+    database.reclaim();
   }
 
-  /// Forces all applied changes to the disk. H2 writes the pages, and this method forces the file,
-  /// so that durability does not depend on H2's settings. It does so through H2's own channel: to
-  /// close another channel of the same file would give up the process's lock on it.
+  /// Forces all applied changes to the disk.
   public void checkpoint() throws IOException {
-    call(
-        () -> {
-          execute(connection, "CHECKPOINT SYNC");
-          MvStoreAccess.of(connection).getFileStore().sync();
-          return true;
-        });
+    database.checkpoint();
   }
 
-  /// Rewrites the file without gaps. The new file replaces the old one when it is complete; after a
-  /// failure the old one stays in use.
+  /// Rewrites the file without gaps. After a failure the old file stays in use.
   public void defragment() throws IOException {
-    call(
-        () -> {
-          Path fresh = directory.resolve(FRESH + SUFFIX);
-          Files.deleteIfExists(fresh);
-          try {
-            copyToFreshFile();
-            force(fresh);
-            execute(connection, "CHECKPOINT SYNC");
-            mustReopen = true;
-            execute(connection, "SHUTDOWN");
-            Files.move(fresh, file(), StandardCopyOption.ATOMIC_MOVE);
-          } finally {
-            Files.deleteIfExists(fresh);
-          }
-          reopen();
-          return true;
+    database.defragment(
+        (source, target) -> {
+          ChangesTable.copy(source, target, TRANSACTION_ROWS);
+          MetaTable.copy(source, target);
+          LeasesTable.copy(source, target);
         });
-  }
-
-  private void copyToFreshFile() throws SQLException, DamagedFileException {
-    boolean mayCreate = true;
-    try (Connection target = connect(directory, FRESH, mayCreate)) {
-      try {
-        ChangesTable.copy(connection, target, TRANSACTION_ROWS);
-        MetaTable.copy(connection, target);
-        LeasesTable.copy(connection, target);
-        execute(target, "SHUTDOWN");
-      } catch (SQLException | RuntimeException e) {
-        closeAtOnce(target, e);
-        throw e;
-      }
-    }
-  }
-
-  private void reopen() throws SQLException, IOException {
-    Journal.forceDirectory(directory);
-    boolean mayCreate = false;
-    connection = connect(directory, NAME, mayCreate);
-    writesPages = false;
-    mustReopen = false;
   }
 
   public long bytesOnDisk() throws IOException {
-    return Files.size(file());
+    return Files.size(file(directory));
   }
 
   /// Closes the file after H2 has written all changes to it.
   @Override
   public void close() throws IOException {
-    shutDown("SHUTDOWN");
+    database.close();
   }
 
   /// Closes the file without writing to it, as a crash would.
   public void abandon() throws IOException {
-    shutDown("SHUTDOWN IMMEDIATELY");
-  }
-
-  private void shutDown(String statement) throws IOException {
-    try {
-      run(
-          () -> {
-            if (!connection.isClosed()) {
-              execute(connection, statement);
-            }
-            return true;
-          });
-    } finally {
-      thread.shutdown();
-    }
-  }
-
-  private Path file() {
-    return file(directory);
-  }
-
-  /// Ends the delay that [#WRITE_DELAY_MILLIS] describes, before the first change.
-  private void endWriteDelay() throws SQLException {
-    if (!writesPages) {
-      execute(connection, "SET WRITE_DELAY 0");
-      writesPages = true;
-    }
-  }
-
-  private static void force(Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
-  }
-
-  /// @param mayCreate whether to create the database if it does not exist
-  private static Connection connect(Path directory, String name, boolean mayCreate)
-      throws SQLException, DamagedFileException {
-    OrderedFilePath.register();
-    String url =
-        "jdbc:h2:"
-            + OrderedFilePath.SCHEME
-            + ":"
-            + directory.resolve(name).toAbsolutePath()
-            + ";FILE_LOCK=FS;DB_CLOSE_ON_EXIT=FALSE;DB_CLOSE_DELAY=-1;TRACE_LEVEL_FILE=0"
-            + ";WRITE_DELAY="
-            + WRITE_DELAY_MILLIS
-            + ";RETENTION_TIME="
-            + RETENTION_MILLIS
-            // Reads rows one by one. Otherwise H2 would first copy them all, to the heap or to a
-            // temporary file.
-            + ";LAZY_QUERY_EXECUTION=TRUE"
-            + (mayCreate ? "" : ";IFEXISTS=TRUE");
-    Connection connection = new Driver().connect(url, new Properties());
-    try {
-      prepare(connection, directory);
-      return connection;
-    } catch (SQLException | DamagedFileException | RuntimeException e) {
-      closeAtOnce(connection, e);
-      throw e;
-    }
-  }
-
-  private static void prepare(Connection connection, Path directory)
-      throws SQLException, DamagedFileException {
-    connection.setAutoCommit(true);
-    execute(connection, ChangesTable.CREATE);
-    execute(connection, MetaTable.CREATE);
-    execute(connection, LeasesTable.CREATE);
-    Long format = MetaTable.read(connection).get(MetaTable.Name.FORMAT);
-    if (format == null) {
-      MetaTable.write(connection, MetaTable.Name.FORMAT, FORMAT);
-    } else if (format != FORMAT) {
-      throw new DamagedFileException(
-          file(directory), "its format has version " + format + ", supported is " + FORMAT);
-    }
-  }
-
-  /// Closes a database after a failure, without writing to it. H2 would keep it open when only the
-  /// connection is closed.
-  private static void closeAtOnce(Connection connection, Exception failure) {
-    try {
-      if (!connection.isClosed()) {
-        execute(connection, "SHUTDOWN IMMEDIATELY");
-      }
-    } catch (SQLException e) {
-      if (e.getErrorCode() != ErrorCode.DATABASE_IS_CLOSED) {
-        failure.addSuppressed(e);
-      }
-    }
-  }
-
-  private static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
-  }
-
-  private interface Work<T> {
-    T run() throws SQLException, IOException, ChangesTable.DamagedRowException;
-  }
-
-  private void transaction(Work<Boolean> work) throws IOException {
-    call(
-        () -> {
-          endWriteDelay();
-          connection.setAutoCommit(false);
-          try {
-            work.run();
-            connection.commit();
-            connection.setAutoCommit(true);
-          } catch (SQLException | RuntimeException e) {
-            rollBack(e);
-            throw e;
-          }
-          return true;
-        });
-  }
-
-  private void rollBack(Exception failure) {
-    try {
-      connection.rollback();
-      connection.setAutoCommit(true);
-    } catch (SQLException e) {
-      closeAtOnce(connection, failure);
-      mustReopen = true;
-    }
-  }
-
-  private <T> T call(Work<T> work) throws IOException {
-    return run(
-        () -> {
-          if (mustReopen) {
-            reopen();
-          }
-          try {
-            return work.run();
-          } catch (SQLException | IOException | RuntimeException e) {
-            if (!isOpen()) {
-              closeAtOnce(connection, e);
-              mustReopen = true;
-            }
-            throw e;
-          }
-        });
-  }
-
-  /// Returns whether H2 still uses the file. After a failed write, it closes the file for good.
-  private boolean isOpen() {
-    try {
-      return !connection.isClosed() && !MvStoreAccess.of(connection).isClosed();
-    } catch (SQLException e) {
-      return false;
-    }
-  }
-
-  private <T> T run(Work<T> work) throws IOException {
-    try {
-      return waitFor(thread.submit(() -> translateErrors(work)));
-    } catch (ExecutionException e) {
-      rethrowError(e);
-      if (e.getCause() instanceof IOException failure) {
-        throw failure;
-      }
-      throw new IOException(file() + ": " + e.getCause(), e);
-    }
-  }
-
-  /// Throws the [Error] that H2 wrapped, if there is one. After an error, such as a lack of memory,
-  /// H2 has closed the database for good, so a retry could never succeed.
-  private static void rethrowError(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof Error error) {
-        throw error;
-      }
-    }
-  }
-
-  private <T> T translateErrors(Work<T> work) throws IOException {
-    try {
-      return work.run();
-    } catch (ChangesTable.DamagedRowException e) {
-      throw new DamagedFileException(file(), String.valueOf(e.getMessage()), e);
-    } catch (SQLException e) {
-      Optional<Throwable> failedWrite = failedWrite(e);
-      if (failedWrite.isPresent()) {
-        throw new IOException(
-            "cannot write to " + file() + ": " + failedWrite.get().getMessage(), e);
-      }
-      throw reportsDamage(e)
-          ? new DamagedFileException(file(), String.valueOf(e.getMessage()), e)
-          : new IOException(file() + ": " + e.getMessage(), e);
-    }
-  }
-
-  /// Returns whether H2 reports a damaged file.
-  private static boolean reportsDamage(SQLException e) {
-    return switch (e.getErrorCode()) {
-      case ErrorCode.FILE_CORRUPTED_1,
-          ErrorCode.FILE_VERSION_ERROR_1,
-          ErrorCode.GENERAL_ERROR_1,
-          ErrorCode.TABLE_OR_VIEW_NOT_FOUND_1 ->
-          true;
-      default -> false;
-    };
-  }
-
-  /// Returns why H2 could not write, if that is what failed. For such an error, H2 has the same
-  /// code as for a damaged file.
-  private static Optional<Throwable> failedWrite(SQLException failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof MVStoreException storeFailure
-          && storeFailure.getErrorCode() == DataUtils.ERROR_WRITING_FAILED) {
-        return Optional.of(cause.getCause() == null ? cause : cause.getCause());
-      }
-    }
-    return Optional.empty();
-  }
-
-  /// Waits for the work even if the caller is interrupted, since the work continues anyway.
-  /// Restores the interrupt afterwards.
-  private static <T> T waitFor(Future<T> future) throws ExecutionException {
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          return future.get();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    database.abandon();
   }
 }
