@@ -41,7 +41,7 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
     ResourceList sum = containerResources("requests");
     ResourceList podLevel = podLevel("requests");
     if (!podLevel.isEmpty()) {
-      sum = withOverrides(sum, podLevel);
+      sum = sum.withOverrides(podLevel);
     }
     return forQuota ? sum.plus(ResourceList.at(pod, "spec", "overhead")) : sum;
   }
@@ -51,7 +51,7 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
     ResourceList sum = containerResources("limits");
     ResourceList podLevel = podLevel("limits");
     if (!podLevel.isEmpty()) {
-      sum = withOverrides(sum, podLevel);
+      sum = sum.withOverrides(podLevel);
     }
     return forQuota
         ? sum.plus(ResourceList.at(pod, "spec", "overhead").only(sum.withoutZeros().names()))
@@ -73,14 +73,6 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
             .filter(
                 name -> CPU_AND_MEMORY.contains(name) || (forQuota && name.startsWith(HUGE_PAGES)))
             .toList());
-  }
-
-  private static ResourceList withOverrides(ResourceList sum, ResourceList overrides) {
-    ResourceList result = sum;
-    for (String name : overrides.names()) {
-      result = result.with(name, overrides.quantity(name));
-    }
-    return result;
   }
 
   /// Returns the resources of all containers together, without those at pod level.

@@ -76,6 +76,13 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
     return new ResourceList(result);
   }
 
+  /// Returns this list with the quantities of another in place of its own.
+  public ResourceList withOverrides(ResourceList overrides) {
+    TreeMap<String, Quantity> result = new TreeMap<>(byName);
+    result.putAll(overrides.byName);
+    return new ResourceList(result);
+  }
+
   public ResourceList plus(ResourceList other) {
     return combine(other, Quantity::plus);
   }

@@ -22,19 +22,11 @@ record LimitRangeDefaults(ResourceList requests, ResourceList limits) {
     ResourceList limits = ResourceList.none();
     for (Value value : range.items("spec", "limits")) {
       if (value instanceof ObjectValue item && item.text("type").equals(Optional.of("Container"))) {
-        requests = withOverrides(requests, ResourceList.at(item, "defaultRequest"));
-        limits = withOverrides(limits, ResourceList.at(item, "default"));
+        requests = requests.withOverrides(ResourceList.at(item, "defaultRequest"));
+        limits = limits.withOverrides(ResourceList.at(item, "default"));
       }
     }
     return new LimitRangeDefaults(requests, limits);
-  }
-
-  private static ResourceList withOverrides(ResourceList base, ResourceList overrides) {
-    ResourceList result = base;
-    for (String name : overrides.names()) {
-      result = result.with(name, overrides.quantity(name));
-    }
-    return result;
   }
 
   /// Adds the default requests and limits to the containers of a pod that lack their own, and lists
@@ -87,7 +79,7 @@ record LimitRangeDefaults(ResourceList requests, ResourceList limits) {
       return container;
     }
     changes.add(String.join(", ", missing) + description);
-    ResourceList resources = withOverrides(declared, defaults.only(missing));
+    ResourceList resources = declared.withOverrides(defaults.only(missing));
     return container.withAt(resources.toValue(), "resources", field);
   }
 }
