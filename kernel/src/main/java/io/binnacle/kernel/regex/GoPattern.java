@@ -1,5 +1,7 @@
 package io.binnacle.kernel.regex;
 
+import io.binnacle.kernel.codec.LargeStackThread;
+import java.util.function.Supplier;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
@@ -19,9 +21,15 @@ public final class GoPattern {
   /// Longer patterns are compiled each time, so that clients cannot fill the memory.
   private static final int MAX_CACHED_LENGTH = 1000;
 
+  private static final int MAX_CACHED_INSTRUCTIONS = 10_000;
+
+  /// RE2/J compiles and matches by recursion, which may be as deep as the program is long.
+  private static final int MAX_INSTRUCTIONS_ON_THIS_THREAD = 3000;
+
   private static final Map<String, Compiled> CACHE = new ConcurrentHashMap<>();
 
   private final Pattern pattern;
+  private final long instructions;
 
   /// A pattern, or the error of compiling it.
   private sealed interface Compiled {
@@ -39,8 +47,13 @@ public final class GoPattern {
     }
   }
 
-  private GoPattern(Pattern pattern) {
-    this.pattern = pattern;
+  private GoPattern(String text) {
+    this.instructions = PatternSize.instructions(text);
+    this.pattern = withEnoughStack(() -> Pattern.compile(text));
+  }
+
+  private <T> T withEnoughStack(Supplier<T> work) {
+    return instructions > MAX_INSTRUCTIONS_ON_THIS_THREAD ? LargeStackThread.run(work) : work.get();
   }
 
   /// Compiles a pattern.
@@ -75,11 +88,14 @@ public final class GoPattern {
     }
     Compiled compiled;
     try {
-      compiled = new Compiled.Valid(new GoPattern(Pattern.compile(pattern)));
+      compiled = new Compiled.Valid(new GoPattern(pattern));
     } catch (PatternSyntaxException malformed) {
       compiled = new Compiled.Invalid(String.valueOf(malformed.getMessage()));
     }
-    if (pattern.length() <= MAX_CACHED_LENGTH) {
+    boolean isLarge =
+        compiled instanceof Compiled.Valid(GoPattern valid)
+            && valid.instructions > MAX_CACHED_INSTRUCTIONS;
+    if (pattern.length() <= MAX_CACHED_LENGTH && !isLarge) {
       if (CACHE.size() >= MAX_CACHED_PATTERNS) {
         CACHE.clear();
       }
@@ -90,7 +106,7 @@ public final class GoPattern {
 
   /// Returns whether the pattern matches any part of a text.
   public boolean matches(String text) {
-    return pattern.matcher(text).find();
+    return withEnoughStack(() -> pattern.matcher(text).find());
   }
 
   /// Returns the parts of a text that match, from left to right, as `FindAllString`. An empty match
@@ -98,6 +114,10 @@ public final class GoPattern {
   ///
   /// @param limit the maximum number of parts; negative for all
   public List<String> findAll(String text, long limit) {
+    return withEnoughStack(() -> find(text, limit));
+  }
+
+  private List<String> find(String text, long limit) {
     List<String> found = new ArrayList<>();
     Matcher matcher = pattern.matcher(text);
     int from = 0;
