@@ -21,6 +21,9 @@ public final class CborReader {
 
   private static final int BASE64_TAG = 22;
 
+  /// Each byte may open a level, and the deepest values do not fit the stack of a usual thread.
+  private static final int SURELY_SHALLOW_BYTES = 200;
+
   private static final int UNSIGNED = 0;
   private static final int NEGATIVE = 1;
   private static final int BYTES = 2;
@@ -47,7 +50,10 @@ public final class CborReader {
       throw malformed("the data does not describe itself");
     }
     CborReader reader = new CborReader(bytes);
-    Value value = reader.value(0);
+    Value value =
+        bytes.length > SURELY_SHALLOW_BYTES
+            ? LargeStackThread.call(() -> reader.value(0))
+            : reader.value(0);
     if (reader.position < bytes.length) {
       throw malformed("data follows the value");
     }

@@ -167,6 +167,7 @@ public final class JsonReader {
 
     private int depth;
     private final List<String> duplicates = new ArrayList<>();
+    private final PathBudget paths = new PathBudget();
     private final boolean mayHaveSurrogates;
 
     DocumentReader(boolean mayHaveSurrogates) {
@@ -236,8 +237,8 @@ public final class JsonReader {
     }
 
     private void reportDuplicate() {
-      if (duplicates.size() < MAX_STRICT_ERRORS) {
-        String path = path();
+      if (duplicates.size() < MAX_STRICT_ERRORS && paths.isLeft()) {
+        String path = paths.spend(path());
         if (!duplicates.contains(path)) {
           duplicates.add(path);
         }

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.codec;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.binnacle.kernel.error.FieldError;
@@ -23,6 +25,8 @@ final class StrictDecodingErrors {
   private final Set<Integer> unknownHashes;
 
   private final Set<String> errors = new LinkedHashSet<>();
+  private final PathBudget lookups = new PathBudget();
+  private final PathBudget paths = new PathBudget();
 
   private StrictDecodingErrors(JsonParser parser, Set<String> unknown) {
     this.parser = parser;
@@ -57,7 +61,9 @@ final class StrictDecodingErrors {
     for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
       Path member = path.member(name);
       JsonToken token = parser.nextToken();
-      if (unknownHashes.contains(member.hash) && unknown.contains(member.toString())) {
+      if (unknownHashes.contains(member.hash)
+          && lookups.isLeft()
+          && unknown.contains(lookups.spend(member.toString()))) {
         report("unknown field ", member);
         parser.skipChildren();
       } else {
@@ -70,8 +76,8 @@ final class StrictDecodingErrors {
   }
 
   private void report(String error, Path member) {
-    if (errors.size() < JsonReader.MAX_STRICT_ERRORS) {
-      errors.add(error + FieldError.quote(member.toString()));
+    if (errors.size() < JsonReader.MAX_STRICT_ERRORS && paths.isLeft()) {
+      errors.add(error + FieldError.quote(paths.spend(member.toString())));
     }
   }
 
@@ -103,11 +109,11 @@ final class StrictDecodingErrors {
 
     @Override
     public String toString() {
-      StringBuilder text = new StringBuilder();
+      Deque<String> steps = new ArrayDeque<>();
       for (Path at = this; !at.parent.isEmpty(); at = at.parent.getFirst()) {
-        text.insert(0, at.step);
+        steps.push(at.step);
       }
-      return text.toString();
+      return String.join("", steps);
     }
   }
 }

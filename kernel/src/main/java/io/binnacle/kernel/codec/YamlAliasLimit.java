@@ -19,9 +19,13 @@ final class YamlAliasLimit {
   private static final double MAX_RATIO_IF_SMALL = 0.99;
   private static final double MAX_RATIO_IF_LARGE = 0.10;
 
+  /// Several times what a stored object may have. Go has no such limit.
+  private static final long MAX_TEXT_THROUGH_ALIASES = 16 << 20;
+
   private final Set<YamlNode> followed = Collections.newSetFromMap(new IdentityHashMap<>());
   private long nodes;
   private long nodesThroughAliases;
+  private long textThroughAliases;
 
   /// Counts a decoded node.
   void count() throws MalformedException {
@@ -32,8 +36,20 @@ final class YamlAliasLimit {
     if (nodesThroughAliases > MIN_NODES_THROUGH_ALIASES
         && nodes > MIN_NODES
         && (double) nodesThroughAliases / nodes > maxRatio()) {
-      throw new MalformedException("yaml: document contains excessive aliasing");
+      throw excessive();
     }
+  }
+
+  /// Counts the text of a scalar: a few aliases of a long one are few nodes and a huge object.
+  void countText(String text) throws MalformedException {
+    textThroughAliases += followed.isEmpty() ? 0 : text.length();
+    if (textThroughAliases > MAX_TEXT_THROUGH_ALIASES) {
+      throw excessive();
+    }
+  }
+
+  private static MalformedException excessive() {
+    return new MalformedException("yaml: document contains excessive aliasing");
   }
 
   /// Enters the target of an alias.

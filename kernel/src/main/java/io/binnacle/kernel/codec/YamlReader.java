@@ -56,7 +56,11 @@ public final class YamlReader {
       throws MalformedException {
     DocumentReader reader =
         new DocumentReader(
-            new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new YamlAliasLimit());
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new YamlAliasLimit(),
+            new PathBudget());
     Value value = document.isEmpty() ? NullValue.NULL : readValue(document.get(), reader);
     if (!reader.nullKeyValues().isEmpty()) {
       throw new MalformedException(
@@ -70,8 +74,8 @@ public final class YamlReader {
       throws MalformedException {
     // Expanded aliases can be far deeper than the text.
     return document.hasAliases() || document.depth() > MAX_DEPTH_ON_REQUEST_THREAD
-        ? LargeStackThread.call(() -> reader.readValue(document.root(), "", 0))
-        : reader.readValue(document.root(), "", 0);
+        ? LargeStackThread.call(() -> reader.readValue(document.root(), new YamlPath.Root(), 0))
+        : reader.readValue(document.root(), new YamlPath.Root(), 0);
   }
 
   /// @param duplicates the paths of duplicate keys
@@ -83,8 +87,9 @@ public final class YamlReader {
       List<String> duplicates,
       List<String> errors,
       List<Value> nullKeyValues,
-      YamlAliasLimit aliasLimit) {
-    Value readValue(YamlNode node, String path, int depth) throws MalformedException {
+      YamlAliasLimit aliasLimit,
+      PathBudget paths) {
+    Value readValue(YamlNode node, YamlPath path, int depth) throws MalformedException {
       if (depth > JsonReader.MAX_DEPTH) {
         throw new MalformedException(JsonReader.TOO_DEEP);
       }
@@ -97,16 +102,18 @@ public final class YamlReader {
       if (node instanceof YamlNode.Sequence sequence) {
         List<Value> items = new ArrayList<>();
         for (int i = 0; i < sequence.items().size(); i++) {
-          items.add(readValue(sequence.items().get(i), path + "[" + i + "]", depth + 1));
+          items.add(readValue(sequence.items().get(i), new YamlPath.Item(path, i), depth + 1));
         }
         return new ListValue(items);
       }
-      return node instanceof YamlNode.Alias alias
-          ? readAlias(alias, path, depth)
-          : YamlScalarResolver.resolve((YamlNode.Scalar) node);
+      if (node instanceof YamlNode.Scalar scalar) {
+        aliasLimit.countText(scalar.text());
+        return YamlScalarResolver.resolve(scalar);
+      }
+      return readAlias((YamlNode.Alias) node, path, depth);
     }
 
-    private Value readAlias(YamlNode.Alias alias, String path, int depth)
+    private Value readAlias(YamlNode.Alias alias, YamlPath path, int depth)
         throws MalformedException {
       aliasLimit.follow(alias);
       Value value = readValue(alias.target(), path, depth);
@@ -130,7 +137,7 @@ public final class YamlReader {
     /// Adds the keys and values of a mapping to `members`. Of equal keys the last one wins, whether
     /// it is written in the mapping or merged (`<<`).
     private void readMembers(
-        YamlNode.Mapping mapping, Map<String, Value> members, String path, int depth)
+        YamlNode.Mapping mapping, Map<String, Value> members, YamlPath path, int depth)
         throws MalformedException {
       Set<String> written = new HashSet<>();
       for (int i = 0; i < mapping.members().size(); i++) {
@@ -139,10 +146,7 @@ public final class YamlReader {
           merge(member.value(), members, path, depth);
         } else {
           Value key = readValue(member.key(), path, depth + 1);
-          String memberPath =
-              path.isEmpty()
-                  ? YamlScalarResolver.fieldName(key)
-                  : path + "." + YamlScalarResolver.fieldName(key);
+          YamlPath memberPath = new YamlPath.Member(path, YamlScalarResolver.fieldName(key));
           Value value = readValue(member.value(), memberPath, depth + 1);
           put(members, written, key, value, memberPath, member.value().line());
         }
@@ -154,15 +158,15 @@ public final class YamlReader {
         Set<String> written,
         Value key,
         Value value,
-        String path,
+        YamlPath path,
         int line)
         throws MalformedException {
       String name = YamlScalarResolver.fieldName(key);
       if (key == NullValue.NULL) {
         nullKeyValues.add(value);
       }
-      if (!written.add(name)) {
-        duplicates.add(path);
+      if (!written.add(name) && paths.isLeft()) {
+        duplicates.add(paths.spend(path.text()));
       }
       if (members.put(name, value) != null) {
         String printedKey = key instanceof TextValue ? FieldError.quote(name) : name;
@@ -170,7 +174,7 @@ public final class YamlReader {
       }
     }
 
-    private void merge(YamlNode merged, Map<String, Value> members, String path, int depth)
+    private void merge(YamlNode merged, Map<String, Value> members, YamlPath path, int depth)
         throws MalformedException {
       if (merged instanceof YamlNode.Sequence sequence) {
         // The first merged mapping takes precedence, so it is merged last.
@@ -182,7 +186,7 @@ public final class YamlReader {
       }
     }
 
-    private void mergeMapping(YamlNode node, Map<String, Value> members, String path, int depth)
+    private void mergeMapping(YamlNode node, Map<String, Value> members, YamlPath path, int depth)
         throws MalformedException {
       YamlNode.Mapping mapping =
           switch (node) {
