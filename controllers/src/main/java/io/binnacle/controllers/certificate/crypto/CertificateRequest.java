@@ -27,6 +27,8 @@ public final class CertificateRequest {
   private CertificateRequest(PKCS10CertificationRequest request) {
     this.request = request;
     this.alternativeNames = alternativeNames(request);
+    // Bouncy Castle would find a malformed subject only when it is used.
+    var _ = new Subject(request.getSubject()).forCertificate();
   }
 
   /// Parses a request.
