@@ -14,11 +14,13 @@ record FixedInterval(Duration interval) implements Schedule {
   static final String PREFIX = "@every ";
 
   static FixedInterval parse(String text) throws ParseException {
+    boolean isNegative = text.startsWith("-", PREFIX.length());
     Duration interval =
-        GoDuration.parse(text.substring(PREFIX.length()))
+        GoDuration.parse(text.substring(PREFIX.length() + (isNegative ? 1 : 0)))
             .orElseThrow(
                 () -> new ParseException("failed to parse duration " + text, PREFIX.length()));
-    return new FixedInterval(Duration.ofSeconds(Math.max(1, interval.toSeconds())));
+    return new FixedInterval(
+        Duration.ofSeconds(isNegative ? 1 : Math.max(1, interval.toSeconds())));
   }
 
   @Override

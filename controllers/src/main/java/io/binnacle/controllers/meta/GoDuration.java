@@ -1,5 +1,6 @@
 package io.binnacle.controllers.meta;
 
+import java.util.Objects;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
@@ -9,29 +10,30 @@ import java.util.regex.Pattern;
 /// Parses and formats durations in Go's syntax, such as those of `metav1.Duration`: `1m30s`,
 /// `14.98s`.
 public final class GoDuration {
+  /// Further digits of a fraction are less than a nanosecond.
   private static final Pattern PART =
-      Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ns|us|µs|ms|s|m|h)");
-  private static final Pattern DURATION = Pattern.compile("0|(?:" + PART.pattern() + ")+");
+      Pattern.compile(
+          "\\G(?=\\.?\\d)0*+(\\d{0,19}+)(?:(\\.\\d{0,19}+)\\d*+)?(ns|us|µs|μs|ms|s|m|h)");
 
-  /// Longer texts would overflow the stack of the matcher.
-  private static final int MAX_LENGTH = 50;
+  private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(Long.MAX_VALUE, 9);
 
   private GoDuration() {}
 
   /// Parses a duration that is not negative; empty if the text is malformed.
   public static Optional<Duration> parse(String text) {
-    if (text.length() > MAX_LENGTH || !DURATION.matcher(text).matches()) {
-      return Optional.empty();
+    String parts = text.startsWith("+") ? text.substring(1) : text;
+    if (parts.equals("0")) {
+      return Optional.of(Duration.ZERO);
     }
-    Duration sum = Duration.ZERO;
-    Matcher part = PART.matcher(text);
-    while (part.find()) {
-      BigDecimal seconds = new BigDecimal(part.group(1)).multiply(secondsOf(part.group(2)));
-      sum =
-          sum.plusSeconds(seconds.longValue())
-              .plusNanos(seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue());
+    BigDecimal seconds = BigDecimal.ZERO;
+    int end = 0;
+    for (Matcher part = PART.matcher(parts); part.find(); end = part.end()) {
+      String amount = "0" + part.group(1) + Objects.requireNonNullElse(part.group(2), "");
+      seconds = seconds.add(new BigDecimal(amount).multiply(secondsOf(part.group(3))));
     }
-    return Optional.of(sum);
+    return end > 0 && end == parts.length() && seconds.compareTo(MAX_SECONDS) <= 0
+        ? Optional.of(Duration.ofNanos(seconds.movePointRight(9).longValue()))
+        : Optional.empty();
   }
 
   private static BigDecimal secondsOf(String unit) {

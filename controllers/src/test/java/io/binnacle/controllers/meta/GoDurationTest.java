@@ -19,6 +19,10 @@ class GoDurationTest {
     "1m0.000000007s, PT1M0.000000007S",
     "1500ns, PT0.0000015S",
     "1.5h, PT1H30M",
+    "+.5h, PT30M",
+    "1.s, PT1S",
+    "1234567890ns, PT1.23456789S",
+    "3000000h, ",
     "5, ",
     "-1s, ",
     "'', "
@@ -28,7 +32,7 @@ class GoDurationTest {
   }
 
   @Test
-  void refusesTextsWithoutEnd() {
-    assertThat(GoDuration.parse("1s".repeat(100_000))).isEmpty();
+  void longTextsDoNotOverflowTheStack() {
+    assertThat(GoDuration.parse("1s".repeat(100_000))).contains(Duration.ofSeconds(100_000));
   }
 }

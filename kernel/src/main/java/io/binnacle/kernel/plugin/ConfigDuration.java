@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /// Parses the durations of configuration files: `500ms`, `10s`, `1h30m` or `PT10S`.
 public final class ConfigDuration {
   private static final Pattern PART = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
-  private static final Pattern WHOLE = Pattern.compile("(\\d{1,12}(ms|s|m|h|d))+");
+  private static final Pattern WHOLE = Pattern.compile("(\\d{1,12}(ms|s|m|h|d)){1,10}");
 
   private ConfigDuration() {}
 

@@ -1,5 +1,8 @@
 package io.binnacle.kernel.schema;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -28,14 +31,15 @@ public sealed interface GoDuration {
       while (index < rest.length() && isDigit(rest.charAt(index))) {
         index++;
       }
+      int point = index;
       if (index < rest.length() && rest.charAt(index) == '.') {
         index++;
         while (index < rest.length() && isDigit(rest.charAt(index))) {
           index++;
         }
       }
-      String amount = rest.substring(amountStart, index);
-      if (amount.isEmpty() || amount.equals(".")) {
+      Optional<BigDecimal> amount = amount(rest, amountStart, point, index);
+      if (amount.isEmpty()) {
         return malformed("invalid", text);
       }
       int unitStart = index;
@@ -47,15 +51,28 @@ public sealed interface GoDuration {
       }
       long size = nanosOf(rest.substring(unitStart, index));
       if (size == 0) {
-        return malformed("unknown unit \"" + rest.substring(unitStart, index) + "\" in", text);
+        return malformed("unknown unit " + quote(rest.substring(unitStart, index)) + " in", text);
       }
-      nanos = nanos.add(new BigDecimal("0" + amount).multiply(BigDecimal.valueOf(size)));
+      nanos = nanos.add(amount.get().multiply(BigDecimal.valueOf(size)));
     }
     if (nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
       return malformed("invalid", text);
     }
     long whole = nanos.setScale(0, RoundingMode.DOWN).longValueExact();
     return new Valid(Duration.ofNanos(text.startsWith("-") ? -whole : whole));
+  }
+
+  /// Returns a number without the digits that cannot matter, since a `BigDecimal` costs the square
+  /// of its length. Empty if it has no digits, or more before the point than a duration.
+  private static Optional<BigDecimal> amount(String text, int start, int point, int end) {
+    int first = start;
+    while (first < point && text.charAt(first) == '0') {
+      first++;
+    }
+    boolean hasDigits = point > start || end > point + 1;
+    return hasDigits && point - first <= 19
+        ? Optional.of(new BigDecimal("0" + text.substring(first, Math.min(end, point + 20))))
+        : Optional.empty();
   }
 
   /// Formats a duration that is not negative as Go does: `1m2.5s`, `1.5ms`, `0s`.
@@ -88,7 +105,20 @@ public sealed interface GoDuration {
   }
 
   private static Malformed malformed(String how, String text) {
-    return new Malformed("time: " + how + " duration \"" + text + "\"");
+    return new Malformed("time: " + how + " duration " + quote(text));
+  }
+
+  /// Quotes as Go's package `time` does, which escapes each byte that is not printable ASCII.
+  private static String quote(String text) {
+    StringBuilder quoted = new StringBuilder("\"");
+    for (byte next : text.getBytes(StandardCharsets.UTF_8)) {
+      if (next < ' ') {
+        quoted.append("\\x").append(HexFormat.of().toHexDigits(next));
+      } else {
+        quoted.append(next == '"' || next == '\\' ? "\\" : "").append((char) next);
+      }
+    }
+    return quoted.append('"').toString();
   }
 
   /// The length of a unit in nanoseconds; zero if it is unknown.

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.schema;
 
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -51,5 +53,23 @@ class GoDurationTest {
   void complainsInGosWords(String text, String what) {
     assertThat(GoDuration.parse(text))
         .isEqualTo(new GoDuration.Malformed("time: " + what + " \"" + text + "\""));
+  }
+
+  @Test
+  void quotesAsGoDoes() {
+    assertThat(GoDuration.parse("1é\""))
+        .isEqualTo(
+            new GoDuration.Malformed(
+                "time: unknown unit \"\\xc3\\xa9\\\"\" in duration \"1\\xc3\\xa9\\\"\""));
+  }
+
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void millionsOfDigitsAreNotMultiplied() {
+    String digits = "5".repeat(3_000_000);
+
+    assertThat(GoDuration.parse(digits + "s")).isInstanceOf(GoDuration.Malformed.class);
+    assertThat(GoDuration.parse("0." + digits + "s"))
+        .isEqualTo(new GoDuration.Valid(Duration.ofNanos(555_555_555)));
   }
 }

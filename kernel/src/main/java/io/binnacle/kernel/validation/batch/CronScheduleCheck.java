@@ -1,5 +1,6 @@
 package io.binnacle.kernel.validation.batch;
 
+import io.binnacle.kernel.schema.GoDuration;
 import io.binnacle.kernel.error.FieldError;
 import java.time.DateTimeException;
 import java.time.zone.ZoneRulesProvider;
@@ -25,7 +26,6 @@ final class CronScheduleCheck {
   private static final Set<String> DESCRIPTORS =
       Set.of("@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly");
   private static final String EVERY = "@every ";
-  private static final Set<String> UNITS = Set.of("ns", "us", "µs", "μs", "ms", "s", "m", "h");
 
   private CronScheduleCheck() {}
 
@@ -108,38 +108,10 @@ final class CronScheduleCheck {
     if (!text.startsWith(EVERY)) {
       throw new Malformed("unrecognized descriptor: " + text);
     }
-    String error = durationError(text.substring(EVERY.length()));
-    if (!error.isEmpty()) {
-      throw new Malformed("failed to parse duration " + text + ": " + error);
+    if (GoDuration.parse(text.substring(EVERY.length()))
+        instanceof GoDuration.Malformed(String why)) {
+      throw new Malformed("failed to parse duration " + text + ": " + why);
     }
-  }
-
-  /// Go's message for an invalid duration; empty when it is valid.
-  private static String durationError(String text) {
-    String rest = text.replaceFirst("^[-+]", "");
-    if (rest.equals("0")) {
-      return "";
-    }
-    String quoted = FieldError.quote(text);
-    if (rest.isEmpty()) {
-      return "time: invalid duration " + quoted;
-    }
-    while (!rest.isEmpty()) {
-      String number = rest.replaceFirst("[^0-9.].*$", "");
-      if (!number.matches("[0-9]+\\.?[0-9]*|\\.[0-9]+")) {
-        return "time: invalid duration " + quoted;
-      }
-      rest = rest.substring(number.length());
-      String unit = rest.replaceFirst("[0-9.].*$", "");
-      if (unit.isEmpty()) {
-        return "time: missing unit in duration " + quoted;
-      }
-      if (!UNITS.contains(unit)) {
-        return "time: unknown unit " + FieldError.quote(unit) + " in duration " + quoted;
-      }
-      rest = rest.substring(unit.length());
-    }
-    return "";
   }
 
   private static void checkRange(String text, Field field) throws Malformed {
