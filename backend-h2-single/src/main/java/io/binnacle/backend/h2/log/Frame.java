@@ -48,7 +48,7 @@ public record Frame(long number, List<StoreMutation> mutations) {
   static Frame decode(long number, byte[] payload) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(payload));
     int count = in.readInt();
-    List<StoreMutation> mutations = new ArrayList<>(count);
+    List<StoreMutation> mutations = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       mutations.add(decode(in));
     }
@@ -118,7 +118,11 @@ public record Frame(long number, List<StoreMutation> mutations) {
   }
 
   private static Bytes read(DataInputStream in) throws IOException {
-    byte[] bytes = new byte[in.readInt()];
+    int length = in.readInt();
+    if (length < 0 || length > in.available()) {
+      throw new IOException("a length of " + length + " with " + in.available() + " bytes left");
+    }
+    byte[] bytes = new byte[length];
     in.readFully(bytes);
     return Bytes.wrap(bytes);
   }

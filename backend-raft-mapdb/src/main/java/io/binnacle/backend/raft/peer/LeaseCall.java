@@ -1,5 +1,8 @@
 package io.binnacle.backend.raft.peer;
 
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
@@ -14,9 +17,9 @@ record LeaseCall(long leaseId, boolean renew) {
     return ByteBuffer.allocate(Long.BYTES + 1).putLong(leaseId).put((byte) (renew ? 1 : 0)).array();
   }
 
-  static LeaseCall decode(byte[] body) {
-    ByteBuffer in = ByteBuffer.wrap(body);
-    return new LeaseCall(in.getLong(), in.get() == 1);
+  static LeaseCall decode(byte[] body) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(body));
+    return new LeaseCall(in.readLong(), in.readByte() == 1);
   }
 
   /// @param remainingNanos empty when there is no such lease
@@ -25,8 +28,8 @@ record LeaseCall(long leaseId, boolean renew) {
   }
 
   /// Returns the remaining time in nanoseconds; empty when there is no such lease.
-  static OptionalLong decodeAnswer(byte[] answer) {
-    long nanos = ByteBuffer.wrap(answer).getLong();
+  static OptionalLong decodeAnswer(byte[] answer) throws IOException {
+    long nanos = new DataInputStream(new ByteArrayInputStream(answer)).readLong();
     return nanos == NOT_FOUND ? OptionalLong.empty() : OptionalLong.of(nanos);
   }
 }

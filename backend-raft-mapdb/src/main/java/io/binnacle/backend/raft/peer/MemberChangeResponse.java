@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
+import java.util.stream.Stream;
 import io.binnacle.spi.storage.StorageException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,8 +32,15 @@ final class MemberChangeResponse {
   static void checkDone(byte[] answer) throws StorageException, IOException {
     if (answer.length > 0) {
       DataInputStream in = new DataInputStream(new ByteArrayInputStream(answer));
-      StorageException.Code code = StorageException.Code.valueOf(in.readUTF());
-      throw new StorageException(code, in.readUTF());
+      throw new StorageException(code(in.readUTF()), in.readUTF());
     }
+  }
+
+  /// A leader of a later release may refuse with a code that this one does not know.
+  private static StorageException.Code code(String name) {
+    return Stream.of(StorageException.Code.values())
+        .filter(code -> code.name().equals(name))
+        .findFirst()
+        .orElse(StorageException.Code.MEMBER);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
+import java.util.stream.Stream;
 import io.binnacle.spi.storage.Member;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -41,12 +42,7 @@ final class MemberListCodec {
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       members.add(
-          new Member(
-              in.readUTF(),
-              in.readUTF(),
-              Member.Role.valueOf(in.readUTF()),
-              in.readLong(),
-              in.readLong()));
+          new Member(in.readUTF(), in.readUTF(), role(in.readUTF()), in.readLong(), in.readLong()));
     }
     if (in.available() == 0) {
       return members; // From a member of an earlier release.
@@ -63,5 +59,12 @@ final class MemberListCodec {
               in.readBoolean()));
     }
     return complete;
+  }
+
+  private static Member.Role role(String name) throws IOException {
+    return Stream.of(Member.Role.values())
+        .filter(role -> role.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IOException("a member has the unknown role " + name));
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.snapshot;
 
+import java.nio.file.Files;
+import java.util.Objects;
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.RegisteredMember;
@@ -131,7 +133,11 @@ final class StateReader {
   }
 
   private Bytes readSplitValue() throws IOException {
-    byte[] value = new byte[currentRow().getInt()];
+    int length = currentRow().getInt();
+    if (length > Files.size(path)) {
+      throw new DamagedSnapshotException(path, "a value is longer than the file");
+    }
+    byte[] value = new byte[length];
     table.advance();
     for (int offset = 0; offset < value.length; table.advance()) {
       byte[] piece = table.value();
@@ -147,7 +153,7 @@ final class StateReader {
     int count = currentRow().getInt();
     table.advance();
     EntryTree tree = before;
-    List<Event> events = new ArrayList<>(count);
+    List<Event> events = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       ByteBuffer row = currentRow();
       boolean put = row.get() != 0;
@@ -180,6 +186,7 @@ final class StateReader {
   }
 
   private static byte[] readBytes(ByteBuffer row, int length) {
+    Objects.checkFromIndexSize(row.position(), length, row.limit());
     byte[] bytes = new byte[length];
     row.get(bytes);
     return bytes;
