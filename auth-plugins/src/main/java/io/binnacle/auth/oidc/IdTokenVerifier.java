@@ -40,7 +40,8 @@ record IdTokenVerifier(
       String issuer = SignedJWT.parse(token).getJWTClaimsSet().getIssuer();
       // Google's tokens name their issuer in two ways.
       return issuer == null ? "" : issuer.equals("accounts.google.com") ? GOOGLE : issuer;
-    } catch (ParseException other) {
+    } catch (ParseException | RuntimeException other) {
+      // Nimbus fails by NullPointerException on some malformed headers, such as `null`.
       return "";
     }
   }
@@ -55,7 +56,7 @@ record IdTokenVerifier(
     try {
       parsed = SignedJWT.parse(token);
       claims = parsed.getJWTClaimsSet();
-    } catch (ParseException e) {
+    } catch (ParseException | RuntimeException e) {
       throw new InvalidTokenException("oidc: malformed jwt: " + e.getMessage());
     }
     String algorithm = parsed.getHeader().getAlgorithm().getName();

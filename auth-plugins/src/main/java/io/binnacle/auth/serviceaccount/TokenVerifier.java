@@ -85,7 +85,8 @@ final class TokenVerifier {
     try {
       parsed = SignedJWT.parse(token);
       claims = parsed.getJWTClaimsSet();
-    } catch (ParseException foreign) {
+    } catch (ParseException | RuntimeException foreign) {
+      // Nimbus fails by NullPointerException on some malformed headers, such as `null`.
       return Optional.empty();
     }
     boolean isLegacy = TokenClaims.LEGACY_ISSUER.equals(claims.getIssuer());

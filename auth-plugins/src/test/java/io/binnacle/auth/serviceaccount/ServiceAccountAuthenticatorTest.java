@@ -240,6 +240,11 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
+  void aTokenWhoseHeaderIsNullIsForAnotherAuthenticator() throws SpiException {
+    assertThat(ask(authenticator(), "bnVsbA.e30.YQ")).isEqualTo(AuthenticationResult.noOpinion());
+  }
+
+  @Test
   void aForgedTokenIsRejected() throws SpiException {
     object("serviceaccounts", "sa", "u1");
 
