@@ -1,5 +1,6 @@
 package io.binnacle.auth.token;
 
+import java.util.regex.Pattern;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import java.io.IOException;
@@ -29,6 +30,8 @@ import java.util.function.Consumer;
 /// @param secret whether the first column contains tokens or passwords
 /// @param warnings receives the warnings
 record UserFile(Path file, Secret secret, Consumer<String> warnings) {
+  private static final Pattern EDGES =
+      Pattern.compile("^%1$s++|(?<!%1$s)%1$s++$".formatted("[\\s\\p{Z}\\p{Cf}]"));
   private static final int MIN_COLUMNS = 3;
   private static final int GROUPS_COLUMN = 3;
   private static final Set<String> USER_TITLES = Set.of("user", "username", "user name", "name");
@@ -237,6 +240,6 @@ record UserFile(Path file, Secret secret, Consumer<String> warnings) {
 
   /// Removes white space and invisible characters at both ends.
   private static String trimmed(String text) {
-    return text.replaceAll("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$", "");
+    return EDGES.matcher(text).replaceAll("");
   }
 }

@@ -120,7 +120,8 @@ record PolicyRule(
         .anyMatch(
             held ->
                 held.equals(path)
-                    || (held.endsWith("*") && path.startsWith(held.replaceAll("\\*+$", ""))));
+                    || (held.endsWith("*")
+                        && path.startsWith(held.replaceAll("(?<!\\*)\\*++$", ""))));
   }
 
   /// Lists atoms as upstream's error messages do: sorted, with the verbs on one resource in one

@@ -32,7 +32,7 @@ final class ContentType {
     Set<String> seen = new HashSet<>();
     Matcher parameter = PARAMETER.matcher(text);
     int at = 0;
-    while (parameter.find(at) && parameter.start() == at) {
+    while (parameter.region(at, text.length()).lookingAt()) {
       if (!seen.add(parameter.group(1).toLowerCase(Locale.ROOT))) {
         return false;
       }

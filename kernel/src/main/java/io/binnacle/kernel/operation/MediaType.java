@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,6 +18,15 @@ import java.util.Optional;
 record MediaType(String type, String subtype, Map<String, String> parameters, double quality) {
   private static final String ANY = "*";
 
+  /// Go sorts longer lists in another way, and an insertion sort would cost their square.
+  private static final int MAX_SORTED_AS_UPSTREAM = 12;
+
+  private static final Comparator<MediaType> PREFERRED_FIRST =
+      Comparator.comparingDouble(MediaType::quality)
+          .reversed()
+          .thenComparing(type -> type.type.equals(ANY))
+          .thenComparing(type -> type.subtype.equals(ANY));
+
   MediaType {
     parameters = Map.copyOf(parameters);
   }
@@ -26,6 +36,10 @@ record MediaType(String type, String subtype, Map<String, String> parameters, do
     List<MediaType> types = new ArrayList<>();
     for (String part : header.split(",", -1)) {
       parse(trimSpaces(part)).ifPresent(types::add);
+    }
+    if (types.size() > MAX_SORTED_AS_UPSTREAM) {
+      types.sort(PREFERRED_FIRST);
+      return types;
     }
     // Upstream's comparison is not transitive, so the result depends on its insertion sort.
     for (int i = 1; i < types.size(); i++) {

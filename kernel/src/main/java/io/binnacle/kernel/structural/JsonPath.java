@@ -37,6 +37,11 @@ final class JsonPath {
 
   /// The state of one evaluation: the loops between `range` and `end`. Confined to one call.
   private static final class Evaluation {
+    /// Each union may double the results, and each loop the work. No column needs nearly as much.
+    private static final int MAX_STEPS = 1_000_000;
+
+    private static final int MAX_OPEN_RANGES = 100;
+
     private final List<JsonPathNode> nodes;
 
     /// The `range` keywords whose loops have not started yet.
@@ -50,6 +55,8 @@ final class JsonPath {
 
     /// The position of the last `end` that stopped a loop.
     private int lastEnd = -1;
+
+    private long steps;
 
     Evaluation(List<JsonPathNode> nodes) {
       this.nodes = nodes;
@@ -71,6 +78,9 @@ final class JsonPath {
         }
         pendingRanges--;
         openRanges++;
+        if (openRanges > MAX_OPEN_RANGES) {
+          throw new JsonPathException("too many ranges");
+        }
         for (Value value : found) {
           all.addAll(results(value, i + 1));
         }
@@ -144,7 +154,15 @@ final class JsonPath {
           }
         }
       }
+      countSteps(1 + results.size());
       return results;
+    }
+
+    private void countSteps(int count) throws JsonPathException {
+      steps += count;
+      if (steps > MAX_STEPS) {
+        throw new JsonPathException("too many results");
+      }
     }
 
     private static List<Value> children(Value value) {
@@ -162,7 +180,8 @@ final class JsonPath {
     }
 
     /// Adds all objects, lists and strings that are not empty, each before what it contains.
-    private static void addDescendants(List<Value> input, List<Value> results) {
+    private void addDescendants(List<Value> input, List<Value> results) throws JsonPathException {
+      countSteps(input.size());
       for (Value value : input) {
         List<Value> inner = children(value);
         if (!inner.isEmpty() || (value instanceof TextValue text && !text.text().isEmpty())) {

@@ -168,8 +168,7 @@ final class JsonPathParser {
   private void addBrackets(List<JsonPathNode> nodes) throws JsonPathException {
     int start = position + 1;
     int end = input.indexOf(']', start);
-    int lineEnd = input.indexOf('\n', start);
-    if (end < 0 || (lineEnd >= 0 && lineEnd < end)) {
+    if (end < 0 || input.indexOf('\n', start, end) >= 0) {
       throw new JsonPathException("unterminated array");
     }
     String text = input.substring(start, end);

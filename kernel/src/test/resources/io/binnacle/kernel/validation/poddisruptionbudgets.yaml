@@ -7,6 +7,7 @@ base:
 create:
 - change: {/spec/maxUnavailable: -1}
   errors: ["spec.maxUnavailable: Invalid value: -1: must be greater than or equal to 0"]
+- change: {/spec/maxUnavailable: 00100%}
 - change: {/spec/maxUnavailable: 101%}
   errors: ["spec.maxUnavailable: Invalid value: \"101%\": must not be greater than 100%"]
 - change: {/spec/minAvailable: 1}

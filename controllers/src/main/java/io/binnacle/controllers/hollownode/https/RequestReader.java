@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.https;
 
+import java.util.StringJoiner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,23 +26,29 @@ record RequestReader(InputStream input, List<X509Certificate> certificates) {
     if (line.isEmpty()) {
       return Optional.empty();
     }
-    Map<String, String> headers = new HashMap<>();
+    Map<String, StringJoiner> headers = new HashMap<>();
     while (true) {
       String header = readLine(remaining).orElseThrow(() -> new IOException("incomplete request"));
       if (header.isEmpty()) {
         return Optional.of(
-            HttpRequest.parse(line.get(), headers, certificates)
+            HttpRequest.parse(line.get(), joined(headers), certificates)
                 .orElseThrow(() -> new IOException("malformed request")));
       }
       int colon = header.indexOf(':');
       if (colon < 1) {
         throw new IOException("malformed header");
       }
-      headers.merge(
-          header.substring(0, colon).toLowerCase(Locale.ROOT),
-          header.substring(colon + 1).strip(),
-          (first, second) -> first + "," + second);
+      headers
+          .computeIfAbsent(
+              header.substring(0, colon).toLowerCase(Locale.ROOT), _ -> new StringJoiner(","))
+          .add(header.substring(colon + 1).strip());
     }
+  }
+
+  private static Map<String, String> joined(Map<String, StringJoiner> headers) {
+    Map<String, String> joined = new HashMap<>();
+    headers.forEach((name, values) -> joined.put(name, values.toString()));
+    return joined;
   }
 
   private Optional<String> readLine(int[] remaining) throws IOException {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.validation.policy;
 
+import java.util.regex.Pattern;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.GoStruct;
@@ -7,12 +8,11 @@ import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.SelectorRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
-import java.math.BigInteger;
 import java.util.List;
 
 /// Validates PodDisruptionBudgets, as `ValidatePodDisruptionBudget` of Kubernetes 1.36 does.
 public final class DisruptionBudgetRules implements KindRules {
-  private static final BigInteger HUNDRED_PERCENT = BigInteger.valueOf(100);
+  private static final Pattern AT_MOST_ALL = Pattern.compile("0*+(100|\\d{0,2})%");
 
   @Override
   public void validateCreate(ValidatedField object) {
@@ -62,8 +62,7 @@ public final class DisruptionBudgetRules implements KindRules {
     }
     List<String> errors = Formats.percent(amount.text());
     errors.forEach(error -> amount.reportInvalid(error, amount.jsonText()));
-    if (errors.isEmpty()
-        && new BigInteger(amount.text().replace("%", "")).compareTo(HUNDRED_PERCENT) > 0) {
+    if (errors.isEmpty() && !AT_MOST_ALL.matcher(amount.text()).matches()) {
       amount.reportInvalid("must not be greater than 100%", amount.jsonText());
     }
   }
