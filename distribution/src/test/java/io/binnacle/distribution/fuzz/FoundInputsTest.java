@@ -1,0 +1,74 @@
+package io.binnacle.distribution.fuzz;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Inputs at which parsers have failed, hung, or allocated the square of the length.
+class FoundInputsTest {
+  private static final String LONG = "k".repeat(40_000);
+
+  /// @param text a byte in each character
+  record Found(String parser, String what, String text) {
+    @Override
+    public String toString() {
+      return parser + ": " + what;
+    }
+  }
+
+  static Stream<Found> inputs() {
+    return Stream.of(
+        new Found(
+            "json",
+            "duplicates below a long name",
+            "{\"" + LONG + "\":{" + "\"a\":1,".repeat(10_000) + "\"a\":1}}"),
+        new Found(
+            "yaml", "items below a long key", "? " + LONG + "\n: [" + "a,".repeat(10_000) + "]"),
+        new Found(
+            "yaml",
+            "duplicates below a long key",
+            "? " + LONG + "\n: {" + "a: 1,".repeat(10_000) + "}"),
+        new Found("yaml", "aliases of a long text", "[&a " + LONG + ",*a".repeat(10_000) + "]"),
+        new Found("cbor", "deep lists", "\u00d9\u00d9\u00f7" + "\u0081".repeat(1_100) + "\1"),
+        new Found(
+            "json-path", "loops in loops", ".a" + "}{range .spec.containers[*]".repeat(5_000)),
+        new Found("json-path", "many brackets", "[0]".repeat(30_000)),
+        new Found("flag-duration", "many parts", "1s".repeat(30_000)),
+        new Found("flag-duration", "overflow", "999999999999d".repeat(200)),
+        new Found("cron", "a long interval", "@every " + "1s".repeat(30_000)),
+        new Found("cron", "an interval that overflows", "@every 3000000h"),
+        new Found("content-type", "many spaces", "a/b;a" + " ".repeat(500_000) + "b"),
+        new Found("accept", "many types to sort", "*,".repeat(100_000) + "a/b,".repeat(100_000)),
+        new Found("token-file", "many spaces", "a,b" + " ".repeat(200_000) + "c,d"),
+        new Found(
+            "kubelet-request", "a repeated header", "GET / HTTP/1.1\n" + "a:b\n".repeat(16_000)),
+        new Found("web-token", "a header that is null", "null\n{}\na"),
+        new Found("journal-frame", "a huge count", "\177\177\177\177"),
+        new Found("journal-frame", "a huge key", "\0\0\0\1\1" + "\0".repeat(12) + "\177\0\0\0"),
+        new Found("peer-lease", "a short answer", "\0"),
+        new Found("peer-member-refusal", "a code of a later release", "\0\3NEW\0\3why"),
+        new Found("peer-member-list", "a role of a later release", "\0\0\0\1\0\1a\0\1b\0\3NEW"),
+        new Found("raft-snapshot", "a huge value", snapshotWith("\1\5\4\177\0\0\0")),
+        new Found(
+            "raft-snapshot", "a huge revision", snapshotWith("\11\7\0\0\0\0\0\0\0\2\4\177\0\0\0")));
+  }
+
+  private static String snapshotWith(String row) {
+    String one = "\0".repeat(7) + "\1";
+    return "\1\1\64\0\0\0\1" + one.repeat(6) + row;
+  }
+
+  @ParameterizedTest
+  @MethodSource("inputs")
+  void isTakenOrRefusedCheaply(Found found) throws Throwable {
+    List<Parser> named = Parser.all().stream().filter(p -> p.name().equals(found.parser)).toList();
+    ParserExamination examination = new ParserExamination(named.getFirst());
+    byte[] input = found.text().getBytes(ISO_8859_1);
+    examination.watch(() -> examination.examine(input, /* bytesPerByte= */ 500));
+    assertThat(examination.findings()).isEmpty();
+  }
+}
