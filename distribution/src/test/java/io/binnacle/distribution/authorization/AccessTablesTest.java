@@ -6,8 +6,6 @@ import io.binnacle.distribution.release.ServerHere;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A server answers as kube-apiserver with the same authorizers does, and has its default roles.
 class AccessTablesTest {
   private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /// In the order in which each is a part of the next.
   private static final List<String> AGGREGATED = List.of("view", "edit", "admin");
@@ -46,7 +42,6 @@ class AccessTablesTest {
             "clusterrole-aggregation-controller",
             "--authorization-mode",
             "Node,RBAC");
-    awaitAggregation();
     for (String table : List.of("rbac", "node")) {
       AccessTable.create(server.admin(), table);
     }
@@ -59,15 +54,6 @@ class AccessTablesTest {
 
   private static ObjectValue read(String resource, String name) throws Exception {
     return server.admin().get(RBAC + resource + "/" + name).object();
-  }
-
-  private static void awaitAggregation() throws Exception {
-    Instant deadline = Instant.now().plus(PATIENCE);
-    int expected = aggregated().getOrDefault("admin", List.of()).size();
-    while (read("clusterroles", "admin").items("rules").size() < expected) {
-      assertThat(Instant.now()).as("the role admin is not filled").isBefore(deadline);
-      LockSupport.parkNanos(20_000_000);
-    }
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +15,8 @@ import org.slf4j.LoggerFactory;
 public final class ControllerManager {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(10);
   private static final String LEASE_PATH =
       "/apis/coordination.k8s.io/v1/namespaces/" + ControllerLease.NAMESPACE + "/leases/";
 
@@ -21,6 +24,7 @@ public final class ControllerManager {
   private final StoreLeadership leadership;
   private final Map<String, List<EnabledController>> controllersByLease = new LinkedHashMap<>();
   private final Map<String, ControllerLease> leases = new LinkedHashMap<>();
+  private final Map<String, ControllerRunner> runnersByName = new ConcurrentHashMap<>();
   private final SharedInformerFactory informers;
   private final EventRecorder events;
 
@@ -44,6 +48,49 @@ public final class ControllerManager {
               new ControllerLease(
                   name, identity, dependencies.self(), dependencies.time().clock()));
     }
+  }
+
+  /// Whether this server is about to run the controllers of a cluster that has never had any. To be
+  /// called before [#run].
+  public boolean isFirstRun() {
+    if (!leadership.isLeader()) {
+      return false;
+    }
+    try {
+      for (ControllerLease lease : leases.values()) {
+        if (lease.read().object().isPresent()) {
+          return false;
+        }
+      }
+      return true;
+    } catch (SpiException e) {
+      // The election reads the Leases too, and logs why it cannot.
+      return false;
+    }
+  }
+
+  /// Waits until each controller runs here and has been idle once. One that takes longer than
+  /// [#IDLE_TIMEOUT] is named in the log.
+  public void awaitIdle() throws InterruptedException {
+    long deadline = System.nanoTime() + IDLE_TIMEOUT.toNanos();
+    for (List<EnabledController> controllers : controllersByLease.values()) {
+      for (EnabledController controller : controllers) {
+        while (!isIdle(controller)) {
+          if (System.nanoTime() - deadline >= 0) {
+            LOG.atInfo()
+                .addKeyValue("controller", controller.name())
+                .log("a controller is still at its first work; no longer waiting for it");
+            return;
+          }
+          Thread.sleep(IDLE_POLL_INTERVAL);
+        }
+      }
+    }
+  }
+
+  private boolean isIdle(EnabledController controller) throws InterruptedException {
+    ControllerRunner runner = runnersByName.get(controller.name());
+    return runner != null && runner.isIdle();
   }
 
   /// Runs the controllers of each Lease whenever this server holds it, until interrupted.
@@ -76,12 +123,14 @@ public final class ControllerManager {
               for (EnabledController controller : controllers) {
                 ControllerRunner instance =
                     new ControllerRunner(controller, dependencies, informers, events);
+                runnersByName.put(controller.name(), instance);
                 running.add(startThread(controller.name(), instance::run));
               }
             },
             () -> {
               stopThreads(running);
               running.clear();
+              controllers.forEach(controller -> runnersByName.remove(controller.name()));
               informers.release();
             },
             dependencies.metrics(),

@@ -16,13 +16,15 @@ import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs one controller on this server: creates it, starts its workers, and closes it at the end.
-/// Confined to the thread that calls [#run], which owns the workers.
+/// Confined to the thread that calls [#run], which owns the workers; any thread may call [#isIdle].
 final class ControllerRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerRunner.class);
   private static final GroupVersionResource SERVICE_ACCOUNTS =
@@ -44,6 +46,13 @@ final class ControllerRunner {
   private final SharedInformerFactory informers;
   private final EventRecorder events;
 
+  /// Null until the workers run.
+  private volatile @Nullable Work work;
+
+  private volatile boolean hasFailedToStart;
+
+  private record Work(WorkQueue queue, WriteExpectations expectations) {}
+
   ControllerRunner(
       EnabledController enabled,
       ControllerDependencies dependencies,
@@ -61,6 +70,7 @@ final class ControllerRunner {
       try {
         runInstance();
       } catch (SpiException | RuntimeException | LinkageError e) {
+        hasFailedToStart = true;
         LOG.atLevel(ShutdownLogging.failureLevel())
             .addKeyValue("controller", enabled.name())
             .addKeyValue("cause", e.toString())
@@ -68,6 +78,19 @@ final class ControllerRunner {
       }
       dependencies.time().pause(RESTART_DELAY);
     }
+  }
+
+  /// Whether the controller has reconciled all that it found, and what its own writes caused, or
+  /// cannot start.
+  boolean isIdle() throws InterruptedException {
+    Work current = work;
+    if (current == null) {
+      return hasFailedToStart;
+    }
+    OptionalLong taken = current.queue().takenKeysIfIdle();
+    return taken.isPresent()
+        && current.expectations().awaitReceived()
+        && current.queue().takenKeysIfIdle().equals(taken);
   }
 
   private void runInstance() throws SpiException, InterruptedException {
@@ -176,6 +199,7 @@ final class ControllerRunner {
             informers,
             events,
             enabled.eventComponent());
+    work = new Work(queue, expectations);
     List<Thread> workers = new ArrayList<>();
     for (int i = 0; i < controller.workers(); i++) {
       workers.add(

@@ -56,6 +56,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   private final Map<ObjectKey, Delayed> delayedByKey = new HashMap<>();
 
   private final Map<ObjectKey, Integer> failures = new HashMap<>();
+  private long takenKeys;
   private boolean closed;
 
   /// The worker that waits until the first delayed key is due, so that the others sleep meanwhile;
@@ -158,6 +159,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
         if (!waiting.isEmpty()) {
           Map.Entry<ObjectKey, Long> first = waiting.pollFirstEntry();
           running.put(first.getKey(), now);
+          takenKeys++;
           metrics.recordWait(Duration.ofNanos(now - first.getValue()));
           if (!waiting.isEmpty() || (timekeeper == null && !delayed.isEmpty())) {
             changed.signal();
@@ -219,6 +221,18 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     try {
       long end = time.nanoTime() + BRIEF_DELAY.toNanos();
       return delayed.stream().takeWhile(entry -> entry.due() - end < 0).anyMatch(Delayed::brief);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Returns how many keys workers have taken so far; empty while a key is due or a worker has one.
+  OptionalLong takenKeysIfIdle() {
+    lock.lock();
+    try {
+      return waiting.isEmpty() && running.isEmpty() && !isUnderWay()
+          ? OptionalLong.of(takenKeys)
+          : OptionalLong.empty();
     } finally {
       lock.unlock();
     }

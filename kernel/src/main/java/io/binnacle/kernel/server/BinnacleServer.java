@@ -359,7 +359,10 @@ public final class BinnacleServer implements NodeServer {
     bootstrap.startKernelControllers();
     newlyEnforced.log(context.client());
     context.objects().awaitSynced();
-    bootstrap.createControllerManager().ifPresent(this::startControllers);
+    Optional<ControllerManager> manager = bootstrap.createControllerManager();
+    if (manager.isPresent()) {
+      startControllers(manager.get());
+    }
     runningParts.add(storage.startMaintenance());
     if (context.environment().listensAtStart()) {
       components.keys().writeAdminKubeconfig(options, address());
@@ -394,9 +397,14 @@ public final class BinnacleServer implements NodeServer {
     }
   }
 
-  private void startControllers(ControllerManager manager) {
+  private void startControllers(ControllerManager manager) throws InterruptedException {
+    boolean isFirstRun = manager.isFirstRun();
     controllers = manager;
     context.background().start("controllers", manager::run, context.time());
+    if (isFirstRun) {
+      // Scripts go on at the ready line, and need the roles' rules, accounts and hollow nodes.
+      manager.awaitIdle();
+    }
   }
 
   /// Listens for requests from the network, if the server does not yet.

@@ -31,7 +31,7 @@ class ControllerRunnerTest {
     metrics.close();
   }
 
-  private Thread run(Controller controller) {
+  private ControllerRunner runnerOf(Controller controller) {
     EnabledController enabled =
         new EnabledController(
             "test", "lease", UserInfo.of("test"), "test", "test", informers -> controller);
@@ -43,12 +43,14 @@ class ControllerRunnerTest {
             objects -> {},
             metrics.workQueues(),
             ServerTime.system());
-    ControllerRunner running =
-        new ControllerRunner(
-            enabled,
-            dependencies,
-            new SharedInformerFactory(dependencies.informerSource()),
-            new EventRecorder(dependencies.time()));
+    return new ControllerRunner(
+        enabled,
+        dependencies,
+        new SharedInformerFactory(dependencies.informerSource()),
+        new EventRecorder(dependencies.time()));
+  }
+
+  private static Thread run(ControllerRunner running) {
     return Thread.ofVirtual()
         .start(
             () -> {
@@ -92,9 +94,51 @@ class ControllerRunnerTest {
   }
 
   @Test
+  void aControllerIsIdleWhenItsKeysAreReconciled() throws Exception {
+    StubbornController controller = new StubbornController();
+    ControllerRunner runner = runnerOf(controller);
+    assertThat(runner.isIdle()).isFalse();
+    Thread thread = run(runner);
+    controller.started.await();
+    assertThat(runner.isIdle()).isFalse();
+    controller.released.countDown();
+    awaitIdle(runner);
+    assertThat(controller.failure).isCompletedWithValue("none");
+    thread.interrupt();
+  }
+
+  @Test
+  void nobodyWaitsForAControllerThatCannotStart() throws Exception {
+    ControllerRunner runner = runnerOf(new BrokenController());
+    Thread thread = run(runner);
+    awaitIdle(runner);
+    assertThat(client.writes).isEmpty();
+    thread.interrupt();
+  }
+
+  private static final class BrokenController implements Controller {
+    @Override
+    public void setQueue(ReconcileQueue queue) {
+      throw new IllegalStateException("broken");
+    }
+
+    @Override
+    public Result reconcile(ObjectKey key, ControllerClient client) {
+      return new Result.Done();
+    }
+  }
+
+  /// The timeout of the class is its deadline.
+  private static void awaitIdle(ControllerRunner runner) throws InterruptedException {
+    while (!runner.isIdle()) {
+      Thread.sleep(5);
+    }
+  }
+
+  @Test
   void aControllerThatDoesNotEndIsLeftBehindAndWritesNothingMore() throws Exception {
     StubbornController controller = new StubbornController();
-    Thread thread = run(controller);
+    Thread thread = run(runnerOf(controller));
     controller.started.await();
     thread.interrupt();
     assertThat(thread.join(Duration.ofSeconds(60))).isTrue();
