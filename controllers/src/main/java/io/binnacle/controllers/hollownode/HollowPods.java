@@ -11,6 +11,7 @@ import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,11 +79,20 @@ final class HollowPods {
   }
 
   private Optional<String> address(ObjectValue pod, ObjectValue node) {
-    if (pod.flag("spec", "hostNetwork")) {
+    // Endpoints on loopback are refused, which would leave the pod's Services without any.
+    if (pod.flag("spec", "hostNetwork") && !isLoopback(hostAddress)) {
       return Optional.of(hostAddress);
     }
     Optional<String> existing = pod.text("status", "podIP");
     return existing.isPresent() || Pods.hasEnded(pod) ? existing : addresses.assign(pod, node);
+  }
+
+  private static boolean isLoopback(String address) {
+    try {
+      return InetAddress.ofLiteral(address).isLoopbackAddress();
+    } catch (IllegalArgumentException hostName) {
+      return false;
+    }
   }
 
   private static void reportProblems(

@@ -125,6 +125,16 @@ class HollowNodesControllerTest {
   }
 
   @Test
+  void aPodInTheNetworkOfItsNodeHasAnAddressThatEndpointsMayHave() {
+    createPod("exporter", "", "hostNetwork: true");
+    eventually("it runs", () -> phase("exporter").equals("Running"));
+    ObjectValue pod = cluster.get(Pods.RESOURCE, "exporter");
+    assertThat(pod.text("status", "hostIP")).contains("127.0.0.1");
+    assertThat(pod.text("status", "podIP"))
+        .hasValueSatisfying(ip -> assertThat(ip).startsWith("10."));
+  }
+
+  @Test
   void podsHaveDifferentAddresses() {
     List<String> names = List.of("a1", "a2", "a3", "a4", "a5");
     cluster.withoutWaiting(() -> names.forEach(name -> createPod(name, "", "")));
