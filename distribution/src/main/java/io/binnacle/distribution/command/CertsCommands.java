@@ -13,11 +13,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import javax.security.auth.x500.X500Principal;
 
 /// Lists and renews the certificates of a data directory, which a server may be using.
 final class CertsCommands {
   /// Certificates that expire within this time are renewed: all of them.
   private static final Duration LONGER_THAN_ANY_VALIDITY = Duration.ofDays(36_500);
+
+  /// Java prints attributes that RFC 2253 has no name for in hexadecimal, such as a member's id.
+  private static final Map<String, String> ATTRIBUTE_NAMES = Map.of("2.5.4.5", "SERIALNUMBER");
 
   private CertsCommands() {}
 
@@ -31,7 +36,7 @@ final class CertsCommands {
       Instant end = certificate.getNotAfter().toInstant();
       table.add(
           named.name(),
-          certificate.getSubjectX500Principal().getName(),
+          certificate.getSubjectX500Principal().getName(X500Principal.RFC2253, ATTRIBUTE_NAMES),
           end.toString(),
           Duration.between(clock.instant(), end).toDays() + " days");
     }
