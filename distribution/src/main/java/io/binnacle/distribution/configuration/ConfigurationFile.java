@@ -15,6 +15,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public record ConfigurationFile(String name, ObjectValue content) {
   ///   has an unknown key
   public static ConfigurationFile read(Path file) throws ConfigurationException {
     try {
-      ParsedDocument parsed = YamlReader.parseFile(Files.readAllBytes(file));
+      ParsedDocument parsed = parse(file, Files.readAllBytes(file));
       if (!parsed.duplicates().isEmpty()) {
         throw new ConfigurationException(
             file + ": " + parsed.duplicates().getFirst(), "is written twice");
@@ -47,8 +48,18 @@ public record ConfigurationFile(String name, ObjectValue content) {
       throw new ConfigurationException(file.toString(), "there is no such configuration file");
     } catch (IOException e) {
       throw new ConfigurationException(file.toString(), "cannot be read: " + FileErrors.reason(e));
+    }
+  }
+
+  private static ParsedDocument parse(Path file, byte[] yaml) throws ConfigurationException {
+    try {
+      return YamlReader.parseFile(yaml);
     } catch (MalformedException e) {
-      throw new ConfigurationException(file.toString(), String.valueOf(e.getMessage()));
+      String hint =
+          PastedText.findLeftover(new String(yaml, StandardCharsets.UTF_8))
+              .map(found -> "; " + found)
+              .orElse("");
+      throw new ConfigurationException(file.toString(), e.getMessage() + hint);
     }
   }
 

@@ -143,6 +143,8 @@ class ConfigurationTest {
             "service-cluster-ip-range: 10.96.0.0/16,10.97.0.0/16",
             "b.yaml: service-cluster-ip-range: \"10.96.0.0/16,10.97.0.0/16\" is not an IPv4 range"),
         new InvalidFile("storage: {h2: 3}", "b.yaml: storage.h2: must be keys and values"),
+        new InvalidFile("```yaml\nstore: h2\n```", "; line 1 is a code fence of Markdown"),
+        new InvalidFile("store:\u00a0h2\nname: a", "; line 1 has a no-break space"),
         new InvalidFile("- a", "b.yaml: must be keys and values"));
   }
 
