@@ -33,6 +33,8 @@
   </dependencies>
 
   <build>
+    <!-- Without the version: the server refuses a folder that also has the jar of an earlier one. -->
+    <finalName>${project.artifactId}</finalName>
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>

@@ -58,6 +58,7 @@ class PluginPagesIT {
     try (Walkthrough reader = inCopyOf("template")) {
       reader.follow(pageOf("template"));
       assertTested("template", "ReplicaLimitTest");
+      reader.run("ls target/plugins/my-plugin", "my-plugin.jar");
     }
   }
 
