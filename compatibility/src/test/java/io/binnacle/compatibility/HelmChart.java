@@ -13,26 +13,28 @@ record HelmChart(String module, String folder) {
   private static final Duration RENDERED_WITHIN = Duration.ofMinutes(1);
 
   static List<HelmChart> all(String yaml) {
-    return Values.list(Values.load(yaml)).stream()
-        .map(Values::map)
-        .map(
-            chart ->
-                new HelmChart(
-                    String.valueOf(chart.get("module")), String.valueOf(chart.get("folder"))))
-        .toList();
+    return Values.list(Values.load(yaml)).stream().map(Values::map).map(HelmChart::of).toList();
+  }
+
+  static HelmChart of(Map<String, Object> entry) {
+    return new HelmChart(String.valueOf(entry.get("module")), String.valueOf(entry.get("folder")));
+  }
+
+  /// The chart's folder on this machine.
+  Path path() throws Exception {
+    return new GoModule(module).folder().resolve(folder);
   }
 
   /// The manifests that Helm makes of the chart.
   ///
   /// @param work where commands run
   String rendered(Path work, String namespace) throws Exception {
-    Path chart = new GoModule(module).folder().resolve(folder);
     return run(
         work,
         GoProgram.HELM.path().toString(),
         "template",
         "release",
-        chart.toString(),
+        path().toString(),
         "--include-crds",
         "--namespace",
         namespace);
