@@ -50,7 +50,12 @@ final class HollowNodesController implements Controller, BootstrapObjects, Lifec
     this.leases = new NodeLeases(nodes, clock);
     this.pods =
         new HollowPods(
-            settings.address(), cluster, allPods, new PodAddresses(pool, allPods), clock);
+            settings.address(),
+            hollowNode,
+            cluster,
+            allPods,
+            new PodAddresses(pool, allPods),
+            clock);
     this.kubelet = new HollowKubelet(cluster, new KubeletAccess(context.client(), clock), clock);
   }
 

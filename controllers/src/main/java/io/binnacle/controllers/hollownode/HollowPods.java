@@ -24,6 +24,7 @@ final class HollowPods {
   private static final Duration ADDRESS_RETRY = Duration.ofSeconds(5);
 
   private final String hostAddress;
+  private final HollowNode hollowNode;
   private final InformerCluster cluster;
   private final Informer pods;
   private final PodAddresses addresses;
@@ -32,11 +33,13 @@ final class HollowPods {
   /// @param hostAddress the address of all hollow nodes
   HollowPods(
       String hostAddress,
+      HollowNode hollowNode,
       InformerCluster cluster,
       Informer pods,
       PodAddresses addresses,
       Clock clock) {
     this.hostAddress = hostAddress;
+    this.hollowNode = hollowNode;
     this.cluster = cluster;
     this.pods = pods;
     this.addresses = addresses;
@@ -57,9 +60,21 @@ final class HollowPods {
       return new Result.Done();
     }
     Instant now = clock.instant();
+    if (PodAdmission.isNew(pod) && !Pods.hasEnded(pod) && !ObjectMeta.isBeingDeleted(pod)) {
+      // A node that has just become hollow has not yet reported what it has.
+      ObjectValue reported = hollowNode.report(node.get(), now);
+      Optional<PodAdmission.Rejection> rejection =
+          PodAdmission.of(reported, cluster.podsOn(Pods.node(pod))).check(pod);
+      if (rejection.isPresent()) {
+        var _ = client.update(Pods.RESOURCE, "status", rejection.get().applyTo(pod, now));
+        client.recordEvent(
+            withType(pod), EventType.WARNING, rejection.get().reason(), rejection.get().message());
+        return new Result.Done();
+      }
+    }
     Optional<String> address = address(pod, node.get());
     PodSimulation.Step step = new PodSimulation(pod, hostAddress, address, now).advance();
-    if (pod.text("status", "startTime").isEmpty()) {
+    if (PodAdmission.isNew(pod)) {
       reportProblems(pod, address, client);
     }
     if (!step.pod().equals(pod)) {

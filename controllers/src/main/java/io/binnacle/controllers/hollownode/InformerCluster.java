@@ -2,6 +2,7 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.pod.PodsByNode;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -11,23 +12,18 @@ import java.util.function.Function;
 
 /// Finds hollow nodes and their pods in informers. Thread-safe.
 final class InformerCluster implements HollowCluster {
-  private static final Function<ObjectValue, List<String>> NODE_NAME = InformerCluster::nodeName;
   private static final Function<ObjectValue, List<String>> PORT = InformerCluster::port;
 
   private final Informer nodes;
   private final Informer pods;
-  private final Informer.Index podsByNode;
+  private final PodsByNode podsByNode;
   private final Informer.Index nodesByPort;
 
   InformerCluster(Informer nodes, Informer pods) {
     this.nodes = nodes;
     this.pods = pods;
-    this.podsByNode = pods.index(NODE_NAME);
+    this.podsByNode = new PodsByNode(pods);
     this.nodesByPort = nodes.index(PORT);
-  }
-
-  private static List<String> nodeName(ObjectValue pod) {
-    return pod.text("spec", "nodeName").stream().toList();
   }
 
   private static List<String> port(ObjectValue node) {
@@ -55,6 +51,6 @@ final class InformerCluster implements HollowCluster {
 
   @Override
   public List<ObjectValue> podsOn(String node) {
-    return podsByNode.get(node);
+    return podsByNode.on(node);
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
@@ -75,15 +76,39 @@ final class Scheduler {
   Optional<Step> next() throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      changes.drainTo(updates::apply);
-      Optional<Step> resumed =
-          suspended.resume(
-              changes.dependencyChanges(), clock.instant(), binding.keySet(), updates::release);
-      return resumed.isPresent() ? resumed : queue.poll(clock.instant()).map(this::schedule);
+      while (true) {
+        changes.drainTo(updates::apply);
+        Optional<Step> resumed =
+            suspended.resume(
+                changes.dependencyChanges(), clock.instant(), binding.keySet(), updates::release);
+        if (resumed.isPresent()) {
+          return resumed;
+        }
+        Optional<QueuedPod> next = queue.poll(clock.instant());
+        if (next.isEmpty() || !keepIfGated(next.get())) {
+          return next.map(this::schedule);
+        }
+      }
     } finally {
       updateWaitsForChanges();
       lock.unlock();
     }
+  }
+
+  /// Lets a pod wait for a change if a plugin gates it, and returns whether one does.
+  private boolean keepIfGated(QueuedPod queued) {
+    for (SchedulingPlugin plugin : profileOf(queued).filters()) {
+      if (plugin.gates(queued.pod())) {
+        queue.addUnschedulable(queued, Set.of(plugin.name()));
+        updateWaitsForChanges();
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Profile profileOf(QueuedPod queued) {
+    return Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
   }
 
   private void updateWaitsForChanges() {
@@ -93,7 +118,7 @@ final class Scheduler {
   private Step schedule(QueuedPod queued) {
     boolean isDecided = false;
     try {
-      Profile profile = Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
+      Profile profile = profileOf(queued);
       Step step =
           switch (search.search(queued.pod(), profile)) {
             case Decision.Fits(String node) -> assign(queued, node, profile);

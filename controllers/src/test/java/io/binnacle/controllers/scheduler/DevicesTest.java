@@ -83,6 +83,21 @@ class DevicesTest {
     }
   }
 
+  @Test
+  void aPodIsLeftAloneUntilItsClaimExists() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, "scheduler")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      scheduling.createPod("early", "1", claim("late"));
+      scheduling.createPod("plain", "100m", "nodeSelector: {kubernetes.io/hostname: a}");
+      scheduling.awaitNode("plain", "a");
+      assertThat(scheduling.pod("early").items("status", "conditions")).isEmpty();
+
+      createClaim(cluster, "late", "device.attributes['gpu.example.com'].memory == 80");
+
+      scheduling.awaitNode("early", "b");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.controllers.pod.Node;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.Resources;
 import java.util.ArrayList;
 import java.util.List;
 

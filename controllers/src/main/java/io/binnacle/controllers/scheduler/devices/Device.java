@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.NodeSelector;
 import io.binnacle.controllers.pod.Taint;
-import io.binnacle.controllers.scheduler.cluster.Node;
-import io.binnacle.controllers.scheduler.cluster.NodeSelector;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -2,10 +2,10 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.NodeSelector;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
-import io.binnacle.controllers.scheduler.cluster.Node;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
-import io.binnacle.controllers.scheduler.cluster.NodeSelector;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Decision;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Keeps pods on nodes that have the devices for their ResourceClaims, and allocates these devices.
 /// Not thread-safe, as all plugins.
@@ -87,6 +88,18 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
           .ifPresent(names::add);
     }
     return Optional.of(names);
+  }
+
+  /// Gates a pod until all of its claims exist, none of them being deleted.
+  @Override
+  public boolean gates(PodInfo pod) {
+    Predicate<String> isUsable =
+        name ->
+            claims
+                .get(new ObjectKey(pod.namespace(), name))
+                .filter(claim -> !ObjectMeta.isBeingDeleted(claim))
+                .isPresent();
+    return claimNames(pod).filter(names -> names.stream().allMatch(isUsable)).isEmpty();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.framework;
 
-import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;

@@ -12,6 +12,12 @@ public interface SchedulingPlugin {
   /// The name in a KubeSchedulerConfiguration.
   String name();
 
+  /// Whether a pod is not to be tried yet. Nothing is written then, not even that it is
+  /// unschedulable (`PreEnqueue` in upstream).
+  default boolean gates(PodInfo pod) {
+    return false;
+  }
+
   /// Returns the filter for a pod (`PreFilter` and `Filter` in upstream).
   default PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return PreFilterResult.skip();

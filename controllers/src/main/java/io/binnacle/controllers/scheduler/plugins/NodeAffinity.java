@@ -1,11 +1,11 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.pod.NodeSelector;
+import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
-import io.binnacle.controllers.scheduler.cluster.NodeSelector;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.RequiredNodes;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
@@ -36,7 +36,7 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    RequiredNodes required = RequiredNodes.of(pod);
+    RequiredNodes required = RequiredNodes.of(pod.object());
     Optional<NodeSelector> enforced = enforced();
     if (required.isUnrestricted() && enforced.isEmpty()) {
       return PreFilterResult.skip();
@@ -100,7 +100,7 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
     if (!(change instanceof ClusterChange.OfNode(var before, var after))) {
       return false;
     }
-    RequiredNodes required = RequiredNodes.of(pod);
+    RequiredNodes required = RequiredNodes.of(pod.object());
     return after.filter(required::includes).isPresent()
         && before.filter(required::includes).isEmpty();
   }

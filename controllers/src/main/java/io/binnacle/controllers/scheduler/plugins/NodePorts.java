@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.controllers.pod.HostPort;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
-import io.binnacle.controllers.scheduler.cluster.HostPort;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.controllers.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.Resources;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
-import io.binnacle.controllers.scheduler.cluster.Node;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.Resources;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;

@@ -2,11 +2,11 @@ package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
-import io.binnacle.controllers.scheduler.cluster.Node;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.RequiredNodes;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
@@ -70,7 +70,7 @@ public record PodTopologySpread(
     if (constraints.isEmpty()) {
       return PreFilterResult.skip();
     }
-    RequiredNodes required = RequiredNodes.of(pod);
+    RequiredNodes required = RequiredNodes.of(pod.object());
     List<SpreadDomains> domains = new ArrayList<>();
     for (SpreadConstraint constraint : constraints) {
       Map<String, Integer> byNode = constraint.podsByNode(cluster);

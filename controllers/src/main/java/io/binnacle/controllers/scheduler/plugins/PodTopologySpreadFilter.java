@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.RequiredNodes;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import java.util.ArrayList;

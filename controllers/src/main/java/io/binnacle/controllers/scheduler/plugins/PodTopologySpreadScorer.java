@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.RequiredNodes;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implement
             .filter(
                 info -> !hasAllLabels || SpreadConstraint.hasAllLabels(info.node(), constraints))
             .toList();
-    RequiredNodes required = RequiredNodes.of(pod);
+    RequiredNodes required = RequiredNodes.of(pod.object());
     List<Part> parts = new ArrayList<>();
     for (SpreadConstraint constraint : constraints) {
       Map<String, Integer> byNode = constraint.podsByNode(cluster);

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
-import io.binnacle.controllers.scheduler.cluster.Node;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.volumes;
 
 import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;

@@ -2,7 +2,7 @@ package io.binnacle.controllers.scheduler.volumes;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;

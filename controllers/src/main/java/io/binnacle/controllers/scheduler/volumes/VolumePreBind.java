@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.volumes;
 
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.scheduler.cluster.Node;
+import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.WrittenVersions;
 import io.binnacle.spi.controller.ControllerClient;

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.controllers.pod.PodRequests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;

@@ -1,4 +1,4 @@
-package io.binnacle.controllers.scheduler.cluster;
+package io.binnacle.controllers.pod;
 
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
@@ -8,11 +8,11 @@ import java.util.Optional;
 /// @param labels the labels that a node must have
 public record RequiredNodes(ObjectValue labels, Optional<NodeSelector> affinity) {
 
-  public static RequiredNodes of(PodInfo pod) {
+  /// @param pod a pod, or a template of pods
+  public static RequiredNodes of(ObjectValue pod) {
     return new RequiredNodes(
-        pod.object().object("spec", "nodeSelector").orElse(ObjectValue.empty()),
-        pod.object()
-            .object(
+        pod.object("spec", "nodeSelector").orElse(ObjectValue.empty()),
+        pod.object(
                 "spec",
                 "affinity",
                 "nodeAffinity",

@@ -1,4 +1,4 @@
-package io.binnacle.controllers.scheduler.cluster;
+package io.binnacle.controllers.pod;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
@@ -13,7 +13,7 @@ public record HostPort(String address, String protocol, int port) {
   private static final String ALL_ADDRESSES = "0.0.0.0";
 
   /// Returns the ports of the containers and of the sidecars.
-  static List<HostPort> of(ObjectValue pod) {
+  public static List<HostPort> of(ObjectValue pod) {
     List<HostPort> ports = new ArrayList<>();
     FieldValues.objects(pod, "spec", "containers").forEach(container -> add(container, ports));
     FieldValues.objects(pod, "spec", "initContainers").stream()

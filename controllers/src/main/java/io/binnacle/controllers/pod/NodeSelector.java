@@ -1,4 +1,4 @@
-package io.binnacle.controllers.scheduler.cluster;
+package io.binnacle.controllers.pod;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;

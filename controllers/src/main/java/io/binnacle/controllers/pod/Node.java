@@ -1,14 +1,13 @@
-package io.binnacle.controllers.scheduler.cluster;
+package io.binnacle.controllers.pod;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Taint;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A node with those of its fields parsed that plugins read often.
+/// A node with those of its fields parsed that decide which pods it can run.
 ///
 /// @param isUnschedulable whether it was cordoned
 /// @param allocatable the resources that it has for pods

@@ -1,4 +1,4 @@
-package io.binnacle.controllers.scheduler.cluster;
+package io.binnacle.controllers.pod;
 
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /// otherwise.
 ///
 /// For a container that is being resized, the larger of its present and its future requests counts.
-final class PodRequests {
+public final class PodRequests {
   private static final String REQUESTS = "requests";
   private static final String RESOURCES = "resources";
 
@@ -26,7 +26,7 @@ final class PodRequests {
   private final boolean isInfeasible;
   private final Map<String, ObjectValue> statuses = new HashMap<>();
 
-  PodRequests(ObjectValue pod) {
+  public PodRequests(ObjectValue pod) {
     this.pod = pod;
     this.podLevel = supported(pod.object("spec", RESOURCES, REQUESTS).orElse(ObjectValue.empty()));
     this.isInfeasible =
@@ -56,12 +56,12 @@ final class PodRequests {
   }
 
   /// Returns what the pod requests.
-  Resources total() {
+  public Resources total() {
     return total(ObjectValue.empty());
   }
 
   /// Returns what the pod requests, with a default amount for each container without requests.
-  Resources nonZeroTotal() {
+  public Resources nonZeroTotal() {
     ObjectValue defaults = NON_ZERO_DEFAULTS;
     for (String name : podLevel.names()) {
       defaults = defaults.without(name);

@@ -1,0 +1,139 @@
+package io.binnacle.controllers.hollownode;
+
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.meta.Timestamps;
+import io.binnacle.controllers.pod.HostPort;
+import io.binnacle.controllers.pod.Node;
+import io.binnacle.controllers.pod.PodRequests;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.controllers.pod.RequiredNodes;
+import io.binnacle.controllers.pod.Resources;
+import io.binnacle.controllers.pod.Taint;
+import io.binnacle.controllers.pod.Toleration;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides whether a node runs a new pod, with the checks, reasons and messages of a kubelet. Pods
+/// that name their node have not passed a scheduler.
+///
+/// @param running the pods that the node has admitted, and that have not ended
+record PodAdmission(Node node, List<ObjectValue> running) {
+  private static final String OS_LABEL = "kubernetes.io/os";
+
+  /// Why a node does not run a pod.
+  record Rejection(String reason, String message) {
+    /// Returns the pod as it has failed.
+    ObjectValue applyTo(ObjectValue pod, Instant now) {
+      return pod.withAt(Value.of(PodPhase.FAILED), "status", "phase")
+          .withAt(Value.of(reason), "status", "reason")
+          .withAt(Value.of("Pod was rejected: " + message), "status", "message")
+          .withAt(Value.of(Timestamps.seconds(now)), "status", "startTime")
+          .withAt(Value.of(ObjectMeta.generation(pod)), "status", "observedGeneration");
+    }
+  }
+
+  /// @param pods all that are assigned to the node
+  static PodAdmission of(ObjectValue node, List<ObjectValue> pods) {
+    return new PodAdmission(
+        Node.of(node), pods.stream().filter(pod -> !isNew(pod) && !Pods.hasEnded(pod)).toList());
+  }
+
+  /// Whether the node has not yet reported on a pod.
+  static boolean isNew(ObjectValue pod) {
+    return pod.text("status", "startTime").isEmpty();
+  }
+
+  Optional<Rejection> check(ObjectValue pod) {
+    return checkSystem(pod)
+        .or(() -> checkResources(pod))
+        .or(() -> checkAffinity(pod))
+        .or(() -> checkPorts(pod))
+        .or(() -> checkTaints(pod));
+  }
+
+  private Optional<Rejection> checkSystem(ObjectValue pod) {
+    String system = node.labels().text(OS_LABEL).orElse("linux");
+    if (!ObjectMeta.labels(pod).text(OS_LABEL).orElse(system).equals(system)) {
+      return Optional.of(
+          new Rejection(
+              "PodOSSelectorNodeLabelDoesNotMatch",
+              "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label"));
+    }
+    return pod.text("spec", "os", "name")
+        .filter(name -> !name.equals(system))
+        .map(
+            _ ->
+                new Rejection(
+                    "PodOSNotSupported",
+                    "Failed to admit pod as the OS field doesn't match node OS"));
+  }
+
+  private Optional<Rejection> checkResources(ObjectValue pod) {
+    if (running.size() >= node.maxPods()) {
+      return outOf("pods", 1, running.size(), node.maxPods());
+    }
+    Resources requested = new PodRequests(pod).total();
+    if (requested.equals(Resources.NONE)) {
+      return Optional.empty();
+    }
+    Resources used =
+        running.stream()
+            .map(other -> new PodRequests(other).total())
+            .reduce(Resources.NONE, Resources::plus);
+    List<String> names =
+        new ArrayList<>(List.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE));
+    // An extended resource that the node does not list may be one of the whole cluster.
+    requested.others().keySet().stream()
+        .filter(name -> !name.contains("/") || node.allocatable().others().containsKey(name))
+        .sorted()
+        .forEach(names::add);
+    for (String name : names) {
+      long capacity = node.allocatable().get(name);
+      if (requested.get(name) > 0 && requested.get(name) > capacity - used.get(name)) {
+        return outOf(name, requested.get(name), used.get(name), capacity);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Rejection> outOf(String name, long requested, long used, long capacity) {
+    return Optional.of(
+        new Rejection(
+            "OutOf" + name,
+            "Node didn't have enough resource: %s, requested: %d, used: %d, capacity: %d"
+                .formatted(name, requested, used, capacity)));
+  }
+
+  private Optional<Rejection> checkAffinity(ObjectValue pod) {
+    return RequiredNodes.of(pod).includes(node)
+        ? Optional.empty()
+        : failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
+  }
+
+  private Optional<Rejection> checkPorts(ObjectValue pod) {
+    List<HostPort> wanted = HostPort.of(pod);
+    boolean isTaken =
+        !wanted.isEmpty()
+            && running.stream()
+                .flatMap(other -> HostPort.of(other).stream())
+                .anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));
+    return isTaken
+        ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
+        : Optional.empty();
+  }
+
+  private Optional<Rejection> checkTaints(ObjectValue pod) {
+    List<Taint> evicting = Taint.of(node.object(), Taint.NO_EXECUTE);
+    return Toleration.matching(evicting, Toleration.of(pod)).isPresent()
+        ? Optional.empty()
+        : failed("TaintToleration", "node(s) had taints that the pod didn't tolerate");
+  }
+
+  private static Optional<Rejection> failed(String predicate, String message) {
+    return Optional.of(new Rejection(predicate, "Predicate " + predicate + " failed: " + message));
+  }
+}
