@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public final class CertificateRequestSubject {
   private static final Pattern BLOCK =
       Pattern.compile(
-          "-----BEGIN CERTIFICATE REQUEST-----(.*?)-----END CERTIFICATE REQUEST-----",
+          "-----BEGIN CERTIFICATE REQUEST-----(.*?)(-----END CERTIFICATE REQUEST-----|\\z)",
           Pattern.DOTALL);
 
   /// The header lines that a PEM block may have before its Base64 text.
@@ -60,7 +60,8 @@ public final class CertificateRequestSubject {
       List<String> found = new ArrayList<>();
       Matcher blocks = BLOCK.matcher(pem);
       boolean foundRequest = false;
-      while (blocks.find()) {
+      // A block without an end takes the rest, so that no later one searches it again.
+      while (blocks.find() && !blocks.group(2).isEmpty()) {
         foundRequest = true;
         collect(
             ByteBuffer.wrap(decodeBase64(HEADERS.matcher(blocks.group(1)).replaceAll(""))),

@@ -1,5 +1,8 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.kernel.catalog.ServedResource;
 import static io.binnacle.distribution.fuzz.Internals.call;
 import static io.binnacle.distribution.fuzz.Parser.same;
 import static io.binnacle.distribution.fuzz.Parser.surely;
@@ -71,6 +74,7 @@ final class DocumentParsers {
         Parser.ofBytes("cbor", hexadecimal("cbor"), CborReader::read),
         protobuf("pod", schema),
         protobuf("definition", schema("apiextensions.k8s.io", "CustomResourceDefinition")),
+        stored(pod),
         Parser.ofBytes(
             "protobuf-message",
             hexadecimal("protobuf-message"),
@@ -155,15 +159,31 @@ final class DocumentParsers {
     ObjectValue object = object(seed);
     return Parser.ofBytes(
             "protobuf-" + seed,
-            List.of(enveloped(ProtobufWriter.message(object, schema))),
+            List.of(enveloped(object, schema)),
             input -> ProtobufReader.read(input, schema))
         .orFrom(
             choices -> new Messages(choices).of(new Mutations(choices).of(object, schema), schema));
   }
 
-  private static byte[] enveloped(byte[] message) {
+  /// What `import` reads from etcd: decoded by the schema, and with its defaults.
+  private static Parser stored(ObjectValue pod) {
+    ServedResource pods =
+        ResourceCatalog.builtIn()
+            .findServed(new GroupVersionResource("", "v1", "pods"))
+            .orElseThrow();
+    StructSchema schema = pods.definition().schema();
+    return Parser.ofBytes(
+            "imported-object",
+            List.of(enveloped(pod, schema), JsonWriter.write(pod)),
+            input -> call("kernel.migration.UpstreamDecoder.builtIn", Bytes.wrap(input), pods))
+        .orFrom(choices -> JsonWriter.write(new Mutations(choices).of(pod, schema)));
+  }
+
+  private static byte[] enveloped(ObjectValue object, StructSchema schema) {
+    byte[] message = ProtobufWriter.message(object, schema);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    all.writeBytes(ProtobufWriter.envelopeHead("v1", "Kind", message.length));
+    all.writeBytes(
+        ProtobufWriter.envelopeHead("v1", object.text("kind").orElse(""), message.length));
     all.writeBytes(message);
     all.writeBytes(ProtobufWriter.envelopeTail());
     return all.toByteArray();

@@ -46,6 +46,12 @@ class FoundInputsTest {
         new Found("token-file", "many spaces", "a,b" + " ".repeat(200_000) + "c,d"),
         new Found(
             "kubelet-request", "a repeated header", "GET / HTTP/1.1\n" + "a:b\n".repeat(16_000)),
+        new Found("cel", "a huge range", "lists.range(2147483647)"),
+        new Found("cel", "a huge width", "'%.999999999e'.format([1.5])"),
+        new Found(
+            "certificate-request",
+            "blocks without an end",
+            "-----BEGIN CERTIFICATE REQUEST-----\n".repeat(40_000)),
         new Found("web-token", "a header that is null", "null\n{}\na"),
         new Found("journal-frame", "a huge count", "\177\177\177\177"),
         new Found("journal-frame", "a huge key", "\0\0\0\1\1" + "\0".repeat(12) + "\177\0\0\0"),

@@ -115,6 +115,10 @@ final class StoreParsers {
             List.of((byte[]) call(PEER + "MemberListCodec.encode", members)),
             input -> call(PEER + "MemberListCodec.decode", (Object) input)),
         Parser.ofBytes(
+            "peer-release",
+            List.of(HexFormat.of().parseHex("00013100000001000161")),
+            input -> call(PEER + "MemberReleases.decode", (Object) input)),
+        Parser.ofBytes(
             "peer-lease",
             List.of(new byte[Long.BYTES + 1]),
             input ->

@@ -64,10 +64,10 @@ public final class PemFile {
     }
     List<Block> blocks = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);
-    while (matcher.find()) {
+    int line = 1;
+    for (int counted = 0; matcher.find(); counted = matcher.start()) {
       String type = matcher.group(1);
-      int line =
-          1 + (int) text.substring(0, matcher.start()).chars().filter(c -> c == '\n').count();
+      line += (int) text.substring(counted, matcher.start()).chars().filter(c -> c == '\n').count();
       String body = matcher.group(2);
       if (body == null) {
         throw damaged(file, line, "\"-----END " + type + "-----\" is missing");

@@ -38,6 +38,9 @@ record ArgumentFormatter(CelList arguments) implements FormatClauses.Arguments {
   private static final Set<String> SPECIAL_NUMBERS = Set.of("NaN", "Infinity", "-Infinity");
   private static final int DEFAULT_PRECISION = 6;
 
+  /// `x/text` stops reading a number that has passed a million.
+  private static final int MAX_PRECISION = 10_000_009;
+
   /// Returns the format string with its arguments, or the error of cel-go.
   static CelValue format(String text, CelList arguments) {
     try {
@@ -61,8 +64,7 @@ record ArgumentFormatter(CelList arguments) implements FormatClauses.Arguments {
       case 'd' -> integer(value, verb, 10);
       case 'o' -> integer(value, verb, 8);
       case 'b' -> value instanceof CelBool bool ? bit(bool) : integer(value, verb, 2);
-      case 'f' -> fixed(number(value, verb), clause.precision());
-      case 'e' -> scientific(number(value, verb), clause.precision());
+      case 'f', 'e' -> floating(number(value, verb), clause);
       default -> {
         String hex =
             switch (value) {
@@ -97,6 +99,16 @@ record ArgumentFormatter(CelList arguments) implements FormatClauses.Arguments {
       case CelString(String text) when SPECIAL_NUMBERS.contains(text) -> Double.parseDouble(text);
       default -> throw FormatClauses.wrongType(verb, value.typeName());
     };
+  }
+
+  /// `x/text` keeps a precision in one byte, and a width in two.
+  private static String floating(double number, Clause clause) {
+    if (clause.precision() > MAX_PRECISION) {
+      return "%!(NOVERB)";
+    }
+    return clause.verb() == 'f'
+        ? fixed(number, clause.precision() & 0xff)
+        : scientific(number, clause.precision() & 0xffff);
   }
 
   private static String fixed(double number, int precision) {

@@ -248,12 +248,20 @@ final class ListLibrary {
     };
   }
 
+  /// The numbers are not stored: the cost, which stops a huge range, is charged after the call.
   private static CelValue range(CelValue end) {
-    List<CelValue> numbers = new ArrayList<>();
-    for (long i = 0; i < StringLibrary.number(end); i++) {
-      numbers.add(new CelInt(i));
-    }
-    return CelList.of(numbers);
+    int size = Math.clamp(StringLibrary.number(end), 0, Integer.MAX_VALUE);
+    return new CelList() {
+      @Override
+      public int size() {
+        return size;
+      }
+
+      @Override
+      public CelValue get(int index) {
+        return new CelInt(index);
+      }
+    };
   }
 
   private static CelValue distinct(CelList list) {

@@ -74,11 +74,17 @@ record CompletionIndexes(List<long[]> intervals, long total) {
 
   /// Returns the first index that is in both lists; negative if there is none.
   long firstShared(CompletionIndexes other) {
-    for (long[] interval : intervals) {
-      for (long[] otherInterval : other.intervals) {
-        if (interval[0] <= otherInterval[1] && otherInterval[0] <= interval[1]) {
-          return Math.max(interval[0], otherInterval[0]);
-        }
+    int i = 0;
+    int j = 0;
+    while (i < intervals.size() && j < other.intervals.size()) {
+      long[] interval = intervals.get(i);
+      long[] otherInterval = other.intervals.get(j);
+      if (interval[1] < otherInterval[0]) {
+        i++;
+      } else if (otherInterval[1] < interval[0]) {
+        j++;
+      } else {
+        return Math.max(interval[0], otherInterval[0]);
       }
     }
     return -1;
