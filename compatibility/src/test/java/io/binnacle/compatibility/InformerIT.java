@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.distribution.server.FaultTally;
 import io.binnacle.distribution.server.Served;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 /// Informers and a watch of client-go, harmed at random while others write, and the server killed
 /// under them: nothing is lost, told twice or told out of order. Of several nodes one is killed,
 /// and the clients go on at the others, and then all at once. What they do is in
-/// `go/clientgo/resume`.
+/// `go/clientgo/resume`. `-Dbinnacle.faults.seed=N` does the same harm again.
 class InformerIT {
   private static final int CHANGES = Integer.getInteger("binnacle.informer.changes", 3_000);
   private static final int OBJECTS = Math.max(1_000, CHANGES / 10);
@@ -38,6 +39,12 @@ class InformerIT {
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
   void nothingIsLostOrToldTwice(Arrangement arrangement) throws Exception {
+    try (FaultTally tally = FaultTally.begin()) {
+      follow(arrangement, tally);
+    }
+  }
+
+  private void follow(Arrangement arrangement, FaultTally tally) throws Exception {
     Path program = GoProgram.RESUME.path();
     int kills = arrangement.store().equals("memory") ? 0 : KILLS;
     Path complaints = folder.resolve("complaints.txt");
@@ -45,7 +52,7 @@ class InformerIT {
     Served server = arrangement.start(home);
     try {
       Process process =
-          new ProcessBuilder(command(program, server, kills))
+          new ProcessBuilder(command(program, server, kills, tally.seed()))
               .redirectError(complaints.toFile())
               .start();
       CompletableFuture.delayedExecutor(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS)
@@ -78,12 +85,14 @@ class InformerIT {
           .contains("PASS")
           .noneMatch(line -> line.startsWith("FAIL"));
       assertThat(told).filteredOn("KILL"::equals).hasSize(kills);
+      tally.countFaults(HARMS + kills);
+      tally.countOperations(OBJECTS + CHANGES);
     } finally {
       server.close();
     }
   }
 
-  private static List<String> command(Path program, Served server, int kills) {
+  private static List<String> command(Path program, Served server, int kills, long seed) {
     return List.of(
         program.toString(),
         "-kubeconfig",
@@ -95,7 +104,9 @@ class InformerIT {
         "-harms",
         Integer.toString(HARMS),
         "-kills",
-        Integer.toString(kills));
+        Integer.toString(kills),
+        "-seed",
+        Long.toUnsignedString(seed));
   }
 
   private static String tail(Path file) throws IOException {

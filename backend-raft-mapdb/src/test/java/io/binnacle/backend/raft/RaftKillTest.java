@@ -25,9 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills a process that writes, at any moment, again and again: what it was told is there.
-/// `-Dbinnacle.kills=500` is the long form.
+/// `-Dbinnacle.kills=500` or `-Dbinnacle.faults.seconds=900` is the long form;
+/// `-Dbinnacle.faults.seed=N` kills after the same times again.
 class RaftKillTest {
   private static final int ROUNDS = Integer.getInteger("binnacle.kills", 6);
+  private static final Duration TIME =
+      Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 0));
 
   /// How many more rounds there may be until enough was written to cut the log off. A slow machine
   /// writes little in the time that a process lives.
@@ -39,14 +42,33 @@ class RaftKillTest {
   /// By key, the revision of its last acknowledged put.
   private final Map<String, Long> acknowledged = new HashMap<>();
 
+  private int kills;
+  private long writes;
+
   @Test
   void everyAcknowledgedWriteSurvives(@TempDir Path directory)
       throws IOException, InterruptedException, SpiException {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("binnacle.faults.seed", System.nanoTime());
+    IO.println("-Dbinnacle.faults.seed=" + seed);
+    long began = System.nanoTime();
+    try {
+      killAndCheck(directory, seed, began + TIME.toNanos());
+    } finally {
+      // As build-tools/fault-series reads it.
+      IO.println(
+          "tally: seconds=%d faults=%d operations=%d"
+              .formatted(Duration.ofNanos(System.nanoTime() - began).toSeconds(), kills, writes));
+    }
+  }
+
+  private void killAndCheck(Path directory, long seed, long end)
+      throws IOException, InterruptedException, SpiException {
     Random random = new Random(seed);
     long newest = 1;
-    for (int round = 0; round < ROUNDS || !cut(directory); round++) {
-      assertThat(round).as("rounds in which no log was cut off").isLessThan(ROUNDS + PATIENCE);
+    for (int round = 0; round < ROUNDS || System.nanoTime() - end < 0 || !cut(directory); round++) {
+      if (round >= ROUNDS + PATIENCE) {
+        assertThat(cut(directory)).as("the log is cut off after %d rounds", round).isTrue();
+      }
       Process process = launch(directory, round);
       if (round % 3 == 0) {
         // While it starts, or just afterwards.
@@ -56,6 +78,7 @@ class RaftKillTest {
       } else {
         read(process, Duration.ofMillis(50 + random.nextInt(1200)));
       }
+      kills++;
       newest = check(directory, newest, "round " + round + ", seed " + seed);
     }
     assertThat(acknowledged)
@@ -139,6 +162,7 @@ class RaftKillTest {
         String[] words = line.split(" ", -1);
         if (words.length == 3 && words[2].equals(".")) {
           acknowledged.put(words[0], Long.parseLong(words[1]));
+          writes++;
         }
       }
     } finally {

@@ -12,9 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dbinnacle.faults.seconds=3600` is the long form, for each number of nodes;
 /// `-Dbinnacle.faults.seed=N` does the same harm again.
 class ClusterFaultIT {
-  private static final long SEED =
-      Long.getLong("binnacle.faults.seed", System.nanoTime() % 1_000_000);
-
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("unset");
 
@@ -22,7 +19,7 @@ class ClusterFaultIT {
   void aNodeAloneKeepsItsWord() throws Exception {
     Duration time = Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 5));
     try (Cluster cluster = Cluster.ofOne(directory)) {
-      new FaultRun(cluster, SEED).run(time, 4);
+      new FaultRun(cluster).run(time, 4);
     }
   }
 
@@ -30,7 +27,7 @@ class ClusterFaultIT {
   void threeNodesKeepTheirWord() throws Exception {
     Duration time = Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 20));
     try (Cluster cluster = Cluster.of(3, directory)) {
-      new FaultRun(cluster, SEED).run(time, 3);
+      new FaultRun(cluster).run(time, 3);
     }
   }
 
@@ -39,7 +36,7 @@ class ClusterFaultIT {
   void fiveNodesKeepTheirWord() throws Exception {
     Duration time = Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 1));
     try (Cluster cluster = Cluster.of(5, directory)) {
-      new FaultRun(cluster, SEED).run(time, 1);
+      new FaultRun(cluster).run(time, 1);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.distribution.server.FaultTally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,16 +28,21 @@ final class FaultRun {
   private static final String EVENTS = "/api/v1/namespaces/default/events";
 
   private final Cluster cluster;
-  private final long seed;
   private final Violations violations = new Violations();
 
-  FaultRun(Cluster cluster, long seed) {
+  FaultRun(Cluster cluster) {
     this.cluster = cluster;
-    this.seed = seed;
   }
 
   /// @param clientsPerNode how many work on each node at once
   void run(Duration time, int clientsPerNode) throws Exception {
+    try (FaultTally tally = FaultTally.begin()) {
+      run(time, clientsPerNode, tally);
+    }
+  }
+
+  private void run(Duration time, int clientsPerNode, FaultTally tally) throws Exception {
+    long seed = tally.seed();
     List<Node> nodes = cluster.nodes();
     Nemesis nemesis = new Nemesis(cluster, seed, violations);
     long began = System.nanoTime();
@@ -63,6 +69,8 @@ final class FaultRun {
     } finally {
       workload.end();
       watchers.forEach(Watcher::close);
+      tally.countFaults(nemesis.done().size());
+      tally.countOperations(workload.checked());
       System.out.println(
           "seed "
               + seed
@@ -149,7 +157,7 @@ final class FaultRun {
                     .nodes()
                     .getFirst()
                     .client()
-                    .create("last-" + seed + "-" + attempts.incrementAndGet(), "last"));
+                    .create("last-" + attempts.incrementAndGet(), "last"));
     if (!last.ok()) {
       violations.add("the last write failed: " + last);
       return;

@@ -64,6 +64,11 @@ final class Workload {
     return calls.get();
   }
 
+  /// How many reads and writes [#judge] puts in order.
+  int checked() {
+    return histories.values().stream().mapToInt(RegisterHistory::size).sum();
+  }
+
   /// Returns when the clients have ended.
   void end() throws InterruptedException {
     over = true;

@@ -1,27 +1,38 @@
 package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.binnacle.distribution.server.Arrangement;
+import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.distribution.server.FaultTally;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Kills the server again and again while clients write, and looks for what was acknowledged.
-/// `-Dbinnacle.kills=500` is the long form.
+/// `-Dbinnacle.kills=500` or `-Dbinnacle.faults.seconds=900` is the long form;
+/// `-Dbinnacle.faults.seed=N` kills after the same times again.
 class KillIT {
   private static final int ROUNDS = Integer.getInteger("binnacle.kills", 3);
+  private static final Duration TIME =
+      Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 0));
   private static final int WRITERS = 4;
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final Pattern ENTRY = Pattern.compile("\"k\":\"(w\\d+)=(\\d+)\"");
@@ -35,34 +46,56 @@ class KillIT {
   /// For each object, the last number sent, acknowledged or not.
   private final Map<String, Long> sent = new ConcurrentHashMap<>();
 
-  /// The highest resource version that anybody was told.
-  private final AtomicLong newest = new AtomicLong();
+  /// The resource versions of the writes that were acknowledged since the last check.
+  private final NavigableSet<Long> written = new ConcurrentSkipListSet<>();
+
+  /// The resource version of the last check's list.
+  private long checked;
 
   @ParameterizedTest
-  @ValueSource(strings = {"raft-mapdb", "h2"})
-  void everyAcknowledgedWriteSurvivesEveryKill(String store) throws Exception {
-    long seed = System.nanoTime();
-    Random random = new Random(seed);
-    for (int round = 1; round <= ROUNDS; round++) {
-      try (JarProcess server = JarProcess.ready(folder, "--store", store);
-          AdminClient admin = server.admin()) {
-        check(admin, "round " + round + ", seed " + seed);
-        List<Thread> writers = new ArrayList<>();
-        for (int i = 0; i < WRITERS; i++) {
-          int writer = i;
-          writers.add(Thread.startVirtualThread(() -> write(admin, "w" + writer)));
-        }
-        Thread.sleep(50 + random.nextInt(350));
-        server.kill();
-        for (Thread writer : writers) {
-          writer.join();
+  @Arrangements(usual = {"raft-mapdb", "h2"})
+  void everyAcknowledgedWriteSurvivesEveryKill(Arrangement arrangement) throws Exception {
+    arrangement.assumeDurable();
+    assumeTrue(arrangement.nodes() == 1, "SKIPPED: ClusterFaultIT kills one of several nodes");
+    killAndCheck(arrangement.store(), ROUNDS);
+  }
+
+  private void killAndCheck(String store, int rounds) throws Exception {
+    try (FaultTally tally = FaultTally.begin()) {
+      Random random = new Random(tally.seed());
+      long end = System.nanoTime() + TIME.toNanos();
+      for (int round = 1; round <= rounds || System.nanoTime() - end < 0; round++) {
+        try (JarProcess server = JarProcess.ready(folder, "--store", store);
+            AdminClient admin = server.admin()) {
+          check(admin, "round " + round + ", seed " + tally.seed());
+          killWhileWriting(server, admin, Duration.ofMillis(50 + random.nextInt(350)));
+          tally.countFaults(1);
+          tally.countOperations(written.size());
         }
       }
+      try (JarProcess server = JarProcess.ready(folder, "--store", store);
+          AdminClient admin = server.admin()) {
+        check(admin, "the end, seed " + tally.seed());
+        assertThat(acknowledged).hasSize(WRITERS);
+      }
     }
-    try (JarProcess server = JarProcess.ready(folder, "--store", store);
-        AdminClient admin = server.admin()) {
-      check(admin, "the end, seed " + seed);
-      assertThat(acknowledged).hasSize(WRITERS);
+  }
+
+  /// @param time counts from when each writer has succeeded once: the first write of a server on a
+  ///   busy machine takes longer than that
+  private void killWhileWriting(JarProcess server, AdminClient admin, Duration time)
+      throws InterruptedException {
+    CountDownLatch writing = new CountDownLatch(WRITERS);
+    List<Thread> writers = new ArrayList<>();
+    for (int i = 0; i < WRITERS; i++) {
+      String name = "w" + i;
+      writers.add(Thread.startVirtualThread(() -> write(admin, name, writing)));
+    }
+    assertThat(writing.await(1, TimeUnit.MINUTES)).as("each writer succeeds").isTrue();
+    Thread.sleep(time);
+    server.kill();
+    for (Thread writer : writers) {
+      writer.join();
     }
   }
 
@@ -80,41 +113,47 @@ class KillIT {
           .isNotNull()
           .isBetween(entry.getValue(), sent.getOrDefault(entry.getKey(), 0L));
     }
-    long before = newest.get();
     long now = revision(list.body());
-    assertThat(now).as("%s: the list's resourceVersion", when).isGreaterThanOrEqualTo(before);
-    if (before > 0) {
-      checkWatch(admin, before, when);
+    if (!written.isEmpty()) {
+      assertThat(now)
+          .as("%s: the list's resourceVersion", when)
+          .isGreaterThanOrEqualTo(written.last());
+      checkWatch(admin, when);
     }
     acknowledged.putAll(stored);
-    newest.accumulateAndGet(now, Math::max);
+    written.clear();
+    checked = now;
   }
 
-  /// A watch from the last version known goes on after it, or says that it is too old.
-  private static void checkWatch(AdminClient admin, long after, String when) throws Exception {
+  /// A watch from the last check tells each write since then once and in order, or says that it is
+  /// too old.
+  private void checkWatch(AdminClient admin, String when) throws Exception {
     HttpResponse<Stream<String>> watch =
-        admin.lines(
-            CONFIG_MAPS
-                + "?watch=true&allowWatchBookmarks=true&timeoutSeconds=1&resourceVersion="
-                + after);
-    if (watch.statusCode() == 410) {
-      return;
-    }
-    assertThat(watch.statusCode()).as(when).isEqualTo(200);
-    try (Stream<String> events = watch.body()) {
-      for (String event : events.toList()) {
-        if (event.contains("\"type\":\"ERROR\"")) {
+        admin.lines(CONFIG_MAPS + "?watch=true&timeoutSeconds=60&resourceVersion=" + checked);
+    List<Long> told = new ArrayList<>();
+    try (Stream<String> lines = watch.body()) {
+      Iterator<String> events = lines.iterator();
+      while ((told.isEmpty() || told.getLast() < written.last()) && events.hasNext()) {
+        String event = events.next();
+        if (watch.statusCode() != 200 || event.contains("\"type\":\"ERROR\"")) {
           assertThat(event).as(when).contains("\"code\":410");
-        } else if (!event.contains("\"type\":\"BOOKMARK\"")) {
-          assertThat(revision(event)).as(when).isGreaterThan(after);
+          return;
         }
+        told.add(revision(event));
       }
     }
+    assertThat(told)
+        .as("%s: the watch after %d", when, checked)
+        .containsAll(written)
+        .isSorted()
+        .doesNotHaveDuplicates()
+        .allMatch(revision -> revision > checked);
   }
 
   /// Counts up in one object until the server is gone.
-  private void write(AdminClient admin, String name) {
+  private void write(AdminClient admin, String name, CountDownLatch writing) {
     try {
+      boolean succeeded = false;
       long number = sent.getOrDefault(name, 0L);
       while (true) {
         number++;
@@ -131,7 +170,11 @@ class KillIT {
         }
         if (answer.statusCode() / 100 == 2) {
           acknowledged.put(name, number);
-          newest.accumulateAndGet(revision(answer.body()), Math::max);
+          written.add(revision(answer.body()));
+          if (!succeeded) {
+            succeeded = true;
+            writing.countDown();
+          }
         }
       }
     } catch (Exception e) {
