@@ -7,6 +7,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -21,14 +22,17 @@ final class LeaseManager {
   private static final long POLL_MILLIS = 100;
   private static final long RETRY_MILLIS = 20;
   private static final long ANSWER_MILLIS = 2000;
+  private static final long NO_TERM = -1;
 
   private final Supplier<StoreStateMachine> store;
   private final RaftStatus status;
   private final ReadIndex readIndex;
   private final LeaderCalls leaderCalls;
   private final ProposalBatcher batcher;
-  private final LeaseDeadlines deadlines = new LeaseDeadlines();
   private final CountDownLatch closed = new CountDownLatch(1);
+
+  /// Those of the last term in which this member has led.
+  private volatile LeaseDeadlines deadlines = new LeaseDeadlines(NO_TERM, Map.of());
 
   LeaseManager(
       Supplier<StoreStateMachine> store,
@@ -53,14 +57,21 @@ final class LeaseManager {
 
   /// Renews every lease for its full TTL, since a new leader does not know the remaining times.
   void renewAll() {
-    deadlines.replaceAll(store.get().leaseTtls());
+    deadlines = new LeaseDeadlines(status.term(), store.get().leaseTtls());
+  }
+
+  /// Returns the deadlines if this member leads and has renewed all leases in its term. Ratis says
+  /// that a leader is ready before it lets [#renewAll] be called.
+  private Optional<LeaseDeadlines> deadlinesAsLeader() {
+    LeaseDeadlines last = deadlines;
+    return status.isLeader() && status.term() == last.term() ? Optional.of(last) : Optional.empty();
   }
 
   /// Adds and removes the deadlines of leases that were granted or have ended.
   void onApplied(Operation operation, Outcome outcome) {
     if (operation instanceof Operation.GrantLease grant
         && outcome instanceof Outcome.LeaseGranted grantedLease) {
-      deadlines.renew(grantedLease.leaseId(), grant.ttlMillis());
+      deadlines.add(grantedLease.leaseId(), grant.ttlMillis());
     }
     if (outcome instanceof Outcome.Done) {
       if (operation instanceof Operation.RevokeLease revoke) {
@@ -133,15 +144,15 @@ final class LeaseManager {
   ///
   /// @throws IOException when this member does not lead
   OptionalLong timeToLiveAsLeader(LeaseCall call) throws IOException {
-    if (!status.isLeader()) {
-      throw new NoQuorumException("this member is not the leader");
-    }
+    LeaseDeadlines current =
+        deadlinesAsLeader()
+            .orElseThrow(() -> new NoQuorumException("this member is not the leader"));
     Optional<Long> ttl = store.get().leaseTtl(call.leaseId());
     boolean alive =
-        ttl.isPresent() && (!call.renew() || deadlines.renewIfAlive(call.leaseId(), ttl.get()));
+        ttl.isPresent() && (!call.renew() || current.renewIfAlive(call.leaseId(), ttl.get()));
     OptionalLong timeToLive =
         alive
-            ? deadlines
+            ? current
                 .remainingNanos(call.leaseId())
                 .map(OptionalLong::of)
                 .orElse(OptionalLong.empty())
@@ -149,7 +160,10 @@ final class LeaseManager {
     // Only answer if this member is still the leader: a deposed leader can neither renew a lease
     // nor measure its time.
     try {
-      long _ = readIndex.find().get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+      long _ = readIndex.findAsLeader().get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+      if (status.term() != current.term()) {
+        throw new NoQuorumException("leadership was lost meanwhile");
+      }
       return timeToLive;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -162,25 +176,27 @@ final class LeaseManager {
   private void expire() {
     try {
       while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (status.isLeader()) {
-          long term = status.term();
-          for (long lease : deadlines.takeExpired()) {
-            expire(lease, term);
-          }
-        }
+        endExpired();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void expire(long lease, long term) {
+  /// Ends the expired leases, if this member leads.
+  void endExpired() {
+    deadlinesAsLeader()
+        .ifPresent(current -> current.findExpired().forEach(lease -> end(lease, current)));
+  }
+
+  private void end(long lease, LeaseDeadlines current) {
+    long term = current.term();
     try {
       batcher.propose(id -> new Operation.ExpireLease(id, lease, term), Deadline.usual()).orThrow();
     } catch (StorageException e) {
-      // The next round tries again, if this member still leads.
-      if (e.reason() != StorageException.Code.LEASE_NOT_FOUND) {
-        deadlines.expireNow(lease);
+      // After any other failure the next round tries again, if this member still leads.
+      if (e.reason() == StorageException.Code.LEASE_NOT_FOUND) {
+        current.remove(lease);
       }
     }
   }

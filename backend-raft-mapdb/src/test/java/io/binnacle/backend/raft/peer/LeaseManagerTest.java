@@ -1,0 +1,115 @@
+package io.binnacle.backend.raft.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.backend.raft.channel.NoPeerConnections;
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member that leads and has not renewed the leases yet: Ratis says that a leader is ready before
+/// it tells the state machine. A lease without any time stands for one that an earlier leader has
+/// kept alive for longer than its TTL.
+class LeaseManagerTest {
+  private final LogDirectory log = new LogDirectory(DurableFile::forceDirectory, (_, _) -> {});
+  private final RatisStateMachine machine =
+      new RatisStateMachine(LogLimits.DEFAULT, log, (_, _) -> {});
+
+  private RaftServer server;
+  private ProposalBatcher batcher;
+  private LeaseManager leases;
+
+  @BeforeEach
+  void lead(@TempDir Path directory) throws Exception {
+    NoPeerConnections connections = new NoPeerConnections();
+    MemberIdentity identity = MemberIdentity.open(directory, Optional.empty());
+    server =
+        RatisServerFactory.create(
+            directory,
+            identity,
+            /* knowsOthers= */ false,
+            LogLimits.DEFAULT,
+            RaftMember.ELECTION_TIMEOUT,
+            machine,
+            RatisTransportType.parameters(
+                connections, new WaitingFollowers(), machine.transfers(), log));
+    RaftServer.Division division = server.getDivision(identity.groupId());
+    RaftStatus status = new RaftStatus(division);
+    LeaderCalls calls = new LeaderCalls(connections, status::leader);
+    batcher =
+        new ProposalBatcher(
+            status,
+            new RatisProposer(division, identity.groupId(), machine, status),
+            new ProposalForwarder(status, calls));
+    leases =
+        new LeaseManager(
+            machine::store, status, new ReadIndex(status, connections, calls), calls, batcher);
+    CountDownLatch leading = new CountDownLatch(1);
+    machine.setListener(
+        new RatisStateMachine.Listener() {
+          @Override
+          public void onApplied(Operation operation, Outcome outcome) {
+            leases.onApplied(operation, outcome);
+            batcher.onApplied(operation, outcome);
+          }
+
+          @Override
+          public void onLeaderReady() {
+            leading.countDown();
+          }
+        });
+    server.start();
+    batcher.start();
+    assertThat(leading.await(1, TimeUnit.MINUTES)).as("it leads").isTrue();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    batcher.close();
+    server.close();
+  }
+
+  @Test
+  void aNewLeaderEndsNoLeaseBeforeItHasRenewedAll() throws Exception {
+    long lease = grantWithoutTime();
+
+    leases.endExpired();
+    assertThat(machine.store().leaseTtl(lease)).isPresent();
+    assertThatThrownBy(() -> leases.timeToLiveAsLeader(new LeaseCall(lease, /* renew= */ false)))
+        .isInstanceOf(NoQuorumException.class);
+
+    leases.renewAll();
+    leases.endExpired();
+    assertThat(machine.store().leaseTtl(lease)).isEmpty();
+  }
+
+  /// An expiry whose proposal has failed may be committed all the same.
+  @Test
+  void aLeaseWhoseExpiryWasProposedIsNotRenewed() throws Exception {
+    long lease = grantWithoutTime();
+    leases.renewAll();
+    batcher.close();
+
+    leases.endExpired();
+
+    assertThat(machine.store().leaseTtl(lease)).isPresent();
+    assertThat(leases.renew(lease)).isEmpty();
+  }
+
+  private long grantWithoutTime() throws StorageException {
+    Outcome outcome = batcher.propose(id -> new Operation.GrantLease(id, 0), Deadline.usual());
+    return ((Outcome.LeaseGranted) outcome).leaseId();
+  }
+}
