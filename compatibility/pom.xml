@@ -189,6 +189,7 @@
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <systemPropertyVariables>
                 <binnacle.jar>${project.basedir}/../distribution/target/binnacle.jar</binnacle.jar>
+                <binnacle.root>${project.basedir}/..</binnacle.root>
                 <binnacle.go.sources>${project.basedir}/go</binnacle.go.sources>
                 <binnacle.go.programs>${project.build.directory}/go</binnacle.go.programs>
                 <binnacle.clients.sources>${project.basedir}</binnacle.clients.sources>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.FaultTally;
+import io.binnacle.distribution.server.PlantedBug;
 import io.binnacle.distribution.server.Served;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -42,6 +45,15 @@ class InformerIT {
     try (FaultTally tally = FaultTally.begin()) {
       follow(arrangement, tally);
     }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = PlantedBug.ASKED, matches = "true")
+  void aPlantedBugIsFound() throws Exception {
+    PlantedBug.LOST_WATCH_EVENT.assertFoundBy(
+        folder,
+        () -> nothingIsLostOrToldTwice(Arrangement.alone("raft-mapdb")),
+        "FAIL .*(none between|has seen step|the final list)");
   }
 
   private void follow(Arrangement arrangement, FaultTally tally) throws Exception {

@@ -3,6 +3,7 @@ package io.binnacle.compatibility.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Assumptions;
 final class Cluster implements AutoCloseable {
   private static final String SECURE_PORT = "6443";
   private static final String PEER_PORT = "7443";
+  private static final String ETCD_PORT = "2379";
 
   private static final Duration LED_WITHIN = Duration.ofSeconds(60);
   private static final Pattern LEADER =
@@ -55,6 +57,11 @@ final class Cluster implements AutoCloseable {
   /// @param more arguments of every node
   static Cluster of(int size, Path directory, String... more) throws Exception {
     return on(network(size), size, directory, more);
+  }
+
+  /// Several nodes that serve etcd's protocol too, on all addresses of their own networks.
+  static Cluster withEtcd(int size, Path directory) throws Exception {
+    return of(size, directory, "--etcd-port", ETCD_PORT, "--etcd-bind-address", "0.0.0.0");
   }
 
   /// Several nodes on the first hosts of a network, which the cluster closes.
@@ -157,6 +164,16 @@ final class Cluster implements AutoCloseable {
 
   List<Node> nodes() {
     return List.copyOf(nodes);
+  }
+
+  /// A new client for each node of a cluster that was made [#withEtcd]; none for a node alone.
+  List<LeaseClient> leaseClients() throws IOException, GeneralSecurityException {
+    List<LeaseClient> clients = new ArrayList<>();
+    for (int i = 0; network.isPresent() && i < nodes.size(); i++) {
+      String address = "https://" + network.get().address(i) + ":" + ETCD_PORT;
+      clients.add(new LeaseClient(address, Credentials.ofEtcd(nodes.get(i).data())));
+    }
+    return clients;
   }
 
   /// The node that leads, as one of them says. Waits for it.

@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,33 +28,49 @@ public final class Credentials {
   /// What trusts the server and shows nothing of itself.
   public static SSLContext anonymous(Path kubeconfig) throws IOException, GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust(Files.readString(kubeconfig)).getTrustManagers(), null);
+    byte[] authority = data(Files.readString(kubeconfig), "certificate-authority-data");
+    context.init(null, trust(authority).getTrustManagers(), null);
     return context;
   }
 
   public static SSLContext of(Path kubeconfig) throws IOException, GeneralSecurityException {
     String text = Files.readString(kubeconfig);
-    Certificate certificate = certificate(data(text, "client-certificate-data"));
+    return of(
+        data(text, "certificate-authority-data"),
+        data(text, "client-certificate-data"),
+        KubeconfigKey.read(data(text, "client-key-data")));
+  }
+
+  /// Those of the administrator of a node's etcd endpoint.
+  ///
+  /// @param data the node's data directory
+  static SSLContext ofEtcd(Path data) throws IOException, GeneralSecurityException {
+    Path pki = data.resolve("pki/etcd");
+    String key = Files.readString(pki.resolve("client.key")).replaceAll("-----[A-Z ]+-----", "");
+    return of(
+        Files.readAllBytes(pki.resolve("ca.crt")),
+        Files.readAllBytes(pki.resolve("client.crt")),
+        KeyFactory.getInstance("EC")
+            .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(key))));
+  }
+
+  private static SSLContext of(byte[] authority, byte[] certificate, PrivateKey key)
+      throws IOException, GeneralSecurityException {
     KeyStore own = KeyStore.getInstance("PKCS12");
     own.load(null, null);
-    own.setKeyEntry(
-        "admin",
-        KubeconfigKey.read(data(text, "client-key-data")),
-        NO_PASSWORD,
-        new Certificate[] {certificate});
+    own.setKeyEntry("admin", key, NO_PASSWORD, new Certificate[] {certificate(certificate)});
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(own, NO_PASSWORD);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust(text).getTrustManagers(), null);
+    context.init(keys.getKeyManagers(), trust(authority).getTrustManagers(), null);
     return context;
   }
 
-  private static TrustManagerFactory trust(String kubeconfig)
+  private static TrustManagerFactory trust(byte[] authority)
       throws IOException, GeneralSecurityException {
-    Certificate authority = certificate(data(kubeconfig, "certificate-authority-data"));
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);
-    trusted.setCertificateEntry("authority", authority);
+    trusted.setCertificateEntry("authority", certificate(authority));
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(trusted);

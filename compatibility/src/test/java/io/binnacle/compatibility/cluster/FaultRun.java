@@ -50,7 +50,9 @@ final class FaultRun {
     long start = nodes.getFirst().client().list("?limit=1").revision();
     List<Watcher> watchers = new ArrayList<>();
     Workload workload = new Workload("r", nodes, violations);
-    try (VoteWatch _ = new VoteWatch(nodes, violations)) {
+    LeaseHolders holders = new LeaseHolders(cluster.leaseClients(), violations, seed);
+    try (holders;
+        VoteWatch _ = new VoteWatch(nodes, violations)) {
       for (int i = 0; i < nodes.size(); i++) {
         watchers.add(new Watcher(nodes, i, start, violations, seed + i));
       }
@@ -70,7 +72,7 @@ final class FaultRun {
       workload.end();
       watchers.forEach(Watcher::close);
       tally.countFaults(nemesis.done().size());
-      tally.countOperations(workload.checked());
+      tally.countOperations(workload.checked() + holders.answers());
       System.out.println(
           "seed "
               + seed
@@ -78,7 +80,9 @@ final class FaultRun {
               + workload.calls()
               + " calls, "
               + workload.acknowledged().size()
-              + " writes acknowledged, watches resumed "
+              + " writes acknowledged, "
+              + holders.ends()
+              + " leases ended, watches resumed "
               + watchers.stream().map(Watcher::timesResumed).toList()
               + " times, after\n  "
               + String.join("\n  ", nemesis.done()));
@@ -95,6 +99,9 @@ final class FaultRun {
     assertThat(workload.acknowledged())
         .as("acknowledged writes")
         .hasSizeGreaterThanOrEqualTo(WRITES);
+    if (cluster.network().isPresent()) {
+      assertThat(holders.answers()).as("answers about leases").isPositive();
+    }
   }
 
   /// An object that a lease of an hour keeps.
@@ -117,9 +124,9 @@ final class FaultRun {
   private void judgeLeases(Duration age) {
     if (age.compareTo(LEASED) < 0) {
       for (Node node : cluster.nodes()) {
-        Answer found = node.client().send("GET", EVENTS + "/leased", "");
-        if (found.status() == 404) {
-          violations.add("a lease of an hour ended after " + age + ": " + found);
+        Answer found = answered(() -> node.client().send("GET", EVENTS, ""));
+        if (!found.body().contains("\"name\":\"leased\"")) {
+          violations.add("what a lease of an hour keeps is not there after " + age + ": " + found);
         }
       }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.FaultTally;
+import io.binnacle.distribution.server.PlantedBug;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,8 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Kills the server again and again while clients write, and looks for what was acknowledged.
 /// `-Dbinnacle.kills=500` or `-Dbinnacle.faults.seconds=900` is the long form;
@@ -57,14 +60,21 @@ class KillIT {
   void everyAcknowledgedWriteSurvivesEveryKill(Arrangement arrangement) throws Exception {
     arrangement.assumeDurable();
     assumeTrue(arrangement.nodes() == 1, "SKIPPED: ClusterFaultIT kills one of several nodes");
-    killAndCheck(arrangement.store(), ROUNDS);
+    killAndCheck(arrangement.store());
   }
 
-  private void killAndCheck(String store, int rounds) throws Exception {
+  @ParameterizedTest
+  @CsvSource({"LOST_WRITE, h2, 'seed \\d+: w\\d'", "LOST_WATCH_EVENT, raft-mapdb, the watch after"})
+  @EnabledIfSystemProperty(named = PlantedBug.ASKED, matches = "true")
+  void aPlantedBugIsFound(PlantedBug bug, String store, String complaint) throws Exception {
+    bug.assertFoundBy(folder, () -> killAndCheck(store), complaint);
+  }
+
+  private void killAndCheck(String store) throws Exception {
     try (FaultTally tally = FaultTally.begin()) {
       Random random = new Random(tally.seed());
       long end = System.nanoTime() + TIME.toNanos();
-      for (int round = 1; round <= rounds || System.nanoTime() - end < 0; round++) {
+      for (int round = 1; round <= ROUNDS || System.nanoTime() - end < 0; round++) {
         try (JarProcess server = JarProcess.ready(folder, "--store", store);
             AdminClient admin = server.admin()) {
           check(admin, "round " + round + ", seed " + tally.seed());

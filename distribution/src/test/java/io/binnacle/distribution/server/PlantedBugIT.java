@@ -1,0 +1,16 @@
+package io.binnacle.distribution.server;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// The tests with planted bugs run on request. This tells at once when a change takes the place of
+/// a bug away.
+class PlantedBugIT {
+  @ParameterizedTest
+  @EnumSource
+  void theSourceHasTheLinesThatABugReplaces(PlantedBug bug) {
+    assertThatCode(bug::plantedText).doesNotThrowAnyException();
+  }
+}
