@@ -7,6 +7,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -163,6 +164,15 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs
   /// @since 1.2
   default ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
+    throw new UnsupportedOperationException("no API server runs here");
+  }
+
+  /// Compiles a CEL selector of devices, for schedulers. That takes milliseconds: keep the result.
+  ///
+  /// @throws SpiException with kind [ErrorKind#CALLER] when the expression has errors
+  /// @throws UnsupportedOperationException when no API server runs
+  /// @since 1.2
+  default DeviceSelector deviceSelector(String expression) throws SpiException {
     throw new UnsupportedOperationException("no API server runs here");
   }
 

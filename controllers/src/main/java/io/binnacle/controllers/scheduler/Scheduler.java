@@ -8,6 +8,7 @@ import io.binnacle.controllers.scheduler.framework.NodeSearch;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.Profile;
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.framework.Victims;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
@@ -126,6 +127,8 @@ final class Scheduler {
           };
       isDecided = true;
       return step;
+    } catch (SchedulingException e) {
+      return new Step.ReportError(queued, String.valueOf(e.getMessage()));
     } finally {
       if (!isDecided) {
         retryLater(queued);

@@ -27,6 +27,9 @@ sealed interface Step {
   record ReportUnschedulable(QueuedPod queued, String message, boolean endsNomination)
       implements Step {}
 
+  /// Report that a plugin could not judge the pod.
+  record ReportError(QueuedPod queued, String message) implements Step {}
+
   /// Evict other pods, so that the pod gets their node.
   ///
   /// @param victims the pods to evict

@@ -27,6 +27,9 @@ record StepExecution(PodStatusWriter statuses) {
               message,
               endsNomination ? "" : queued.pod().nominatedNode(),
               client);
+      case Step.ReportError(QueuedPod queued, String message) ->
+          reportFailure(
+              queued.pod(), "SchedulerError", message, queued.pod().nominatedNode(), client);
       case Step.Preempt preempt -> preempt(preempt, scheduler, client);
     }
   }

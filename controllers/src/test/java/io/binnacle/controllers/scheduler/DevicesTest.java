@@ -98,6 +98,21 @@ class DevicesTest {
     }
   }
 
+  @Test
+  void aSelectorThatFailsKeepsItsPodFromAllNodes() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, "scheduler")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      createClaim(cluster, "one", "device.attributes['gpu.example.com'].healthy");
+
+      scheduling.createPod("first", "1", claim("one"));
+
+      scheduling.awaitMessage(
+          "first",
+          "running \"DynamicResources\" filter plugin: claim default/one: selector #0: CEL runtime"
+              + " error: no such key: healthy");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

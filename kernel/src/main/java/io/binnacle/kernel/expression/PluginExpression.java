@@ -33,7 +33,7 @@ record PluginExpression(
     String text, String resultType, Set<Program.Selection> selections, Evaluator evaluator)
     implements Expression {
   /// The highest cost of one evaluation (`PerCallLimit` upstream).
-  private static final long LIMIT = 1_000_000;
+  static final long LIMIT = 1_000_000;
 
   @Override
   public boolean reads(String variable, String field) {

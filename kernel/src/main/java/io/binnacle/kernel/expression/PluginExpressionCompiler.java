@@ -51,6 +51,10 @@ public final class PluginExpressionCompiler implements ExpressionCompiler {
 
   @Override
   public Expression compile(String text) throws SpiException {
+    return compile(environment, text);
+  }
+
+  static PluginExpression compile(Environment environment, String text) throws SpiException {
     return switch (environment.compile(text)) {
       case Compilation.Refused(String listing) -> throw failure("compilation failed: " + listing);
       case Compilation.Compiled(Program program) ->

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.expression.CompiledDeviceSelector;
 import io.binnacle.kernel.expression.PluginExpressionCompiler;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.file.TextFile;
@@ -24,6 +25,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -149,6 +151,11 @@ record ExtensionContext(
   @Override
   public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
     return new PluginExpressionCompiler(variables);
+  }
+
+  @Override
+  public DeviceSelector deviceSelector(String expression) throws SpiException {
+    return new CompiledDeviceSelector(expression);
   }
 
   @Override

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A device of a ResourceSlice.
@@ -114,21 +113,5 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
             taint ->
                 taint.effect().equals(Taint.NO_SCHEDULE) || taint.effect().equals(Taint.NO_EXECUTE))
         .toList();
-  }
-
-  /// Returns an attribute, whatever its type.
-  ///
-  /// @param domain the domain of the attribute; the driver's own attributes may leave it out
-  Optional<Value> attribute(String domain, String name) {
-    Optional<ObjectValue> attributes = device.object("attributes");
-    return attributes
-        .flatMap(values -> values.object(domain + "/" + name))
-        .or(
-            () ->
-                attributes
-                    .filter(_ -> domain.equals(id.driver()))
-                    .flatMap(values -> values.object(name)))
-        .filter(attribute -> !attribute.isEmpty())
-        .map(attribute -> attribute.valueAt(0));
   }
 }

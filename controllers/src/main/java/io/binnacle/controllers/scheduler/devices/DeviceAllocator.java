@@ -1,8 +1,10 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,12 +23,15 @@ import java.util.stream.Stream;
 ///
 /// @param devices the devices by the names of their nodes; those of several nodes by an empty name
 /// @param classes the informer of the DeviceClasses
-record DeviceAllocator(Map<String, List<Device>> devices, Informer classes) {
+record DeviceAllocator(
+    Map<String, List<Device>> devices, Informer classes, DeviceSelectors selectors) {
 
   /// @param slices all ResourceSlices
-  static DeviceAllocator of(List<ObjectValue> slices, Informer classes) {
+  static DeviceAllocator of(List<ObjectValue> slices, Informer classes, DeviceSelectors selectors) {
     return new DeviceAllocator(
-        Device.of(slices).stream().collect(Collectors.groupingBy(Device::nodeName)), classes);
+        Device.of(slices).stream().collect(Collectors.groupingBy(Device::nodeName)),
+        classes,
+        selectors);
   }
 
   /// Returns the `allocation` of a claim; empty if the node lacks devices for it.
@@ -41,7 +47,7 @@ record DeviceAllocator(Map<String, List<Device>> devices, Informer classes) {
     for (ObjectValue request : FieldValues.objects(claim, "spec", "devices", "requests")) {
       boolean isSatisfied = false;
       for (DeviceRequest alternative : DeviceRequest.alternatives(request, classes)) {
-        List<Device> found = find(alternative, node, taken, chosen.keySet());
+        List<Device> found = find(ObjectMeta.key(claim), alternative, node, taken, chosen.keySet());
         if (!found.isEmpty()) {
           for (Device device : found) {
             chosen.put(device.id(), device);
@@ -75,18 +81,26 @@ record DeviceAllocator(Map<String, List<Device>> devices, Informer classes) {
 
   /// Returns the devices for a request; an empty list if there are not enough.
   private List<Device> find(
-      DeviceRequest request, Node node, Set<Device.Id> taken, Set<Device.Id> chosen) {
-    List<Device> suitable =
+      ObjectKey claim,
+      DeviceRequest request,
+      Node node,
+      Set<Device.Id> taken,
+      Set<Device.Id> chosen) {
+    Stream<Device> reachable =
         Stream.of(node.name(), "")
             .flatMap(name -> devices.getOrDefault(name, List.of()).stream())
-            .filter(device -> device.isReachableFrom(node) && request.selects(device))
-            .toList();
-    List<Device> free =
-        suitable.stream()
-            .filter(device -> !taken.contains(device.id()) && !chosen.contains(device.id()))
-            .toList();
-    long needed = request.count().orElse((long) suitable.size());
-    return free.size() < needed ? List.of() : free.subList(0, (int) needed);
+            .filter(device -> device.isReachableFrom(node));
+    Predicate<Device> isFree =
+        device -> !taken.contains(device.id()) && !chosen.contains(device.id());
+    Predicate<Device> isSelected = device -> request.selects(device, claim, selectors);
+    if (request.count().isEmpty()) {
+      List<Device> all = reachable.filter(isSelected).toList();
+      return all.stream().allMatch(isFree) ? all : List.of();
+    }
+    // Selectors can fail, so they see no more devices than kube-scheduler shows them.
+    long count = request.count().get();
+    List<Device> found = reachable.filter(isFree).filter(isSelected).limit(count).toList();
+    return found.size() < count ? List.of() : found;
   }
 
   private static ObjectValue result(String request, Device.Id id) {

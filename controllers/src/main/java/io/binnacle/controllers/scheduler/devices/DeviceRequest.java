@@ -1,11 +1,11 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Toleration;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,12 +13,12 @@ import java.util.Optional;
 ///
 /// @param name the name in the result of the allocation
 /// @param count empty for all devices
-/// @param selectors select the devices
+/// @param selection the part of the request that has `selectors`
 record DeviceRequest(
     String name,
     ObjectValue deviceClass,
     Optional<Long> count,
-    List<DeviceSelector> selectors,
+    ObjectValue selection,
     List<Toleration> tolerations) {
 
   /// Returns the alternatives of a request, the preferred one first.
@@ -47,30 +47,20 @@ record DeviceRequest(
     if (deviceClass.isEmpty() || request.flag("adminAccess") || request.has("capacity")) {
       return Optional.empty();
     }
-    List<ObjectValue> expressions =
-        new ArrayList<>(FieldValues.objects(deviceClass.get(), "spec", "selectors"));
-    expressions.addAll(FieldValues.objects(request, "selectors"));
-    List<DeviceSelector> selectors =
-        expressions.stream()
-            .flatMap(selector -> selector.text("cel", "expression").stream())
-            .flatMap(expression -> DeviceSelector.parse(expression).stream())
-            .toList();
     boolean wantsAll = request.text("allocationMode").equals(Optional.of("All"));
-    return selectors.size() < expressions.size()
-        ? Optional.empty()
-        : Optional.of(
-            new DeviceRequest(
-                name,
-                deviceClass.get(),
-                wantsAll ? Optional.empty() : Optional.of(request.integer("count").orElse(1L)),
-                selectors,
-                FieldValues.objects(request, "tolerations").stream()
-                    .map(Toleration::parse)
-                    .toList()));
+    return Optional.of(
+        new DeviceRequest(
+            name,
+            deviceClass.get(),
+            wantsAll ? Optional.empty() : Optional.of(request.integer("count").orElse(1L)),
+            request,
+            FieldValues.objects(request, "tolerations").stream().map(Toleration::parse).toList()));
   }
 
-  boolean selects(Device device) {
-    return selectors.stream().allMatch(selector -> selector.selects(device))
+  boolean selects(Device device, ObjectKey claim, DeviceSelectors selectors) {
+    ObjectValue classSpec = deviceClass.object("spec").orElse(ObjectValue.empty());
+    return selectors.select("class " + ObjectMeta.name(deviceClass), classSpec, device)
+        && selectors.select("claim " + claim, selection, device)
         && Toleration.matching(device.taints(), tolerations).isPresent();
   }
 }

@@ -49,6 +49,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   private final Informer claims;
   private final Informer slices;
   private final Informer classes;
+  private final DeviceSelectors selectors;
 
   /// The allocations that are being written, by the uids of the claims.
   private final Map<String, ObjectValue> pending = new HashMap<>();
@@ -57,6 +58,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     this.claims = context.informer(CLAIMS);
     this.slices = context.informer(SLICES);
     this.classes = context.informer(CLASSES);
+    this.selectors = new DeviceSelectors(context);
   }
 
   private static GroupVersionResource resource(String name) {
@@ -132,7 +134,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     if (found.isEmpty()) {
       return PreFilterResult.skip();
     }
-    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes);
+    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes, selectors);
     Set<Device.Id> taken = taken();
     return PreFilterResult.filter(node -> check(found, node.node(), allocator, taken));
   }
@@ -186,7 +188,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     if (names.isEmpty()) {
       return Optional.empty();
     }
-    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes);
+    DeviceAllocator allocator = DeviceAllocator.of(slices.list(""), classes, selectors);
     Set<Device.Id> taken = taken();
     List<ResourceClaimPreBind.Claim> work = new ArrayList<>();
     for (String name : names) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The functions for quantities.
-final class QuantityLibrary {
+public final class QuantityLibrary {
   private static final int NANO_SCALE = 9;
 
   private QuantityLibrary() {}
@@ -116,7 +116,8 @@ final class QuantityLibrary {
     return ((QuantityValue) value).quantity.amount();
   }
 
-  private static CelValue parse(String text) {
+  /// Returns a quantity, or an error.
+  public static CelValue parse(String text) {
     try {
       QuantityText.ParsedQuantity parsed = QuantityText.parse(text);
       Quantity quantity = parsed.quantity();

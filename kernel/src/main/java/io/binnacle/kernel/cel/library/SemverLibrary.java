@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /// The functions for semantic versions.
-final class SemverLibrary {
+public final class SemverLibrary {
   private SemverLibrary() {}
 
   private static final class SemverValue extends OpaqueValue {
@@ -77,7 +77,10 @@ final class SemverLibrary {
     return ((SemverValue) one).version.compareTo(((SemverValue) other).version);
   }
 
-  private static CelValue parse(String text, boolean tolerant) {
+  /// Returns a version, or an error.
+  ///
+  /// @param tolerant whether forms such as `v1.2` are accepted
+  public static CelValue parse(String text, boolean tolerant) {
     try {
       return new SemverValue(
           SemanticVersion.parse(tolerant ? SemanticVersion.normalize(text) : text));

@@ -1,0 +1,59 @@
+package io.binnacle.controllers.scheduler.devices;
+
+import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.expression.DeviceSelector;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/// Evaluates the CEL selectors of DeviceClasses and ResourceClaims. Not thread-safe.
+final class DeviceSelectors {
+  private static final int MAX_COMPILED = 100;
+
+  private final PluginContext context;
+
+  /// By their expressions; the one that was used longest ago comes first.
+  private final SequencedMap<String, DeviceSelector> compiled = new LinkedHashMap<>();
+
+  DeviceSelectors(PluginContext context) {
+    this.context = context;
+  }
+
+  /// Whether all `selectors` of an object select a device.
+  ///
+  /// @param owner names the object in errors, such as `class gpu`
+  /// @throws SchedulingException if a selector cannot be compiled or evaluated
+  boolean select(String owner, ObjectValue object, Device device) {
+    List<ObjectValue> selectors = FieldValues.objects(object, "selectors");
+    for (int i = 0; i < selectors.size(); i++) {
+      String stage = "compile";
+      try {
+        DeviceSelector selector = compile(selectors.get(i).text("cel", "expression").orElse(""));
+        stage = "runtime";
+        if (!selector.selects(device.id().driver(), device.device())) {
+          return false;
+        }
+      } catch (SpiException e) {
+        throw new SchedulingException(
+            "running \"DynamicResources\" filter plugin: %s: selector #%d: CEL %s error: %s"
+                .formatted(owner, i, stage, e.getMessage()),
+            e);
+      }
+    }
+    return true;
+  }
+
+  private DeviceSelector compile(String expression) throws SpiException {
+    DeviceSelector known = compiled.get(expression);
+    DeviceSelector selector = known == null ? context.deviceSelector(expression) : known;
+    compiled.putLast(expression, selector);
+    if (compiled.size() > MAX_COMPILED) {
+      compiled.pollFirstEntry();
+    }
+    return selector;
+  }
+}
