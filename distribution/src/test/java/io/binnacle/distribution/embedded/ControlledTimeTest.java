@@ -17,6 +17,8 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A control plane with all its controllers, whose time the test advances.
 class ControlledTimeTest {
@@ -75,6 +77,17 @@ class ControlledTimeTest {
     send("DELETE", "/api/v1/namespaces/short", "", 200);
     awaitQuiescence();
     send("GET", "/api/v1/namespaces/short", "", 404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kube-node-lease", "default/services/kubernetes"})
+  void aSystemObjectThatWasDeletedComesBack(String name) throws Exception {
+    String path = "/api/v1/namespaces/" + name;
+    send("DELETE", path, "", 200);
+    awaitQuiescence();
+    controlPlane.advance(Duration.ofSeconds(10));
+    awaitQuiescence();
+    assertThat(get(path)).doesNotContain("deletionTimestamp");
   }
 
   @Test

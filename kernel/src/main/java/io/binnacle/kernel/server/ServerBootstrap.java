@@ -3,6 +3,7 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.aggregation.BuiltInApiServices;
 import io.binnacle.kernel.bootstrap.LegacyTokenTracking;
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
+import io.binnacle.kernel.bootstrap.SystemObjectUpkeep;
 import io.binnacle.kernel.bootstrap.SystemObjects;
 import io.binnacle.kernel.client.LoopbackClient;
 import io.binnacle.kernel.controller.ControllerDependencies;
@@ -22,6 +23,7 @@ final class ServerBootstrap {
   private final ServerStorage storage;
   private final int port;
   private final DefaultServiceCidr addresses;
+  private final SystemObjects systemObjects;
   private final ObjectReconciler reconciler;
   private final ClientAuthorityPublisher authorities;
 
@@ -34,6 +36,7 @@ final class ServerBootstrap {
     this.storage = storage;
     this.port = port;
     this.addresses = new DefaultServiceCidr(components.ranges());
+    this.systemObjects = new SystemObjects(components.ranges().getFirst().firstAddress(), port);
     this.reconciler = newReconciler(server, components);
     this.authorities =
         new ClientAuthorityPublisher(
@@ -58,7 +61,7 @@ final class ServerBootstrap {
     try (StartProgress progress =
         new StartProgress("creating the system objects", storage::quorumFailure)) {
       reconciler.reconcile(addresses);
-      reconciler.reconcile(new SystemObjects(components.ranges().getFirst().firstAddress(), port));
+      reconciler.reconcile(systemObjects);
       hooks.markFinished(
           PostStartHook.SYSTEM_NAMESPACES,
           PostStartHook.PRIORITY_CLASSES,
@@ -114,6 +117,11 @@ final class ServerBootstrap {
             components.aggregation(),
             server.environment().runsNamespaceController(),
             !server.options().controllers().isEmpty());
+    tasks.start(
+        "system-objects",
+        new SystemObjectUpkeep(
+                systemObjects, reconciler, server.objects(), storage::isLeader, server.time())
+            ::run);
     components
         .limits()
         .start(
