@@ -2,7 +2,10 @@
 package main
 
 import (
+	"os"
+
 	"k8s.io/component-base/cli"
+	"k8s.io/component-base/logs"
 	"k8s.io/kubectl/pkg/cmd"
 	"k8s.io/kubectl/pkg/cmd/util"
 
@@ -11,6 +14,8 @@ import (
 )
 
 func main() {
+	// kuberc is read, and logs, before the flags are parsed. That parsing reports a level that is no number.
+	_, _ = logs.GlogSetter(cmd.GetLogVerbosity(os.Args))
 	if err := cli.RunNoErrOutput(cmd.NewDefaultKubectlCommand()); err != nil {
 		util.CheckErr(err)
 	}
