@@ -30,11 +30,6 @@ class ProceduresIT {
 
   private static final Duration WITHIN = Duration.ofMinutes(10);
 
-  /// The ports of the pages are free there, their hosts are out of reach, and no process outlives
-  /// the script.
-  private static final List<String> IN_OWN_NAMESPACES =
-      List.of("unshare", "--map-root-user", "--net", "--pid", "--mount-proc", "--kill-child");
-
   private static final Pattern PAGE = Pattern.compile("page (\\S+)");
   private static final Pattern USE =
       Pattern.compile("(?:failing=\\d+ )?(?:run|save|sample) '([^']+)'.*");
@@ -58,12 +53,10 @@ class ProceduresIT {
       Path page = Files.createDirectories(folder.resolve("blocks").resolve(blocks.get(i).page()));
       Files.writeString(page.resolve("%04d".formatted(i)), blocks.get(i).text());
     }
-    List<String> command = new ArrayList<>(IN_OWN_NAMESPACES);
-    command.addAll(List.of("env", "--ignore-environment"));
-    environment(folder).forEach((name, value) -> command.add(name + "=" + value));
-    command.addAll(List.of("bash", procedures().resolve("harness.sh").toString()));
-    command.add(procedures().resolve("scripts").resolve(script + ".sh").toString());
-    Ended ended = Ended.of(command, folder, Map.of(), "", WITHIN);
+    Path file = procedures().resolve("scripts").resolve(script + ".sh");
+    Ended ended =
+        new IsolatedScript(procedures().resolve("harness.sh"), environment(folder))
+            .run(List.of(file.toString()), folder, WITHIN);
     assertThat(ended.status()).as("in %s:%n%s%s", folder, ended.out(), ended.err()).isZero();
   }
 
@@ -81,8 +74,7 @@ class ProceduresIT {
         "KUBECTL", GoProgram.KUBECTL.path().toString(),
         "JAVA", java.getFirst(),
         "JAR", java.getLast(),
-        // The file of performance data is named after the process id, which is not unique here.
-        "JAVA_OPTIONS", String.join(" ", JarServer.jvmOptions()) + " -Xmx512m -XX:-UsePerfData",
+        "JAVA_OPTIONS", String.join(" ", IsolatedScript.jvmOptions()),
         "BINNACLE_FAST_START", "false");
   }
 

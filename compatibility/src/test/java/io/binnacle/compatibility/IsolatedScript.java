@@ -1,0 +1,37 @@
+package io.binnacle.compatibility;
+
+import io.binnacle.distribution.server.Ended;
+import io.binnacle.distribution.server.JarServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// A script of Bash with a network and processes of its own: the ports that it names are free,
+/// other hosts are out of reach, and no process outlives it.
+///
+/// @param environment all the variables that it gets
+record IsolatedScript(Path file, Map<String, String> environment) {
+  private static final List<String> IN_OWN_NAMESPACES =
+      List.of("unshare", "--map-root-user", "--net", "--pid", "--mount-proc", "--kill-child");
+
+  /// For the servers that it starts.
+  static List<String> jvmOptions() {
+    List<String> options = new ArrayList<>(JarServer.jvmOptions());
+    // The file of performance data is named after the process id, which is not unique there.
+    options.addAll(List.of("-Xmx512m", "-XX:-UsePerfData"));
+    return options;
+  }
+
+  Ended run(List<String> arguments, Path folder, Duration within)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(IN_OWN_NAMESPACES);
+    command.addAll(List.of("env", "--ignore-environment"));
+    environment.forEach((name, value) -> command.add(name + "=" + value));
+    command.addAll(List.of("bash", file.toString()));
+    command.addAll(arguments);
+    return Ended.of(command, folder, Map.of(), "", within);
+  }
+}
