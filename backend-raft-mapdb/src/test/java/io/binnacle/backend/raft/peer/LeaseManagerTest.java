@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.backend.raft.channel.NoPeerConnections;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.snapshot.Fsync;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// it tells the state machine. A lease without any time stands for one that an earlier leader has
 /// kept alive for longer than its TTL.
 class LeaseManagerTest {
-  private final LogDirectory log = new LogDirectory(DurableFile::forceDirectory, (_, _) -> {});
+  private final LogDirectory log = new LogDirectory(Fsync::force, (_, _) -> {});
   private final RatisStateMachine machine =
       new RatisStateMachine(LogLimits.DEFAULT, log, (_, _) -> {});
 
