@@ -1,5 +1,7 @@
 package io.binnacle.kernel.codec;
 
+import io.binnacle.spi.value.ListValue;
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,5 +55,14 @@ class CborReaderTest {
   @Test
   void theDepthIsLimited() {
     assertThatThrownBy(() -> read("81".repeat(100_000))).hasMessageContaining(JsonReader.TOO_DEEP);
+  }
+
+  @Test
+  void theDeepestValueNeedsLittleOfTheCallersStack() throws Exception {
+    FutureTask<Value> reading =
+        new FutureTask<>(() -> read("81".repeat(JsonReader.MAX_DEPTH) + "01"));
+    Thread.ofPlatform().stackSize(128 << 10).start(reading);
+
+    assertThat(reading.get().getClass()).isEqualTo(ListValue.class);
   }
 }

@@ -11,6 +11,9 @@ base:
         template:
           spec: {restartPolicy: Never, containers: [{name: c, image: nginx}]}
 create:
+- change: {/spec/schedule: "@every 3000000h"}
+  errors:
+  - "spec.schedule: Invalid value: \"@every 3000000h\": failed to parse duration @every 3000000h: time: invalid duration \"3000000h\""
 - change: {}
 - change: {/spec/schedule: ''}
   errors:
