@@ -13,7 +13,7 @@ require (
 	github.com/fluxcd/source-controller v1.9.6
 	github.com/open-policy-agent/gatekeeper/v3 v3.23.1
 	github.com/prometheus-operator/prometheus-operator v0.93.0
-	github.com/tektoncd/pipeline v1.12.0
+	github.com/tektoncd/pipeline v1.16.0
 	go.universe.tf/metallb v0.16.2
 	istio.io/api v1.32.1
 	k8s.io/ingress-nginx v0.0.0-20240708192948-52c50467d67d

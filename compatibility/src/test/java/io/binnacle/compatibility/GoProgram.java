@@ -64,6 +64,9 @@ public final class GoProgram {
 
   static final GoProgram SCHEDULER = ofControlPlane("kube-scheduler");
 
+  /// Hollow nodes of the kubelet's own code.
+  static final GoProgram KUBEMARK = ofControlPlane("kubemark");
+
   /// What envtest starts unless it is told otherwise.
   static final GoProgram API_SERVER = ofControlPlane("kube-apiserver");
 
@@ -78,7 +81,7 @@ public final class GoProgram {
   static final GoProgram WORKLOADS =
       new GoProgram("workloads", "clientgo", "./workloads", "k8s.io/client-go");
 
-  /// Specs of the Kubernetes project that drive an API server.
+  /// End-to-end specs of the Kubernetes project.
   static final GoProgram SPECS = ofTests("e2e.test", "e2e", ".");
 
   /// etcd's programs in the release whose protocol is served.
@@ -154,6 +157,15 @@ public final class GoProgram {
   /// Skips a test where Go is missing.
   static void require() {
     GO.require();
+  }
+
+  /// Makes a folder `programs` with links to these, for a `PATH`.
+  static Path linkAll(List<GoProgram> programs, Path parent) throws Exception {
+    Path links = Files.createDirectories(parent.resolve("programs"));
+    for (GoProgram program : programs) {
+      Files.createSymbolicLink(links.resolve(program.name), program.path());
+    }
+    return links;
   }
 
   /// The program's file.

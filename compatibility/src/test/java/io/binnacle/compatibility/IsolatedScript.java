@@ -15,7 +15,7 @@ import java.util.Map;
 /// @param environment all the variables that it gets
 record IsolatedScript(Path file, Map<String, String> environment) {
   private static final List<String> IN_OWN_NAMESPACES =
-      List.of("unshare", "--map-root-user", "--net", "--pid", "--mount-proc", "--kill-child");
+      List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child");
 
   /// For the servers that it starts.
   static List<String> jvmOptions() {
@@ -28,6 +28,10 @@ record IsolatedScript(Path file, Map<String, String> environment) {
   Ended run(List<String> arguments, Path folder, Duration within)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(IN_OWN_NAMESPACES);
+    // Root keeps its users, to whom kubelets give files.
+    if (!System.getProperty("user.name", "").equals("root")) {
+      command.add("--map-root-user");
+    }
     command.addAll(List.of("env", "--ignore-environment"));
     environment.forEach((name, value) -> command.add(name + "=" + value));
     command.addAll(List.of("bash", file.toString()));

@@ -62,7 +62,7 @@ class KubectlUpstreamIT {
     Map<String, String> environment = new HashMap<>();
     Path module = GoProgram.API_SERVER.sourceFolder().resolve("../..").normalize();
     environment.put("KUBERNETES", module.toString());
-    environment.put("PROGRAMS", linksTo(programs).toString());
+    environment.put("PROGRAMS", GoProgram.linkAll(programs, folder).toString());
     environment.put("CHOSEN", System.getProperty(PROPERTY, ""));
     environment.put("LEFT_OUT", leftOut());
     environment.put("RESULTS", results.toString());
@@ -78,14 +78,6 @@ class KubectlUpstreamIT {
         .anyMatch(line -> line.contains(" run_"))
         .filteredOn(line -> !line.startsWith("passed "))
         .isEmpty();
-  }
-
-  private Path linksTo(List<GoProgram> programs) throws Exception {
-    Path links = Files.createDirectory(folder.resolve("programs"));
-    for (GoProgram program : programs) {
-      Files.createSymbolicLink(links.resolve(program.path().getFileName()), program.path());
-    }
-    return links;
   }
 
   private static String leftOut() throws Exception {

@@ -61,9 +61,7 @@ class ProceduresIT {
   }
 
   private static Map<String, String> environment(Path folder) throws Exception {
-    Path programs = Files.createDirectories(folder.resolve("programs"));
-    Files.createSymbolicLink(programs.resolve("etcdctl"), GoProgram.ETCDCTL.path());
-    Files.createSymbolicLink(programs.resolve("etcdutl"), GoProgram.ETCDUTL.path());
+    Path programs = GoProgram.linkAll(List.of(GoProgram.ETCDCTL, GoProgram.ETCDUTL), folder);
     List<String> path =
         List.of(procedures().resolve("bin").toString(), programs.toString(), System.getenv("PATH"));
     List<String> java = JarServer.command();

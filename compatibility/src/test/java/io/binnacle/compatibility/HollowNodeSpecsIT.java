@@ -1,0 +1,119 @@
+package io.binnacle.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.Ended;
+import io.binnacle.distribution.server.JarServer;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The end-to-end specs of the Kubernetes project on a control plane with controllers and hollow
+/// nodes; see `specs/README.md`. Only when asked for, by the name of the control plane.
+class HollowNodeSpecsIT {
+  private static final String PROPERTY = "binnacle.specs";
+
+  /// No spec begins after an hour.
+  private static final Duration STAGE_ENDS_WITHIN = Duration.ofMinutes(70);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
+
+  @Test
+  @EnabledIfSystemProperty(named = PROPERTY, matches = "binnacle(-kubemark)?")
+  void allPassThatPassOnKubeApiServer() throws Exception {
+    Path passing = specs().resolve("passing.txt");
+    List<GoProgram> nodes = server().equals("binnacle") ? List.of() : List.of(GoProgram.KUBEMARK);
+
+    Map<String, String> states = run(nodes, "-specs", passing.toString());
+
+    assertThat(Files.readAllLines(passing))
+        .as("specs that did not pass; see %s, and the logs in %s", results(), folder)
+        .isNotEmpty()
+        .filteredOn(name -> !"passed".equals(states.get(name)))
+        .isEmpty();
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = PROPERTY, matches = "kube-apiserver")
+  void recordWhichPassOnKubeApiServer() throws Exception {
+    Map<String, String> states =
+        run(
+            List.of(
+                GoProgram.ETCD,
+                GoProgram.API_SERVER,
+                GoProgram.CONTROLLER_MANAGER,
+                GoProgram.SCHEDULER,
+                GoProgram.KUBEMARK));
+
+    states.values().removeIf(state -> !state.equals("passed"));
+    assertThat(states).as("specs that passed; see the logs in %s", folder).isNotEmpty();
+    Files.write(specs().resolve("passing.txt"), states.keySet());
+  }
+
+  /// Runs the specs that have no result yet, and returns the states of all by their names.
+  private Map<String, String> run(List<GoProgram> controlPlane, String... flags) throws Exception {
+    Stream.of("unshare", "ip", "bash", "openssl")
+        .forEach(tool -> new Tool(tool, "the specs on hollow nodes").require());
+    List<GoProgram> programs = new ArrayList<>(List.of(GoProgram.SPECS, GoProgram.KUBECTL));
+    programs.addAll(controlPlane);
+    List<String> binnacle = JarServer.command();
+    binnacle.addAll(1, IsolatedScript.jvmOptions());
+    IsolatedScript script =
+        new IsolatedScript(
+            specs().resolve("run.sh"),
+            Map.of(
+                "PATH",
+                GoProgram.linkAll(programs, folder) + File.pathSeparator + System.getenv("PATH"),
+                "BINNACLE",
+                String.join(" ", binnacle),
+                "BINNACLE_FAST_START",
+                "false"));
+    for (String stage : List.of("parallel", "serial")) {
+      List<String> arguments = new ArrayList<>(List.of(server(), stage, results().toString()));
+      arguments.addAll(List.of(flags));
+      Path home = Files.createDirectory(folder.resolve(stage));
+      Ended ended = script.run(arguments, home, STAGE_ENDS_WITHIN);
+      assertThat(ended.status()).as("in %s:%n%s%s", home, ended.out(), ended.err()).isZero();
+    }
+    return states();
+  }
+
+  private static Map<String, String> states() throws IOException {
+    Map<String, String> states = new TreeMap<>();
+    try (Stream<Path> files = Files.list(results())) {
+      for (Path file : files.toList()) {
+        try (Stream<String> lines = Files.lines(file)) {
+          lines
+              .findFirst()
+              .map(line -> line.split("\t", -1))
+              .ifPresent(fields -> states.put(fields[2], fields[0]));
+        }
+      }
+    }
+    return states;
+  }
+
+  private static String server() {
+    return System.getProperty(PROPERTY, "");
+  }
+
+  private static Path specs() {
+    return BuildFolder.toldBy("binnacle.clients.sources").resolve("specs");
+  }
+
+  private static Path results() {
+    return BuildFolder.toldBy("binnacle.go.programs").resolveSibling("specs").resolve(server());
+  }
+}
