@@ -64,6 +64,8 @@ public final class GoProgram {
 
   static final GoProgram SCHEDULER = ofControlPlane("kube-scheduler");
 
+  static final GoProgram KUBECTL_CONVERT = ofControlPlane("kubectl-convert");
+
   /// Hollow nodes of the kubelet's own code.
   static final GoProgram KUBEMARK = ofControlPlane("kubemark");
 

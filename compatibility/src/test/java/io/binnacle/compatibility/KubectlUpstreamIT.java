@@ -38,7 +38,7 @@ class KubectlUpstreamIT {
     server.addAll(1, IsolatedScript.jvmOptions());
     server.addAll(List.of("dev", "--store", arrangement.store()));
     server.addFirst("binnacle");
-    allPass(arrangement.label(), server, List.of(GoProgram.KUBECTL));
+    allPass(arrangement.label(), server, List.of(GoProgram.KUBECTL, GoProgram.KUBECTL_CONVERT));
   }
 
   /// Tells a fault of Binnacle from one of a group, or of the way in which it is run here.
@@ -49,7 +49,11 @@ class KubectlUpstreamIT {
         "kube-apiserver",
         List.of("kube-apiserver"),
         List.of(
-            GoProgram.KUBECTL, GoProgram.ETCD, GoProgram.API_SERVER, GoProgram.CONTROLLER_MANAGER));
+            GoProgram.KUBECTL,
+            GoProgram.KUBECTL_CONVERT,
+            GoProgram.ETCD,
+            GoProgram.API_SERVER,
+            GoProgram.CONTROLLER_MANAGER));
   }
 
   private void allPass(String label, List<String> controlPlane, List<GoProgram> programs)

@@ -330,9 +330,8 @@ public final class BinnacleServer implements NodeServer {
       unstarted
           .features()
           .turnOn(new FeatureCheck(backend, progress::enter), unstarted.encryption().get());
-      // A store with keys of etcd's clients and without objects counts as that of a store-only
-      // node,
-      // so the first objects come first. Later starts serve these clients even without a quorum.
+      // A store with keys of etcd's clients and no objects counts as that of a store-only node, so
+      // the first objects come first. Later starts serve these clients even without a quorum.
       startsEtcdEarly = etcd.isPresent() && StoreOnlyData.hasLocalObjects(backend.store());
       if (startsEtcdEarly) {
         startEtcdEndpoint(unstarted);
