@@ -89,7 +89,8 @@ ip address add $ADDRESS/32 dev lo
 CONTROLLERS='*,bootstrap-signer-controller,token-cleaner-controller'
 case $server in
   binnacle)
-    echo "controllers: {hollow-nodes: {address: $ADDRESS}}" > binnacle.yaml
+    # Specs take the kubelet's usual port for granted.
+    echo "controllers: {hollow-nodes: {address: $ADDRESS, port: 10250}}" > binnacle.yaml
     start_binnacle --controllers "$CONTROLLERS" --nodes $NODES
     kubectl create --filename "$here/endless-pods.yaml"
     ;;
