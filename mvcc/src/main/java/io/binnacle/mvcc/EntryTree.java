@@ -47,7 +47,7 @@ public final class EntryTree {
   ///
   /// @param changes what changed between this tree and `later`, in order
   void deriveFrom(EntryTree later, List<Event> changes) {
-    if (root != null) {
+    if (root != null && later != this) {
       root = new Derivation(later, changes);
     }
   }

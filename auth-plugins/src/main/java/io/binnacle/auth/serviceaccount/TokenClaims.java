@@ -52,7 +52,12 @@ record TokenClaims(
         reference(kubernetes, "secret"),
         reference(kubernetes, "node"),
         kubernetes.get("warnafter") instanceof Number seconds && seconds.longValue() != 0
-            ? Optional.of(Instant.ofEpochSecond(seconds.longValue()))
+            ? Optional.of(
+                Instant.ofEpochSecond(
+                    Math.clamp(
+                        seconds.longValue(),
+                        Instant.MIN.getEpochSecond(),
+                        Instant.MAX.getEpochSecond())))
             : Optional.empty(),
         Optional.empty());
   }

@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
 ///
 /// @param isAny whether the field is `*`, so that it restricts nothing
 record CronField(BitSet numbers, boolean isAny) {
-  private static final Pattern RANGE = Pattern.compile("([*?]|\\w+)(?:-(\\w+))?(?:/([0-9]{1,9}))?");
-  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+  /// What follows a star up to the step has no meaning, and upstream allows anything there.
+  private static final Pattern RANGE =
+      Pattern.compile("(?:[*?](?:-[^/]*+)?|([+\\w]++)(?:-([+\\w]++))?)(?:/(.++))?");
+
+  private static final Pattern NUMBER = Pattern.compile("\\+?(?=[0-9])0*+([0-9]{0,19})");
 
   /// The kinds of fields, in their order.
   enum Kind {
@@ -37,11 +40,17 @@ record CronField(BitSet numbers, boolean isAny) {
       if (name >= 0) {
         return first + name;
       }
-      if (!NUMBER.matcher(text).matches()) {
-        throw new ParseException("failed to parse int from " + text, 0);
-      }
-      return Integer.parseInt(text);
+      return number(text);
     }
+  }
+
+  /// Numbers beyond all fields are alike.
+  private static int number(String text) throws ParseException {
+    Matcher number = NUMBER.matcher(text);
+    if (!number.matches()) {
+      throw new ParseException("failed to parse int from " + text, 0);
+    }
+    return number.group(1).length() > 3 ? 1000 : Integer.parseInt("0" + number.group(1));
   }
 
   /// Parses ranges with steps, such as `1-5,10-50/10`, names of months and days, and stars.
@@ -62,9 +71,9 @@ record CronField(BitSet numbers, boolean isAny) {
     if (!range.matches()) {
       throw new ParseException("malformed range: " + text, 0);
     }
-    boolean isStar = range.group(1).equals("*") || range.group(1).equals("?");
+    boolean isStar = range.group(1) == null;
     int first = isStar ? kind.first : kind.parse(range.group(1));
-    int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
+    int step = range.group(3) == null ? 1 : number(range.group(3));
     int last;
     if (isStar || (range.group(2) == null && range.group(3) != null)) {
       last = kind.last;

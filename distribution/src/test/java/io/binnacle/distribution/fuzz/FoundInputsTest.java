@@ -49,6 +49,11 @@ class FoundInputsTest {
             "certificate-request",
             "blocks without an end",
             "-----BEGIN CERTIFICATE REQUEST-----\n".repeat(40_000)),
+        new Found("number", "hexadecimal without digits", "0xp-2"),
+        new Found(
+            "token-claims",
+            "a time beyond all",
+            "{\"kubernetes.io\":{\"warnafter\":9223372036854775807}}"),
         new Found("web-token", "a header that is null", "null\n{}\na"),
         new Found("journal-frame", "a huge count", "\177\177\177\177"),
         new Found("journal-frame", "a huge key", "\0\0\0\1\1" + "\0".repeat(12) + "\177\0\0\0"),

@@ -21,7 +21,9 @@ public final class GoFloat {
               + DIGITS
               + ")?");
   private static final Pattern HEXADECIMAL =
-      Pattern.compile("[+-]?0[xX](?:_?[0-9a-fA-F])*+(?:\\.(?:_?[0-9a-fA-F])*+)?[pP][+-]?" + DIGITS);
+      Pattern.compile(
+          "[+-]?0[xX](?![pP]|\\.[pP])(?:_?[0-9a-fA-F])*+(?:\\.(?:_?[0-9a-fA-F])*+)?[pP][+-]?"
+              + DIGITS);
   private static final Pattern INFINITY = Pattern.compile("(?i)([+-]?)inf(?:inity)?");
 
   private GoFloat() {}

@@ -35,7 +35,7 @@ public final class YamlWriter {
   public static String text(Value value) {
     YamlWriter writer = new YamlWriter();
     writer.writeValue(value, 0, Position.LINE_START);
-    writer.out.append('\n');
+    writer.beginLine(0);
     return writer.out.toString();
   }
 
@@ -91,7 +91,12 @@ public final class YamlWriter {
   }
 
   private void beginLine(int indent) {
-    out.append('\n').repeat(' ', indent);
+    // A literal may have ended with a line break of Unicode's.
+    char last = out.charAt(out.length() - 1);
+    if (last == '\n' || !YamlScalarAnalysis.isBreak(last)) {
+      out.append('\n');
+    }
+    out.repeat(' ', indent);
   }
 
   private void writeMapping(ObjectValue object, int indent, Position position) {
@@ -245,8 +250,8 @@ public final class YamlWriter {
         out.repeat(' ', indent);
       }
       afterBreak = YamlScalarAnalysis.isBreak(c);
-      // The last line break is left out: the caller begins the next line.
-      if (i < length - 1 || !afterBreak) {
+      // The last newline is left out: the caller begins the next line.
+      if (i < length - 1 || c != '\n') {
         out.append(c);
       }
     }

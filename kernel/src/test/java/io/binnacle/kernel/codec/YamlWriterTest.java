@@ -152,4 +152,12 @@ class YamlWriterTest {
             "a:\n- - 1\n  - - 2\n- b: {}\n  c: []\n- []\n- 1.5\n- 1e+21\n- 1e-07\n- null\n- true\n");
     assertThat(YamlWriter.text(ListValue.of())).isEqualTo("[]\n");
   }
+
+  @Test
+  void aLiteralKeepsALineSeparatorAtItsEnd() throws Exception {
+    ObjectValue object = ObjectValue.builder().put("a", "x\ny\u2028").put("b", "z").build();
+
+    assertThat(YamlWriter.text(object)).isEqualTo("a: |\n  x\n  y\u2028b: z\n");
+    assertThat(YamlReader.parse(YamlWriter.write(object)).value()).isEqualTo(object);
+  }
 }

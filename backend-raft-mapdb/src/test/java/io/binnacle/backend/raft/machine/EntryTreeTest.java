@@ -90,6 +90,15 @@ class EntryTreeTest {
     return entries;
   }
 
+  @Test
+  void aTreeThatTheNextRevisionSharesIsNotDerivedFromItself() {
+    EntryTree tree = EntryTree.of(List.of(entry(1)));
+
+    new StoreRevision(1, tree, List.of()).saveMemory(new StoreRevision(2, tree, List.of()));
+
+    assertThat(tree.get(entry(1).key())).contains(entry(1));
+  }
+
   private static Entry entry(int number) {
     return new Entry(Bytes.utf8("/registry/%06d".formatted(number)), Bytes.utf8("x"), 1, 1, 1, 0);
   }
