@@ -105,7 +105,11 @@ public final class JsonReader {
   private static ParsedDocument parse(byte[] json, JsonFactory factory) throws MalformedException {
     // Like Go: UTF-8 only, with U+FFFD for malformed bytes.
     String text = new String(json, StandardCharsets.UTF_8);
-    DocumentReader reader = new DocumentReader(mayHaveSurrogates(text));
+    boolean hasEscapes = text.contains("\\u");
+    if (hasEscapes && factory == RECEIVED) {
+      checkEscapes(text, json);
+    }
+    DocumentReader reader = new DocumentReader(hasEscapes && mayHaveSurrogates(text));
     try (JsonParser parser = factory.createParser(text)) {
       JsonToken first = parser.nextToken();
       if (first == null) {
@@ -132,7 +136,23 @@ public final class JsonReader {
   /// Returns whether the text may have escaped surrogates; only then are strings checked for
   /// unpaired ones. `contains` is fast, since the JVM compares many bytes at once.
   private static boolean mayHaveSurrogates(String text) {
-    return text.contains("\\u") && (text.contains("\\ud") || text.contains("\\uD"));
+    return text.contains("\\ud") || text.contains("\\uD");
+  }
+
+  /// Jackson takes a character for a hexadecimal digit if its low byte is one.
+  private static void checkEscapes(String text, byte[] json) throws MalformedException {
+    for (int at = text.indexOf("\\u"); at >= 0; at = text.indexOf("\\u", at + 2)) {
+      for (int i = at + 2; i < Math.min(at + 6, text.length()); i++) {
+        if (text.charAt(i) > 0xff) {
+          // The backslash may itself be escaped.
+          Optional<String> error = JsonSyntaxChecker.error(json);
+          if (error.isPresent()) {
+            throw new MalformedException(error.get());
+          }
+          return;
+        }
+      }
+    }
   }
 
   /// Returns whether a value is nested deeper than [#MAX_DEPTH].

@@ -183,4 +183,12 @@ class HarmfulDocumentsTest {
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
+
+  @Test
+  void onlyAsciiLettersAreHexadecimalDigits() throws Exception {
+    assertThatThrownBy(() -> json("\"\\u00İ0\""))
+        .isInstanceOf(MalformedException.class)
+        .hasMessage("invalid character 'Ä' in \\u hexadecimal character escape");
+    assertThat(json("\"\\\\u00İ0\"")).isEqualTo(Value.of("\\u00İ0"));
+  }
 }
