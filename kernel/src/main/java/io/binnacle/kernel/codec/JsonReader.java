@@ -106,7 +106,7 @@ public final class JsonReader {
     // Like Go: UTF-8 only, with U+FFFD for malformed bytes.
     String text = new String(json, StandardCharsets.UTF_8);
     boolean hasEscapes = text.contains("\\u");
-    if (hasEscapes && factory == RECEIVED) {
+    if (hasEscapes && factory.equals(RECEIVED)) {
       checkEscapes(text, json);
     }
     DocumentReader reader = new DocumentReader(hasEscapes && mayHaveSurrogates(text));
