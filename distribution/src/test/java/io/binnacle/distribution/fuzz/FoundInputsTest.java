@@ -54,6 +54,7 @@ class FoundInputsTest {
             "token-claims",
             "a time beyond all",
             "{\"kubernetes.io\":{\"warnafter\":9223372036854775807}}"),
+        new Found("json-path", "an infinite number", "9".repeat(400) + ".5"),
         new Found("web-token", "a header that is null", "null\n{}\na"),
         new Found("journal-frame", "a huge count", "\177\177\177\177"),
         new Found("journal-frame", "a huge key", "\0\0\0\1\1" + "\0".repeat(12) + "\177\0\0\0"),

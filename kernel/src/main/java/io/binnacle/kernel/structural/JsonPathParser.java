@@ -144,7 +144,7 @@ final class JsonPathParser {
       return text.contains(".")
           ? NumberValue.of(Double.parseDouble(text))
           : NumberValue.of(Long.parseLong(text));
-    } catch (NumberFormatException malformed) {
+    } catch (IllegalArgumentException malformedOrInfinite) {
       throw new JsonPathException("cannot parse number " + text);
     }
   }
