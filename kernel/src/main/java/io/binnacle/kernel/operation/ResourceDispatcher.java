@@ -5,6 +5,7 @@ import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
@@ -58,9 +59,17 @@ final class ResourceDispatcher implements OperationDispatcher {
     }
     ObjectKey key = key(request, resource.definition());
     checkName(key.name());
-    return request.subresource().isEmpty()
-        ? dispatchResource(request, resource, key)
-        : dispatchSubresource(request, resource, key, served);
+    try {
+      return request.subresource().isEmpty()
+          ? dispatchResource(request, resource, key)
+          : dispatchSubresource(request, resource, key, served);
+    } catch (ApiException e) {
+      // Its definition was deleted while the request ran: answer as to the next one.
+      if (e.status().code() == 404 && catalog.get().findServed(address).isEmpty()) {
+        return pageNotFound();
+      }
+      throw e;
+    }
   }
 
   private static boolean isCustom(ServedResource resource) {

@@ -6,7 +6,14 @@ import static io.binnacle.kernel.customresource.DefinitionsFixture.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.EngineFixture.Answer;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -15,11 +22,14 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -357,5 +367,41 @@ class ServedDefinitionsTest {
     fixture.define(NAME, "Gadget", "v1");
 
     assertThat(whileAhead.get()).isEqualTo(Thread.State.TIMED_WAITING);
+  }
+
+  @Test
+  void aRequestThatOutlivesItsDefinitionFindsNoPage() {
+    fixture.define(NAME, "Gadget", "v1");
+    await(() -> fixture.conditions(NAME).toString().contains("Established=True"));
+    RequestBody slowBody =
+        () -> {
+          assertThat(fixture.engine.send("DELETE " + DEFINITIONS + "/" + NAME).code())
+              .isEqualTo(200);
+          await(() -> fixture.engine.catalog.get().find(ADDRESS).isEmpty());
+          return """
+          {"apiVersion": "example.com/v1", "kind": "Gadget",
+           "metadata": {"name": "a", "resourceVersion": "1"}}
+          """
+              .getBytes(StandardCharsets.UTF_8);
+        };
+
+    Response response =
+        fixture.engine.operations.dispatch(
+            new OperationRequest(
+                Verb.UPDATE,
+                ADDRESS,
+                "",
+                "",
+                "ns",
+                "a",
+                UserInfo.of("tester"),
+                Query.none(),
+                new Headers(Map.of("content-type", List.of("application/json"))),
+                slowBody,
+                Deadline.usual(),
+                new Warnings()));
+
+    assertThat(response.status()).isEqualTo(404);
+    assertThat(((Response.Content) response).contentType()).startsWith("text/plain");
   }
 }
