@@ -15,6 +15,7 @@
     <!-- There are only tests, and so no jar. -->
     <maven.install.skip>true</maven.install.skip>
     <fabric8.version>8.0.0</fabric8.version>
+    <fabric8.vertx.version>4.5.36</fabric8.vertx.version>
     <client-java.version>27.0.0</client-java.version>
     <!-- The newest that is on Central: it goes with later clients. -->
     <client-java-extended.version>25.0.0</client-java-extended.version>
@@ -32,10 +33,23 @@
       <!-- For fabric8's transport. The patch release that it names is not complete on Central. -->
       <dependency>
         <groupId>io.vertx</groupId>
-        <artifactId>vertx-stack-depchain</artifactId>
-        <version>4.5.36</version>
-        <type>pom</type>
-        <scope>import</scope>
+        <artifactId>vertx-core</artifactId>
+        <version>${fabric8.vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-client</artifactId>
+        <version>${fabric8.vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-common</artifactId>
+        <version>${fabric8.vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-auth-common</artifactId>
+        <version>${fabric8.vertx.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
