@@ -53,6 +53,10 @@ record CronSchedule(
 
   @Override
   public Optional<Instant> next(Instant after) {
+    // A field may be nothing but commas, and the search would try each minute of years.
+    if (minutes.numbers().isEmpty() || hours.numbers().isEmpty()) {
+      return Optional.empty();
+    }
     ZonedDateTime time = after.atZone(zone).truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
     int lastYear = time.getYear() + MAX_YEARS;
     while (time.getYear() <= lastYear) {

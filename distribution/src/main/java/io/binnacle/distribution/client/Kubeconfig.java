@@ -24,6 +24,7 @@ record Kubeconfig(
     Optional<String> authority,
     RequestCredentials credentials) {
   private static final int HTTP_PORT = 80;
+  private static final int MAX_PORT = 65_535;
 
   /// Reads a file.
   ///
@@ -84,6 +85,9 @@ record Kubeconfig(
   private static URI url(KubeconfigEntry cluster, String field, String text) throws SpiException {
     try {
       URI url = URI.create(text);
+      if (url.getPort() > MAX_PORT) {
+        throw cluster.error(field + " \"" + text + "\" has a port above " + MAX_PORT);
+      }
       if (url.getHost() != null) {
         return url;
       }

@@ -9,6 +9,7 @@ import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
@@ -39,7 +40,11 @@ record KubeconfigEntry(Path file, String description, ObjectValue content) {
   }
 
   Optional<Path> path(String field) throws SpiException {
-    return text(field).map(file::resolveSibling);
+    try {
+      return text(field).map(file::resolveSibling);
+    } catch (InvalidPathException e) {
+      throw error(field + " is not the path of a file");
+    }
   }
 
   /// The content of a field: from `FIELD-data` in Base64, or else from the file that `FIELD` names.

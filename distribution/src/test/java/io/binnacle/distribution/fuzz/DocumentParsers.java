@@ -146,7 +146,10 @@ final class DocumentParsers {
     if (isShallow(value)) {
       Value object = ObjectValue.builder().put("a", value).build();
       Value stored = (Value) surely(() -> JsonReader.read(JsonWriter.write(object)));
-      same(stored, () -> JsonReader.read(JsonWriter.write(written(stored))));
+      // Go too writes the key `<<` without quotes, and reads that as a merge.
+      if (!YamlWriter.text(stored).contains("<<:")) {
+        same(stored, () -> JsonReader.read(JsonWriter.write(written(stored))));
+      }
     }
     return value;
   }

@@ -43,6 +43,22 @@ class FoundInputsTest {
         new Found("token-file", "many spaces", "a,b" + " ".repeat(200_000) + "c,d"),
         new Found(
             "kubelet-request", "a repeated header", "GET / HTTP/1.1\n" + "a:b\n".repeat(16_000)),
+        new Found("cel", "a dot before the variable of a loop", "[0, 1].map(n, 6 / .n)"),
+        new Found("cron", "no minute", "CRON_TZ=Europe/Berlin , 2 * * 0-6"),
+        new Found(
+            "json-path", "loops in a few loops", ".spec.containers[*]" + "}{range ".repeat(25)),
+        new Found(
+            "kubeconfig",
+            "a port beyond all",
+            kubeconfig("proxy-url: 'http://b:222222'", "token: a")),
+        new Found(
+            "kubeconfig",
+            "a null in the name of an authority",
+            kubeconfig("certificate-authority: \"\\0\"", "token: a")),
+        new Found(
+            "kubeconfig",
+            "a null in the name of a token file",
+            kubeconfig("insecure-skip-tls-verify: true", "tokenFile: \"\\0\"")),
         new Found("cel", "a huge range", "lists.range(2147483647)"),
         new Found("cel", "a huge width", "'%.999999999e'.format([1.5])"),
         new Found(
@@ -64,6 +80,16 @@ class FoundInputsTest {
         new Found("raft-snapshot", "a huge value", snapshotWith("\1\5\4\177\0\0\0")),
         new Found(
             "raft-snapshot", "a huge revision", snapshotWith("\11\7\0\0\0\0\0\0\0\2\4\177\0\0\0")));
+  }
+
+  private static String kubeconfig(String cluster, String user) {
+    return """
+    clusters: [{name: c, cluster: {server: 'https://a.example', %s}}]
+    users: [{name: u, user: {%s}}]
+    contexts: [{name: a, context: {cluster: c, user: u}}]
+    current-context: a
+    """
+        .formatted(cluster, user);
   }
 
   private static String snapshotWith(String row) {

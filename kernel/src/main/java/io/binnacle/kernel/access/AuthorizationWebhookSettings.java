@@ -173,6 +173,12 @@ public record AuthorizationWebhookSettings(
                 path + ".connectionInfo.type", FieldError.quote(type), List.of(BY_FILE)));
       } else if (file.isEmpty()) {
         errors.add(FieldError.required(fieldPath, ""));
+      } else if (file.contains("\0")) {
+        errors.add(
+            FieldError.invalid(
+                fieldPath,
+                FieldError.quote(file),
+                "error loading file: stat " + file + ": invalid argument"));
       } else if (!Path.of(file).isAbsolute()) {
         errors.add(
             FieldError.invalid(fieldPath, FieldError.quote(file), "must be an absolute path"));

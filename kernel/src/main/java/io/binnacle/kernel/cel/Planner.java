@@ -147,8 +147,11 @@ final class Planner {
       }
       return new Constant(new TypeValue(name));
     }
-    Step local = locals.get(name);
-    return Attribute.of(local == null ? new Attribute.Variable(variables.indexOf(name)) : local);
+    // The checker leaves the dot in `.n` where a comprehension declares `n`.
+    String declared = name.startsWith(".") ? name.substring(1) : name;
+    Step local = locals.get(declared);
+    return Attribute.of(
+        local == null ? new Attribute.Variable(variables.indexOf(declared)) : local);
   }
 
   private Step select(CelExpr e, Map<String, Step> locals) throws PlanningException {

@@ -65,8 +65,13 @@ final class ProtobufFieldReader {
     return readRawVarint();
   }
 
+  /// Refuses NaN and infinity, which no object can have.
   double readDouble() throws MalformedException {
-    return Double.longBitsToDouble(readFixed64());
+    double number = Double.longBitsToDouble(readFixed64());
+    if (!Double.isFinite(number)) {
+      throw new MalformedException("json: unsupported value: " + number);
+    }
+    return number;
   }
 
   long readFixed64() throws MalformedException {

@@ -38,7 +38,7 @@ final class JsonPath {
   /// The state of one evaluation: the loops between `range` and `end`. Confined to one call.
   private static final class Evaluation {
     /// Each union may double the results, and each loop the work. No column needs nearly as much.
-    private static final int MAX_STEPS = 1_000_000;
+    private static final int MAX_STEPS = 200_000;
 
     private static final int MAX_OPEN_RANGES = 100;
 

@@ -97,6 +97,10 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
     if (!data.isEmpty() || file.isEmpty()) {
       return data;
     }
+    if (file.get().contains("\0")) {
+      throw SpiException.misconfigured(
+          kubeconfig + ": certificate-authority is not the path of a file");
+    }
     Path path = kubeconfig.resolveSibling(file.get());
     try {
       return Base64.getEncoder().encodeToString(Files.readAllBytes(path));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -137,8 +138,7 @@ public final class WebhookUsers {
         }
       }
       Optional<String> token = text("token").map(WebhookUser::bearer);
-      Optional<Path> tokenFile =
-          token.isPresent() ? Optional.empty() : text("tokenFile").map(kubeconfig::resolveSibling);
+      Optional<Path> tokenFile = token.isPresent() ? Optional.empty() : path("tokenFile");
       Optional<String> password =
           text("username")
               .or(() -> text("password").map(_ -> ""))
@@ -169,7 +169,7 @@ public final class WebhookUsers {
     /// file that `FIELD` names.
     private Optional<String> pem(String field) throws SpiException {
       Optional<String> data = text(field + "-data");
-      Optional<Path> file = text(field).map(kubeconfig::resolveSibling);
+      Optional<Path> file = path(field);
       try {
         if (data.isPresent()) {
           byte[] decoded = Base64.getMimeDecoder().decode(data.get());
@@ -182,6 +182,14 @@ public final class WebhookUsers {
         throw error(field + "-data is not base64");
       } catch (IOException e) {
         throw error(file.orElse(kubeconfig) + " cannot be read");
+      }
+    }
+
+    private Optional<Path> path(String field) throws SpiException {
+      try {
+        return text(field).map(kubeconfig::resolveSibling);
+      } catch (InvalidPathException e) {
+        throw error(field + " is not the path of a file");
       }
     }
 
