@@ -44,6 +44,8 @@ class FoundInputsTest {
         new Found(
             "kubelet-request", "a repeated header", "GET / HTTP/1.1\n" + "a:b\n".repeat(16_000)),
         new Found("cel", "a dot before the variable of a loop", "[0, 1].map(n, 6 / .n)"),
+        new Found("yaml", "a line separator before the last newline", "a: \"b\\nc\\L\\n\"\nd: e"),
+        new Found("yaml", "a line separator at the end", "a: \"b\\nc\\L\"\nd: e"),
         new Found("cron", "no minute", "CRON_TZ=Europe/Berlin , 2 * * 0-6"),
         new Found(
             "json-path", "loops in a few loops", ".spec.containers[*]" + "}{range ".repeat(25)),

@@ -191,7 +191,7 @@ public record AuthorizationWebhookSettings(
       } else if (!Files.isRegularFile(Path.of(file))) {
         errors.add(FieldError.invalid(fieldPath, FieldError.quote(file), "must be a regular file"));
       }
-      return Path.of(file);
+      return Path.of(file.contains("\0") ? "" : file);
     }
 
     private List<String> conditions() {

@@ -26,6 +26,9 @@ public final class YamlWriter {
 
   private final StringBuilder out = new StringBuilder();
 
+  /// Whether a literal has just ended with a line break other than a newline.
+  private boolean hasEndedLine;
+
   private YamlWriter() {}
 
   public static byte[] write(Value value) {
@@ -91,11 +94,10 @@ public final class YamlWriter {
   }
 
   private void beginLine(int indent) {
-    // A literal may have ended with a line break of Unicode's.
-    char last = out.charAt(out.length() - 1);
-    if (last == '\n' || !YamlScalarAnalysis.isBreak(last)) {
+    if (!hasEndedLine) {
       out.append('\n');
     }
+    hasEndedLine = false;
     out.repeat(' ', indent);
   }
 
@@ -255,5 +257,6 @@ public final class YamlWriter {
         out.append(c);
       }
     }
+    hasEndedLine = afterBreak && !text.endsWith("\n");
   }
 }
