@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Chooses options for the JVM that runs a server or a {@linkplain #isQuickCommand quick command},
- * so that it starts quickly. The user's own options override them.
+ * so that it starts quickly and is soon at full speed. The user's own options override them.
  *
  * <p>This class runs in a JVM without a cache, where each lambda would cost milliseconds.
  */
@@ -23,6 +23,16 @@ public final class ServerJvm {
 
   /** The environment variable that turns off this class if it is {@code false}. */
   public static final String FAST_START_VARIABLE = "BINNACLE_FAST_START";
+
+  /**
+   * The options of a server that lives long. They let the optimizing compiler inline less, which
+   * halves its work and leaves the compiled code as fast. On two cores it would otherwise take one
+   * of them for the first half minute of load.
+   */
+  public static final List<String> COMPILER_OPTIONS =
+      Collections.unmodifiableList(
+          Arrays.asList(
+              "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "-XX:MaxInlineLevel=9"));
 
   /** The environment variables from which a JVM takes options. */
   private static final List<String> VARIABLES =
@@ -171,6 +181,8 @@ public final class ServerJvm {
         // Loading the classes would cause a full collection, which also enlarges that generation.
         options.add("-XX:MetaspaceSize=128m");
       }
+    } else if (!hasUserOption("Inline")) {
+      options.addAll(COMPILER_OPTIONS);
     }
     if (cache.isPresent() && cache.get().isFile()) {
       options.add("-XX:AOTCache=" + cache.get());

@@ -83,7 +83,7 @@ class ServerJvmTest {
     ServerJvm jvm = new ServerJvm(List.of("-Xmx1g"), Map.of());
     assertThat(jvm.options(Optional.empty(), HEAP, "dev", "--ephemeral"))
         .startsWith(QUICK_COMPILER, SERIAL);
-    assertThat(jvm.options(Optional.empty(), HEAP, "dev")).isEmpty();
+    assertThat(jvm.options(Optional.empty(), HEAP, "dev")).isEqualTo(ServerJvm.COMPILER_OPTIONS);
   }
 
   @Test
@@ -105,6 +105,10 @@ class ServerJvmTest {
                 .options(Optional.empty(), HEAP, "--ephemeral"))
         .contains(SERIAL)
         .doesNotContain(QUICK_COMPILER);
+    assertThat(
+            new ServerJvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxInlineLevel=15"))
+                .options(Optional.empty(), HEAP, "server"))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -128,7 +132,7 @@ class ServerJvmTest {
   void aCacheIsUsedOnceItExists() throws Exception {
     ServerJvm jvm = new ServerJvm(List.of(), Map.of());
     File cache = folder.resolve("binnacle.aot").toFile();
-    assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).isEmpty();
+    assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).isEqualTo(ServerJvm.COMPILER_OPTIONS);
     Files.writeString(cache.toPath(), "classes");
     assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).contains("-XX:AOTCache=" + cache);
   }

@@ -200,9 +200,10 @@ public final class CacheTraining {
     command.add("-XX:AOTCacheOutput=" + work.resolve("cache"));
     // The heap size decides whether pointers are compressed, which must be the same as in this JVM.
     command.add("-Xmx" + Runtime.getRuntime().maxMemory());
-    if (use != Use.DURABLE_SERVER) {
-      command.addAll(shortLivedOptions(Runtime.getRuntime().availableProcessors()));
-    }
+    command.addAll(
+        use == Use.DURABLE_SERVER
+            ? ServerJvm.COMPILER_OPTIONS
+            : shortLivedOptions(Runtime.getRuntime().availableProcessors()));
     command.addAll(List.of("-cp", Path.of(jar).toAbsolutePath().toString()));
     String data = work.resolve("data").toString();
     // The optimizing compiler (C2) uses the execution counts in the cache, which take more rounds.
