@@ -286,6 +286,7 @@ public final class HttpServer implements AutoCloseable {
     tls.setEndpointIdentificationAlgorithm(null);
     tls.setSniRequired(false);
     tls.setIncludeProtocols("TLSv1.3", "TLSv1.2");
+    tls.setCipherComparator(CipherSuiteOrder.of(System.getProperty("java.vm.info", "")));
     return tls;
   }
 
