@@ -1,5 +1,8 @@
 package io.binnacle.kernel.cel;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.binnacle.kernel.cel.step.Evaluation;
@@ -102,6 +105,17 @@ class ExpressionsTest {
         evaluator.evaluate(_ -> Optional.empty(), LIMIT, () -> questions.incrementAndGet() == 3);
     assertEquals(new CelError("operation interrupted"), evaluation.value());
     assertEquals(3, questions.get());
+  }
+
+  /// Upstream would make the text, however long it is.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      value = {"replace; t.replace('', t)", "join; t.split('').join(t)"})
+  void aTextOfTheSquareOfItsArgumentsIsRefused(String function, String call) {
+    assertThat(answer("['" + "a".repeat(60_000) + "'].map(t, " + call + ")"))
+        .endsWith("error: " + function + ": the result is longer than 16777216 characters");
   }
 
   private String answer(String line) {

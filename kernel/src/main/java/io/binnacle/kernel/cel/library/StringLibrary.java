@@ -17,6 +17,10 @@ import java.util.function.UnaryOperator;
 /// The string functions of cel-go's extension, in version 2. Positions count characters (code
 /// points), not Java's chars.
 final class StringLibrary {
+  /// Not a limit of cel-go. A call is charged when it has ended, and `replace` and `join` can make
+  /// a text whose length is the square of their arguments'. Five times the largest request body.
+  private static final int LONGEST_RESULT = 16 << 20;
+
   static final long NO_LIMIT = -1;
 
   private StringLibrary() {}
@@ -193,6 +197,9 @@ final class StringLibrary {
         }
       }
       replaced.append(text, from, found).append(replacement);
+      if (replaced.length() > LONGEST_RESULT) {
+        return tooLong("replace");
+      }
       from = found + part.length();
     }
     return new CelString(replaced.append(text, from, text.length()).toString());
@@ -239,7 +246,14 @@ final class StringLibrary {
         return new CelError("join: invalid input: " + list.get(i));
       }
       joined.append(i == 0 ? "" : separator).append(text);
+      if (joined.length() > LONGEST_RESULT) {
+        return tooLong("join");
+      }
     }
     return new CelString(joined.toString());
+  }
+
+  private static CelError tooLong(String function) {
+    return new CelError(function + ": the result is longer than " + LONGEST_RESULT + " characters");
   }
 }
