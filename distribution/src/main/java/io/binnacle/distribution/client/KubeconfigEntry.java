@@ -1,5 +1,6 @@
 package io.binnacle.distribution.client;
 
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.NullValue;
@@ -9,7 +10,6 @@ import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
@@ -40,11 +40,10 @@ record KubeconfigEntry(Path file, String description, ObjectValue content) {
   }
 
   Optional<Path> path(String field) throws SpiException {
-    try {
-      return text(field).map(file::resolveSibling);
-    } catch (InvalidPathException e) {
-      throw error(field + " is not the path of a file");
-    }
+    Optional<String> text = text(field);
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(PathParser.inKubeconfig(file, field, text.get(), this::error));
   }
 
   /// The content of a field: from `FIELD-data` in Base64, or else from the file that `FIELD` names.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.access;
 
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.kernel.schema.GoDuration;
@@ -173,7 +174,7 @@ public record AuthorizationWebhookSettings(
                 path + ".connectionInfo.type", FieldError.quote(type), List.of(BY_FILE)));
       } else if (file.isEmpty()) {
         errors.add(FieldError.required(fieldPath, ""));
-      } else if (file.contains("\0")) {
+      } else if (PathParser.literal(file).isEmpty()) {
         errors.add(
             FieldError.invalid(
                 fieldPath,
@@ -191,7 +192,7 @@ public record AuthorizationWebhookSettings(
       } else if (!Files.isRegularFile(Path.of(file))) {
         errors.add(FieldError.invalid(fieldPath, FieldError.quote(file), "must be a regular file"));
       }
-      return Path.of(file.contains("\0") ? "" : file);
+      return PathParser.literal(file).orElse(Path.of(""));
     }
 
     private List<String> conditions() {

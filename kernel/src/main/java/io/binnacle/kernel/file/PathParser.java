@@ -1,5 +1,8 @@
 package io.binnacle.kernel.file;
 
+import io.binnacle.spi.SpiException;
+import java.util.function.Function;
+import java.util.Optional;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -39,6 +42,26 @@ public final class PathParser {
           ? new IllegalArgumentException("\"" + text + "\" cannot be a file's name", e)
           : notEncodable(text);
     }
+  }
+
+  /// Returns the path as it is written; empty if no file can have that name, such as one with a
+  /// null character, or with one that the locale lacks.
+  public static Optional<Path> literal(String text) {
+    try {
+      return Optional.of(Path.of(text));
+    } catch (InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+
+  /// Returns the path that a field of a kubeconfig names, relative to the kubeconfig's folder.
+  ///
+  /// @param error makes the exception from a reason
+  public static Path inKubeconfig(
+      Path kubeconfig, String field, String text, Function<String, SpiException> error)
+      throws SpiException {
+    return kubeconfig.resolveSibling(
+        literal(text).orElseThrow(() -> error.apply(field + " is not the path of a file")));
   }
 
   private static IllegalArgumentException notEncodable(String text) {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.webhook;
 
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.address.GoUrl;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.outbound.CertificateObserver;
@@ -97,11 +98,12 @@ record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String use
     if (!data.isEmpty() || file.isEmpty()) {
       return data;
     }
-    if (file.get().contains("\0")) {
-      throw SpiException.misconfigured(
-          kubeconfig + ": certificate-authority is not the path of a file");
-    }
-    Path path = kubeconfig.resolveSibling(file.get());
+    Path path =
+        PathParser.inKubeconfig(
+            kubeconfig,
+            "certificate-authority",
+            file.get(),
+            why -> SpiException.misconfigured(kubeconfig + ": " + why));
     try {
       return Base64.getEncoder().encodeToString(Files.readAllBytes(path));
     } catch (IOException e) {

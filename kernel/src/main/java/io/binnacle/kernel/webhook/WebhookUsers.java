@@ -1,5 +1,6 @@
 package io.binnacle.kernel.webhook;
 
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.tls.ClientTls;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -186,11 +186,10 @@ public final class WebhookUsers {
     }
 
     private Optional<Path> path(String field) throws SpiException {
-      try {
-        return text(field).map(kubeconfig::resolveSibling);
-      } catch (InvalidPathException e) {
-        throw error(field + " is not the path of a file");
-      }
+      Optional<String> text = text(field);
+      return text.isEmpty()
+          ? Optional.empty()
+          : Optional.of(PathParser.inKubeconfig(kubeconfig, field, text.get(), this::error));
     }
 
     private Optional<String> text(String field) {
