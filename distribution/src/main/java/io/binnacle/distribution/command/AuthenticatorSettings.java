@@ -158,7 +158,7 @@ final class AuthenticatorSettings {
     return configuration.isTrue(Setting.ANONYMOUS_AUTH)
         && AuthorizerSettings.allowsAlways(configuration)
         && !configuration.list(Setting.AUTHENTICATORS).contains(ANONYMOUS)
-        && NamedFile.contentOf(configuration, Setting.AUTHENTICATION_CONFIG)
+        && YamlSettingFile.contentOf(configuration, Setting.AUTHENTICATION_CONFIG)
             .flatMap(content -> content.object(ANONYMOUS))
             .isEmpty();
   }

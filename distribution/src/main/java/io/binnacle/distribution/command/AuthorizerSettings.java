@@ -128,7 +128,8 @@ final class AuthorizerSettings {
     if (configuration.path(Setting.AUTHORIZATION_CONFIG).isEmpty()) {
       return EnabledExtensions.names(configuration, Setting.AUTHORIZATION_MODE).contains(NODE);
     }
-    Optional<ObjectValue> file = NamedFile.contentOf(configuration, Setting.AUTHORIZATION_CONFIG);
+    Optional<ObjectValue> file =
+        YamlSettingFile.contentOf(configuration, Setting.AUTHORIZATION_CONFIG);
     try {
       return file.isPresent()
           && AuthorizationConfiguration.of(file.get()).authorizers().stream()

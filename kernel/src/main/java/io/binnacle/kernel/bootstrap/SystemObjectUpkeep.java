@@ -72,6 +72,7 @@ public record SystemObjectUpkeep(
   private static void warn(String cause) {
     LOG.atWarn()
         .addKeyValue("cause", cause)
-        .log("cannot restore the system namespaces and the Service kubernetes yet");
+        .log(
+            "cannot restore the system namespaces and the Service kubernetes; trying again; if it goes on failing, look for a webhook or policy that refuses them");
   }
 }

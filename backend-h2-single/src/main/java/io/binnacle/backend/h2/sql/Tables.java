@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// The tables of the store, in one file of H2. They contain a row for each change of a key, except
 /// those that a compaction made obsolete, and the leases.
 ///
-/// Thread-safe: all calls run one after the other on the thread of the [Database].
+/// Thread-safe: all calls run one after the other on the thread of the [H2Database].
 ///
 /// Writes are not durable until [#checkpoint] returns; the journal contains the writes that a crash
 /// loses. After a crash, the file has the state between two transactions: H2's background thread,
@@ -35,7 +35,7 @@ public final class Tables implements AutoCloseable {
   private static final int TRANSACTION_ROWS = 500;
 
   private final Path directory;
-  private final Database database;
+  private final H2Database database;
 
   /// Whether the last apply has not finished. If it failed, it may have left rows behind. Used by
   /// the thread that applies.
@@ -43,14 +43,14 @@ public final class Tables implements AutoCloseable {
 
   private Tables(Path directory) throws IOException {
     this.directory = directory;
-    this.database = new Database(directory, connection -> prepare(connection, directory));
+    this.database = new H2Database(directory, connection -> prepare(connection, directory));
   }
 
   private static void prepare(Connection connection, Path directory)
       throws SQLException, DamagedFileException {
-    Database.execute(connection, ChangesTable.CREATE);
-    Database.execute(connection, MetaTable.CREATE);
-    Database.execute(connection, LeasesTable.CREATE);
+    H2Database.execute(connection, ChangesTable.CREATE);
+    H2Database.execute(connection, MetaTable.CREATE);
+    H2Database.execute(connection, LeasesTable.CREATE);
     Long format = MetaTable.read(connection).get(MetaTable.Name.FORMAT);
     if (format == null) {
       MetaTable.write(connection, MetaTable.Name.FORMAT, FORMAT);
@@ -92,7 +92,7 @@ public final class Tables implements AutoCloseable {
   /// @throws DamagedFileException when the file is damaged
   public static Tables open(Path directory) throws IOException {
     Files.createDirectories(directory);
-    Database.deleteFreshFile(directory);
+    H2Database.deleteFreshFile(directory);
     return new Tables(directory);
   }
 
@@ -109,7 +109,7 @@ public final class Tables implements AutoCloseable {
 
   /// Returns the file of the tables in a directory.
   public static Path file(Path directory) {
-    return Database.file(directory);
+    return H2Database.file(directory);
   }
 
   public Metadata metadata() throws IOException {

@@ -24,10 +24,11 @@ import java.util.stream.Stream;
 /// @param devices the devices by the names of their nodes; those of several nodes by an empty name
 /// @param classes the informer of the DeviceClasses
 record DeviceAllocator(
-    Map<String, List<Device>> devices, Informer classes, DeviceSelectors selectors) {
+    Map<String, List<Device>> devices, Informer classes, DeviceSelectorEvaluator selectors) {
 
   /// @param slices all ResourceSlices
-  static DeviceAllocator of(List<ObjectValue> slices, Informer classes, DeviceSelectors selectors) {
+  static DeviceAllocator of(
+      List<ObjectValue> slices, Informer classes, DeviceSelectorEvaluator selectors) {
     return new DeviceAllocator(
         Device.of(slices).stream().collect(Collectors.groupingBy(Device::nodeName)),
         classes,

@@ -57,7 +57,7 @@ record DeviceRequest(
             FieldValues.objects(request, "tolerations").stream().map(Toleration::parse).toList()));
   }
 
-  boolean selects(Device device, ObjectKey claim, DeviceSelectors selectors) {
+  boolean selects(Device device, ObjectKey claim, DeviceSelectorEvaluator selectors) {
     ObjectValue classSpec = deviceClass.object("spec").orElse(ObjectValue.empty());
     return selectors.select("class " + ObjectMeta.name(deviceClass), classSpec, device)
         && selectors.select("claim " + claim, selection, device)

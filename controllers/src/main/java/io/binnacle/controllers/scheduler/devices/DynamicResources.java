@@ -49,7 +49,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   private final Informer claims;
   private final Informer slices;
   private final Informer classes;
-  private final DeviceSelectors selectors;
+  private final DeviceSelectorEvaluator selectors;
 
   /// The allocations that are being written, by the uids of the claims.
   private final Map<String, ObjectValue> pending = new HashMap<>();
@@ -58,7 +58,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     this.claims = context.informer(CLAIMS);
     this.slices = context.informer(SLICES);
     this.classes = context.informer(CLASSES);
-    this.selectors = new DeviceSelectors(context);
+    this.selectors = new DeviceSelectorEvaluator(context);
   }
 
   private static GroupVersionResource resource(String name) {

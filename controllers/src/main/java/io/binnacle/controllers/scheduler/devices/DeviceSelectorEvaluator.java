@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /// Evaluates the CEL selectors of DeviceClasses and ResourceClaims. Not thread-safe.
-final class DeviceSelectors {
+final class DeviceSelectorEvaluator {
   private static final int MAX_COMPILED = 100;
 
   private final PluginContext context;
@@ -19,7 +19,7 @@ final class DeviceSelectors {
   /// By their expressions; the one that was used longest ago comes first.
   private final SequencedMap<String, DeviceSelector> compiled = new LinkedHashMap<>();
 
-  DeviceSelectors(PluginContext context) {
+  DeviceSelectorEvaluator(PluginContext context) {
     this.context = context;
   }
 

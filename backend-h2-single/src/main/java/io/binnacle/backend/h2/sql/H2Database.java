@@ -26,7 +26,7 @@ import org.h2.mvstore.MVStoreException;
 ///
 /// Thread-safe: all calls run one after the other on a dedicated platform thread. That thread is
 /// never interrupted, since an interrupt closes the channel that H2 reads through.
-final class Database {
+final class H2Database {
   private static final String NAME = "tables";
 
   /// The new file of a defragmentation.
@@ -82,7 +82,7 @@ final class Database {
   }
 
   /// Opens the file, or creates it if it is missing.
-  Database(Path directory, Schema schema) throws IOException {
+  H2Database(Path directory, Schema schema) throws IOException {
     this.directory = directory;
     this.schema = schema;
     boolean mayCreate = !Files.exists(file());

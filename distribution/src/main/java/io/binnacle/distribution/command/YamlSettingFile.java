@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// A file of YAML that a setting names, and whose content bears on other settings.
-final class NamedFile {
-  private NamedFile() {}
+final class YamlSettingFile {
+  private YamlSettingFile() {}
 
   /// Returns its content; empty if none is named, or if it is broken, which the server reports when
   /// it reads the file.
