@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.compare;
 
+import io.binnacle.launcher.ServerJvm;
 import io.binnacle.benchmarks.LoopbackCertificate;
 import java.io.File;
 import java.io.IOException;
@@ -89,6 +90,7 @@ final class StoreLauncher {
   private MemberProcess startMember(String name, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ServerJvm.COMPILER_OPTIONS);
     command.addAll(options.jvmFlags());
     command.addAll(
         List.of(

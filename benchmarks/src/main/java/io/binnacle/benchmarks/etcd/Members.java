@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.etcd;
 
+import io.binnacle.launcher.ServerJvm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -38,6 +39,7 @@ final class Members implements AutoCloseable {
       int port = freePort();
       List<String> command = jar("server", "--store-only", "--name=" + name, "--data-dir=" + name);
       command.addAll(1, options.jvmFlags());
+      command.addAll(1, ServerJvm.COMPILER_OPTIONS);
       command.add("--secure-port=" + securePort);
       command.add("--peer-port=" + freePort());
       command.add("--etcd-port=" + port);
@@ -108,7 +110,8 @@ final class Members implements AutoCloseable {
 
   private ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-    builder.environment().put("BINNACLE_FAST_START", "false");
+    // No process shall make a cache of classes beside the measurement.
+    builder.environment().put(ServerJvm.FAST_START_VARIABLE, "false");
     return builder;
   }
 

@@ -3,7 +3,6 @@ package io.binnacle.benchmarks.load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
@@ -14,11 +13,19 @@ import org.jspecify.annotations.Nullable;
 final class ClosedLoop {
   private final DoubleSupplier cpuMillis;
   private final Timing timing;
+  private final Runnable pause;
 
   /// @param cpuMillis the processor time that the server has used so far
   ClosedLoop(DoubleSupplier cpuMillis, Timing timing) {
+    this(cpuMillis, timing, () -> {});
+  }
+
+  /// @param pause runs after the warm-up and after each slice, while no client does. What the
+  ///   server does meanwhile, such as collecting garbage, counts for that slice
+  ClosedLoop(DoubleSupplier cpuMillis, Timing timing, Runnable pause) {
     this.cpuMillis = cpuMillis;
     this.timing = timing;
+    this.pause = pause;
   }
 
   /// How long an operation is measured.
@@ -33,58 +40,65 @@ final class ClosedLoop {
     void run(int client);
   }
 
+  /// Operations that take about the same time whenever they run.
+  interface Slice {
+    /// @return the number of operations
+    long run() throws InterruptedException;
+  }
+
   Samples runClients(int clients, Work work) throws InterruptedException {
+    if (timing.warmUpSeconds() > 0) {
+      runFor(timing.warmUpSeconds(), clients, work);
+    }
+    return measure(timing.slices(), () -> runFor(timing.sliceSeconds(), clients, work));
+  }
+
+  /// Measures a slice several times, after a warm-up that the caller has made.
+  Samples measure(int times, Slice slice) throws InterruptedException {
+    pause.run();
+    List<Double> samples = new ArrayList<>();
+    long allOperations = 0;
+    long allNanos = 0;
+    for (int i = 0; i < times; i++) {
+      double cpu = cpuMillis.getAsDouble();
+      long began = System.nanoTime();
+      long operations = slice.run();
+      allNanos += System.nanoTime() - began;
+      allOperations += operations;
+      pause.run();
+      samples.add((cpuMillis.getAsDouble() - cpu) / operations);
+    }
+    return new Samples(samples, allOperations / (allNanos / 1e9));
+  }
+
+  /// Returns the number of operations, of which each client does at least one.
+  private static long runFor(int seconds, int clients, Work work) throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     LongAdder completed = new LongAdder();
     AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
     List<Thread> threads = new ArrayList<>();
-    AtomicBoolean stop = new AtomicBoolean();
     for (int i = 0; i < clients; i++) {
       int client = i;
-      threads.add(
-          Thread.ofPlatform()
-              .name("client-" + i)
-              .start(
-                  () -> {
-                    try {
-                      while (!stop.get()) {
-                        work.run(client);
-                        completed.increment();
-                      }
-                    } catch (RuntimeException e) {
-                      failure.compareAndSet(null, e);
-                    }
-                  }));
+      Runnable requests =
+          () -> {
+            try {
+              do {
+                work.run(client);
+                completed.increment();
+              } while (System.nanoTime() - end < 0);
+            } catch (RuntimeException e) {
+              failure.compareAndSet(null, e);
+            }
+          };
+      threads.add(Thread.ofPlatform().name("client-" + client).start(requests));
     }
-    try {
-      TimeUnit.SECONDS.sleep(timing.warmUpSeconds());
-      return measure(completed, failure);
-    } finally {
-      stop.set(true);
-      for (Thread thread : threads) {
-        thread.join();
-      }
+    for (Thread thread : threads) {
+      thread.join();
     }
-  }
-
-  private Samples measure(LongAdder completed, AtomicReference<@Nullable RuntimeException> failure)
-      throws InterruptedException {
-    List<Double> samples = new ArrayList<>();
-    long first = completed.sum();
-    long began = System.nanoTime();
-    for (int i = 0; i < timing.slices(); i++) {
-      double cpu = cpuMillis.getAsDouble();
-      long count = completed.sum();
-      do {
-        // A slice without an operation is extended: it would cause a division by zero.
-        TimeUnit.SECONDS.sleep(timing.sliceSeconds());
-        RuntimeException failed = failure.get();
-        if (failed != null) {
-          throw failed;
-        }
-      } while (completed.sum() == count);
-      samples.add((cpuMillis.getAsDouble() - cpu) / (completed.sum() - count));
+    RuntimeException failed = failure.get();
+    if (failed != null) {
+      throw failed;
     }
-    double seconds = (System.nanoTime() - began) / 1e9;
-    return new Samples(samples, (completed.sum() - first) / seconds);
+    return completed.sum();
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.benchmarks.load;
 
-import io.binnacle.benchmarks.load.Costs.Aim;
+import io.binnacle.benchmarks.load.CostTable.Aim;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -25,10 +25,10 @@ final class LeaseLoad {
   private static final int INTS_PER_CACHE_LINE = 16;
 
   private final ClosedLoop loop;
-  private final Costs costs;
+  private final CostTable costs;
   private final List<ApiClient> clients;
 
-  LeaseLoad(ClosedLoop loop, Costs costs, List<ApiClient> clients) {
+  LeaseLoad(ClosedLoop loop, CostTable costs, List<ApiClient> clients) {
     this.loop = loop;
     this.costs = costs;
     this.clients = clients;

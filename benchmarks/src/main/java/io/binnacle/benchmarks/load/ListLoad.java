@@ -1,6 +1,6 @@
 package io.binnacle.benchmarks.load;
 
-import io.binnacle.benchmarks.load.Costs.Aim;
+import io.binnacle.benchmarks.load.CostTable.Aim;
 
 /// Measures lists of all pods in formats other than plain JSON, and streaming lists.
 final class ListLoad {
@@ -12,10 +12,10 @@ final class ListLoad {
 
   private final LoadOptions options;
   private final ClosedLoop loop;
-  private final Costs costs;
+  private final CostTable costs;
   private final ApiClient client;
 
-  ListLoad(LoadOptions options, ClosedLoop loop, Costs costs, ApiClient client) {
+  ListLoad(LoadOptions options, ClosedLoop loop, CostTable costs, ApiClient client) {
     this.options = options;
     this.loop = loop;
     this.costs = costs;

@@ -1,10 +1,10 @@
 package io.binnacle.benchmarks.load;
 
+import java.util.List;
 import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.load.ClosedLoop.Timing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 
 /// Starts the built jar, sends it requests as many clients would, and reports how much processor
-/// time each operation costs the server; then, if asked, the same of kube-apiserver. It fails only
-/// when requests fail, not when results are slow.
+/// time each operation costs the server; if asked, kube-apiserver too, in turns. It fails only when
+/// requests fail, not when results are slow.
 public final class LoadBenchmark {
   private static final int FIRST_SECONDS = 10;
 
@@ -41,44 +41,55 @@ public final class LoadBenchmark {
       throws IOException, GeneralSecurityException, InterruptedException {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       LoadBenchmark benchmark = new LoadBenchmark(options, threads);
-      Costs costs = benchmark.measureBinnacle();
+      ServerProcess.awaitAotCache(options.jar(), options.jvmFlags());
+      String costs = benchmark.measureRequests();
       if (options.only().contains("first-seconds")) {
         benchmark.measureFirstSeconds();
       }
-      Optional<Costs> upstream = Optional.empty();
-      if (options.kubeApiServer().isPresent()) {
-        upstream = Optional.of(benchmark.measureUpstream(options.kubeApiServer().get()));
-      }
-      return costs.table(upstream) + "\n" + benchmark.report.table();
+      return costs + "\n" + benchmark.report.table();
     }
   }
 
-  private Costs measureBinnacle()
+  private String measureRequests()
       throws IOException, GeneralSecurityException, InterruptedException {
-    try (ServerProcess server = startServer();
-        RequestLoad load = loadOn(server)) {
+    try (ServerProcess server = startServer()) {
       report.addValue(
-          "start to the ready line, wall s (CPU s)",
+          "start to the ready line, %s an AOT cache, wall s (CPU s)"
+              .formatted(server.usesAotCache() ? "with" : "without"),
           Report.target("1.0"),
           "%s (%s)"
               .formatted(
                   Report.number(server.startTime().toMillis() / 1e3),
                   Report.number(server.cpuMillis() / 1e3)));
-      load.measureAll(() -> measureHeap(server));
+      Turns.Load<CostTable> ours = pass -> measureBinnacle(server, pass);
+      if (options.kubeApiServer().isEmpty()) {
+        return Turns.run(threads, List.of(ours)).getFirst().table(Optional.empty());
+      }
+      try (KubeApiServer upstream = KubeApiServer.start(options.kubeApiServer().get())) {
+        List<CostTable> costs =
+            Turns.run(threads, List.of(ours, pass -> measureUpstream(upstream, pass)));
+        return costs.getFirst().table(Optional.of(costs.getLast()));
+      }
+    }
+  }
+
+  private CostTable measureBinnacle(ServerProcess server, Runnable pass)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    try (RequestLoad load = loadOn(server, pass)) {
+      CostTable costs = load.measureAll(() -> measureHeap(server));
       // Only when it is asked for: it creates thousands of role bindings.
       if (options.only().contains("binding")) {
         measureBindings(new BindingLoad.Side(server, load.clients()));
       }
-      return load.costs();
+      return costs;
     }
   }
 
-  private Costs measureUpstream(Path program)
+  private CostTable measureUpstream(KubeApiServer server, Runnable pass)
       throws IOException, GeneralSecurityException, InterruptedException {
-    try (KubeApiServer server = KubeApiServer.start(program);
-        RequestLoad load = new RequestLoad(options, server::cpuMillis, server.connector(threads))) {
-      load.measureAll(() -> {});
-      return load.costs();
+    try (RequestLoad load =
+        new RequestLoad(options, server::cpuMillis, server.connector(threads), pass)) {
+      return load.measureAll(() -> {});
     }
   }
 
@@ -101,7 +112,7 @@ public final class LoadBenchmark {
   private void measureBindings(BindingLoad.Side many)
       throws IOException, GeneralSecurityException, InterruptedException {
     try (ServerProcess server = startServer();
-        RequestLoad load = loadOn(server)) {
+        RequestLoad load = loadOn(server, () -> {})) {
       new BindingLoad(options, report).measure(new BindingLoad.Side(server, load.clients()), many);
     }
   }
@@ -109,7 +120,7 @@ public final class LoadBenchmark {
   private void measureFirstSeconds()
       throws IOException, GeneralSecurityException, InterruptedException {
     try (ServerProcess server = startServer();
-        RequestLoad load = loadOn(server)) {
+        RequestLoad load = loadOn(server, () -> {})) {
       double first = load.createConfigMaps(new Timing(0, FIRST_SECONDS, 1)).median();
       int warmUp = WARM_UPS_AFTER_START * options.warmUpSeconds();
       double warm =
@@ -127,9 +138,10 @@ public final class LoadBenchmark {
     return ServerProcess.start(options.jar(), options.store(), options.jvmFlags());
   }
 
-  private RequestLoad loadOn(ServerProcess server) throws IOException, GeneralSecurityException {
+  private RequestLoad loadOn(ServerProcess server, Runnable pause)
+      throws IOException, GeneralSecurityException {
     SSLContext tls = AdminTlsContext.of(server.kubeconfig());
     return new RequestLoad(
-        options, server::cpuMillis, () -> new ApiClient(tls, server.address(), threads));
+        options, server::cpuMillis, () -> new ApiClient(tls, server.address(), threads), pause);
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.benchmarks.load;
 
-import io.binnacle.benchmarks.load.Costs.Aim;
+import io.binnacle.benchmarks.load.CostTable.Aim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,16 +24,21 @@ final class RequestLoad implements AutoCloseable {
   private final Supplier<ApiClient> connector;
   private final ClosedLoop loop;
   private final List<ApiClient> clients;
-  private final Costs costs = new Costs();
+  private final CostTable costs = new CostTable();
   private final AtomicInteger configMaps = new AtomicInteger();
 
   /// @param cpuMillis the processor time that the server has used so far
   /// @param connector makes a client with a connection of its own
-  RequestLoad(LoadOptions options, DoubleSupplier cpuMillis, Supplier<ApiClient> connector) {
+  /// @param pause runs between the slices of a measurement
+  RequestLoad(
+      LoadOptions options,
+      DoubleSupplier cpuMillis,
+      Supplier<ApiClient> connector,
+      Runnable pause) {
     this.options = options;
     this.cpuMillis = cpuMillis;
     this.connector = connector;
-    this.loop = new ClosedLoop(cpuMillis, options.timing());
+    this.loop = new ClosedLoop(cpuMillis, options.timing(), pause);
     this.clients = connect(CLIENTS);
   }
 
@@ -45,12 +50,8 @@ final class RequestLoad implements AutoCloseable {
     return clients;
   }
 
-  Costs costs() {
-    return costs;
-  }
-
   /// @param whileWatched runs while the pods and their watchers exist
-  void measureAll(Runnable whileWatched) throws InterruptedException {
+  CostTable measureAll(Runnable whileWatched) throws InterruptedException {
     createPods();
     if (options.includes("get")) {
       measureGets();
@@ -68,7 +69,10 @@ final class RequestLoad implements AutoCloseable {
       }
     }
     if (options.includes("config-map")) {
-      costs.add("ConfigMap create, 16 clients", Aim.WRITE, createConfigMaps(options.timing()));
+      costs.add(
+          "ConfigMap create, 16 clients",
+          Aim.WRITE,
+          loop.runClients(CLIENTS, this::createConfigMap));
     }
     if (options.includes("update")) {
       updatePods();
@@ -79,6 +83,7 @@ final class RequestLoad implements AutoCloseable {
     if (options.includes("lease")) {
       new LeaseLoad(loop, costs, clients).measureRenewals();
     }
+    return costs;
   }
 
   private void createPods() throws InterruptedException {
@@ -87,16 +92,15 @@ final class RequestLoad implements AutoCloseable {
     AtomicInteger next = new AtomicInteger();
     int warmUpPods = options.pods() / 2;
     createPodsUpTo(warmUpPods, next, manifests);
-    double cpu = cpuMillis.getAsDouble();
-    long began = System.nanoTime();
-    createPodsUpTo(options.pods(), next, manifests);
-    int measured = options.pods() - warmUpPods;
     costs.add(
         "pod create, 16 clients, from cold",
         Aim.WRITE,
-        new Samples(
-            List.of((cpuMillis.getAsDouble() - cpu) / measured),
-            measured / ((System.nanoTime() - began) / 1e9)));
+        loop.measure(
+            1,
+            () -> {
+              createPodsUpTo(options.pods(), next, manifests);
+              return (long) options.pods() - warmUpPods;
+            }));
   }
 
   /// Creates a pod, deletes it, and returns its stored size in bytes.
@@ -185,21 +189,11 @@ final class RequestLoad implements AutoCloseable {
         watchers, Math.max(1, options.warmUpSeconds() * options.updatesPerSecond() / 2));
     if (options.includes("fan-out")) {
       int changes = options.sliceSeconds() * options.updatesPerSecond();
-      List<Double> samples = new ArrayList<>();
-      long first = watchers.deliveredEvents();
-      long began = System.nanoTime();
-      for (int i = 0; i < options.slices(); i++) {
-        double cpu = cpuMillis.getAsDouble();
-        long before = watchers.deliveredEvents();
-        updateWatchedPods(watchers, changes);
-        samples.add((cpuMillis.getAsDouble() - cpu) / (watchers.deliveredEvents() - before));
-      }
-      double seconds = (System.nanoTime() - began) / 1e9;
       costs.add(
           "event sent to one of %,d watchers, with its share of the update"
               .formatted(options.watchers()),
-          Aim.NONE,
-          new Samples(samples, (watchers.deliveredEvents() - first) / seconds));
+          Aim.READ,
+          loop.measure(options.slices(), () -> updateWatchedPods(watchers, changes)));
     }
   }
 
@@ -210,7 +204,9 @@ final class RequestLoad implements AutoCloseable {
   }
 
   /// Updates pods at the configured rate and waits until all watchers have received the events.
-  private void updateWatchedPods(WatchLoad watchers, int changes) throws InterruptedException {
+  ///
+  /// @return the number of events
+  private long updateWatchedPods(WatchLoad watchers, int changes) throws InterruptedException {
     ApiClient client = clients.getFirst();
     long before = watchers.deliveredEvents();
     long period = TimeUnit.SECONDS.toNanos(1) / options.updatesPerSecond();
@@ -223,17 +219,16 @@ final class RequestLoad implements AutoCloseable {
       TimeUnit.NANOSECONDS.sleep(Math.max(0, due - System.nanoTime()));
     }
     watchers.await(before, changes);
+    return watchers.deliveredEvents() - before;
   }
 
   /// Returns what a ConfigMap costs, without a row for it.
   Samples createConfigMaps(ClosedLoop.Timing timing) throws InterruptedException {
-    return new ClosedLoop(cpuMillis, timing)
-        .runClients(
-            CLIENTS,
-            client ->
-                clients
-                    .get(client)
-                    .send("POST", CONFIG_MAPS, configMap(configMaps.getAndIncrement())));
+    return new ClosedLoop(cpuMillis, timing).runClients(CLIENTS, this::createConfigMap);
+  }
+
+  private void createConfigMap(int client) {
+    clients.get(client).send("POST", CONFIG_MAPS, configMap(configMaps.getAndIncrement()));
   }
 
   static String configMap(int number) {

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /// time and heap.
 final class ServerProcess implements AutoCloseable {
   private static final long STOP_SECONDS = 15;
+  private static final long TRAINING_START_SECONDS = 3;
+  private static final long POLL_MILLIS = 50;
   private static final Pattern READY = Pattern.compile("binnacle is ready at (\\S+) .*");
 
   private final List<String> command;
@@ -57,6 +59,28 @@ final class ServerProcess implements AutoCloseable {
       delete(directory);
       throw e;
     }
+  }
+
+  /// Has a first server make the JVM's AOT cache if there is none, and waits for it. Otherwise the
+  /// process that makes it would run beside the measurement.
+  static void awaitAotCache(Path jar, List<String> jvmFlags)
+      throws IOException, InterruptedException {
+    try (ServerProcess first = start(jar, "memory", jvmFlags)) {
+      Process server = first.running.process();
+      // A server that makes no cache does not say so.
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRAINING_START_SECONDS);
+      while (!first.usesAotCache()
+          && server.children().findAny().isEmpty()
+          && System.nanoTime() - end < 0) {
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+      server.children().forEach(training -> training.onExit().join());
+    }
+  }
+
+  boolean usesAotCache() {
+    return Stream.of(running.process().info().arguments().orElse(new String[0]))
+        .anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
   }
 
   private static RunningServer launch(List<String> command) throws IOException {

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// What each sort of request has cost one server, in the order of measurement.
-final class Costs {
+final class CostTable {
   /// How much of kube-apiserver's processor time a request should take at most.
   enum Aim {
     READ("0.20"),
-    WRITE("0.33"),
-    NONE("");
+    WRITE("0.33");
 
     private final String ratio;
 
@@ -31,7 +30,7 @@ final class Costs {
   /// Returns a Markdown table.
   ///
   /// @param upstream what the same requests have cost kube-apiserver, if it was measured
-  String table(Optional<Costs> upstream) {
+  String table(Optional<CostTable> upstream) {
     StringBuilder table =
         new StringBuilder(
             """
@@ -45,7 +44,7 @@ final class Costs {
       List<String> cells =
           List.of(
               row.work(),
-              theirs.map(samples -> Report.number(samples.median())).orElse(""),
+              theirs.map(samples -> Report.medianAndRange(samples.cpuMillis())).orElse(""),
               Report.medianAndRange(row.samples().cpuMillis()),
               theirs
                   .map(samples -> Report.number(row.samples().median() / samples.median()))
