@@ -155,17 +155,14 @@ final class ProposalBatcher {
   private void run() {
     try {
       while (!closed) {
-        List<PendingOperation> entry = gatherEntry(waiting.take());
-        if (!entry.isEmpty()) {
-          freeEntries.acquire();
-          // Operations that failed meanwhile must not be proposed: their callers were told that
-          // nothing was applied.
-          entry.removeIf(pending -> pending.outcome().isDone());
-          if (entry.isEmpty()) {
-            freeEntries.release();
-          } else {
-            submit(entry);
-          }
+        PendingOperation first = waiting.take();
+        // What arrives during this wait goes into the same entry.
+        freeEntries.acquire();
+        List<PendingOperation> entry = gatherEntry(first);
+        if (entry.isEmpty()) {
+          freeEntries.release();
+        } else {
+          submit(entry);
         }
       }
     } catch (InterruptedException e) {
@@ -174,7 +171,8 @@ final class ProposalBatcher {
     failWaiting();
   }
 
-  /// Gathers waiting operations for one log entry, and drops those that have expired.
+  /// Gathers waiting operations for one log entry, and drops those that have expired or failed:
+  /// their callers were told that nothing was applied.
   private List<PendingOperation> gatherEntry(PendingOperation first) {
     List<PendingOperation> entry = new ArrayList<>();
     int bytes = 0;
