@@ -1,5 +1,6 @@
 package io.binnacle.auth.x509;
 
+import java.util.WeakHashMap;
 import io.binnacle.auth.Sha256;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
@@ -25,12 +26,21 @@ final class ClientCertificateAuthenticator implements Authenticator {
   private static final String UID = "KUBERNETESUID";
   private static final Map<String, String> ATTRIBUTE_NAMES = Map.of("1.3.6.1.4.1.57683.2", UID);
 
+  /// Parsing the subject and hashing the certificate would be a twentieth of each request's cost.
+  /// An entry lasts as long as a connection or the server's verifier keeps its certificate.
+  private final Map<X509Certificate, AuthenticationResult> results =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   @Override
   public AuthenticationResult authenticate(Credentials credentials) {
     if (credentials.verifiedChain().isEmpty()) {
       return AuthenticationResult.noOpinion();
     }
-    X509Certificate certificate = credentials.verifiedChain().getFirst();
+    return results.computeIfAbsent(
+        credentials.verifiedChain().getFirst(), ClientCertificateAuthenticator::userOf);
+  }
+
+  private static AuthenticationResult userOf(X509Certificate certificate) {
     String name = "";
     List<String> groups = new ArrayList<>();
     List<String> uids = new ArrayList<>();

@@ -15,10 +15,8 @@ import io.binnacle.spi.model.UserInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -66,7 +64,7 @@ public final class AuthenticationChain {
         new Credentials(
             bearerToken(request.headers()),
             verdict instanceof ClientCertificates.Verified(var chain) ? chain : List.of(),
-            withoutAuthorization(request.headers()),
+            request.headers().without(AUTHORIZATION::equals).byName(),
             request.remoteAddress(),
             Set.of(),
             authorization(request.headers()),
@@ -167,12 +165,14 @@ public final class AuthenticationChain {
       String token = bearer ? text.substring(BEARER.length()).strip() : "";
       return token.isEmpty() ? Optional.empty() : Optional.of(token);
     }
-    return headers.all("sec-websocket-protocol").stream()
-        .flatMap(value -> List.of(value.split(",", -1)).stream())
-        .map(String::strip)
-        .filter(protocol -> protocol.startsWith(PROTOCOL_TOKEN_PREFIX))
-        .findFirst()
-        .flatMap(protocol -> decode(protocol.substring(PROTOCOL_TOKEN_PREFIX.length())));
+    for (String protocols : headers.all("sec-websocket-protocol")) {
+      for (String protocol : protocols.split(",", -1)) {
+        if (protocol.strip().startsWith(PROTOCOL_TOKEN_PREFIX)) {
+          return decode(protocol.strip().substring(PROTOCOL_TOKEN_PREFIX.length()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<String> decode(String base64) {
@@ -200,20 +200,15 @@ public final class AuthenticationChain {
   /// Returns a request without the headers by which clients identify themselves, for its handling
   /// after authentication.
   public RawRequest withoutCredentials(RawRequest request) {
-    Map<String, List<String>> rest = new HashMap<>(request.headers().byName());
-    return rest.keySet().removeIf(this::isCredential)
-        ? request.withHeaders(new Headers(rest))
-        : request;
+    return request.withHeaders(request.headers().without(this::isCredential));
   }
 
   private boolean isCredential(String header) {
-    return credentialHeaders.contains(header)
-        || credentialPrefixes.stream().anyMatch(header::startsWith);
-  }
-
-  private static Map<String, List<String>> withoutAuthorization(Headers headers) {
-    Map<String, List<String>> rest = new HashMap<>(headers.byName());
-    rest.remove(AUTHORIZATION);
-    return rest;
+    for (String prefix : credentialPrefixes) {
+      if (header.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return credentialHeaders.contains(header);
   }
 }

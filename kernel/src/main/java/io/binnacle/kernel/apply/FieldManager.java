@@ -138,6 +138,8 @@ public final class FieldManager {
       String manager,
       Instant now)
       throws SchemaMismatchException {
+    ManagerId self = ManagerId.forUpdate(nameOrUnknown(manager), apiVersion, subresource);
+    VersionedSet stored = managed.fields().get(self);
     Map<ManagerId, VersionedSet> managers =
         updater.update(before, after, changes, apiVersion, managed.fields(), CURRENT);
     VersionedSet changed = managers.remove(CURRENT);
@@ -145,14 +147,11 @@ public final class FieldManager {
     managed.fields().putAll(managers);
     FieldSet fields = changed == null ? FieldSet.EMPTY : changed.fields().difference(STRIPPED);
     if (!fields.isEmpty()) {
-      ManagerId self = ManagerId.forUpdate(nameOrUnknown(manager), apiVersion, subresource);
       VersionedSet previous = managers.get(self);
-      managed
-          .fields()
-          .put(
-              self,
-              VersionedSet.forUpdate(
-                  previous == null ? fields : fields.union(previous.fields()), apiVersion));
+      FieldSet owned = previous == null ? fields : fields.union(previous.fields());
+      // Most managers change fields that they own already, which are then not encoded again.
+      boolean ownsAsBefore = stored != null && stored.fields().equals(owned);
+      managed.fields().put(self, ownsAsBefore ? stored : VersionedSet.forUpdate(owned, apiVersion));
       managed.times().put(self, time(now));
     }
     managed.capUpdateManagers();

@@ -52,7 +52,10 @@ public final class JsonWriter {
 
   /// Writes compact JSON as a String.
   public static String text(Value value) {
-    return new String(write(value), StandardCharsets.UTF_8);
+    // Most texts are short: keys of lists, and values in messages.
+    JsonWriter writer = new JsonWriter(64, /* pretty= */ false);
+    writer.writeValue(value);
+    return new String(writer.buffer, 0, writer.length, StandardCharsets.UTF_8);
   }
 
   /// Writes JSON indented by two spaces, for `?pretty=true`.

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.exchange;
 
+import java.util.function.Predicate;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +13,7 @@ public record Headers(Map<String, List<String>> byName) {
   public Headers {
     Map<String, List<String>> copy = new HashMap<>();
     byName.forEach((name, values) -> copy.put(name.toLowerCase(Locale.ROOT), List.copyOf(values)));
-    byName = Map.copyOf(copy);
+    byName = Collections.unmodifiableMap(copy);
   }
 
   public static Headers none() {
@@ -25,5 +27,17 @@ public record Headers(Map<String, List<String>> byName) {
 
   public List<String> all(String name) {
     return byName.getOrDefault(name.toLowerCase(Locale.ROOT), List.of());
+  }
+
+  /// Returns these headers without those whose names match.
+  public Headers without(Predicate<String> isDropped) {
+    for (String name : byName.keySet()) {
+      if (isDropped.test(name)) {
+        Map<String, List<String>> rest = new HashMap<>(byName);
+        rest.keySet().removeIf(isDropped);
+        return new Headers(rest);
+      }
+    }
+    return this;
   }
 }

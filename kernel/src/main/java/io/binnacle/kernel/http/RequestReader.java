@@ -1,5 +1,9 @@
 package io.binnacle.kernel.http;
 
+import java.io.ByteArrayInputStream;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
+import org.eclipse.jetty.http.HttpField;
 import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletContextRequest;
 
 import io.binnacle.kernel.error.ApiErrors;
@@ -18,7 +22,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +65,10 @@ final class RequestReader {
 
   static Headers headers(HttpServletRequest request) {
     Map<String, List<String>> byName = new HashMap<>();
-    for (String name : Collections.list(request.getHeaderNames())) {
-      byName.put(name, Collections.list(request.getHeaders(name)));
+    for (HttpField field : getServletContextRequest(request).getHeaders()) {
+      byName
+          .computeIfAbsent(field.getLowerCaseName(), _ -> new ArrayList<>(1))
+          .add(field.getValue());
     }
     return new Headers(byName);
   }
@@ -122,8 +127,9 @@ final class RequestReader {
 
   private byte[] readLimited(HttpServletRequest request, ClientWait wait) {
     try (InputStream stream = request.getInputStream()) {
-      boolean declaredTooLarge = request.getContentLengthLong() > largestBody;
-      byte[] body = declaredTooLarge ? new byte[0] : stream.readNBytes(largestBody + 1);
+      long declared = request.getContentLengthLong();
+      boolean declaredTooLarge = declared > largestBody;
+      byte[] body = declaredTooLarge ? new byte[0] : readPastLimit(stream, declared);
       if (declaredTooLarge || body.length > largestBody) {
         throw ApiErrors.tooLarge("Request entity too large: limit is " + largestBody);
       }
@@ -135,6 +141,20 @@ final class RequestReader {
       }
       throw unreadable(e);
     }
+  }
+
+  /// Reads a body, or one byte more than its limit.
+  ///
+  /// @param declared the length that the client has named, which saves a large buffer for a small
+  ///   body; negative if there is none. A body in chunks may be longer
+  private byte[] readPastLimit(InputStream stream, long declared) throws IOException {
+    int expected = declared < 0 ? largestBody : (int) declared;
+    byte[] start = stream.readNBytes(expected + 1);
+    if (start.length <= expected || expected == largestBody) {
+      return start;
+    }
+    return new SequenceInputStream(new ByteArrayInputStream(start), stream)
+        .readNBytes(largestBody + 1);
   }
 
   private static ApiException unreadable(IOException e) {

@@ -1,4 +1,4 @@
-/// Validation of names, label keys and label values; the order of API versions. Pure.
+/// Validation of names, label keys and label values; the order of API versions; UUIDs. Pure.
 @NullMarked
 package io.binnacle.kernel.name;
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.kernel.name.RandomUuids;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Allocation;
@@ -38,7 +39,7 @@ public final class AllocationObjects {
   public ObjectValue object(Allocation allocation, ObjectKey owner) {
     ObjectValue.Builder metadata = ObjectValue.builder();
     metadata.put("name", allocation.item());
-    metadata.put("uid", WriteSteps.uuid(random).toString());
+    metadata.put("uid", RandomUuids.next(random).toString());
     metadata.put("creationTimestamp", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
     if (allocation.type() == Allocation.Type.IP_ADDRESS) {
       metadata.put("labels", ServiceAllocations.ipAddressLabels(allocation.item()));

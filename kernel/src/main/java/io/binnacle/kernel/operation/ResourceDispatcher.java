@@ -65,7 +65,9 @@ final class ResourceDispatcher implements OperationDispatcher {
           : dispatchSubresource(request, resource, key, served);
     } catch (ApiException e) {
       // Its definition was deleted while the request ran: answer as to the next one.
-      if (e.status().code() == 404 && catalog.get().findServed(address).isEmpty()) {
+      if (e.status().code() == 404
+          && isCustom(resource)
+          && catalog.get().findServed(address).isEmpty()) {
         return pageNotFound();
       }
       throw e;

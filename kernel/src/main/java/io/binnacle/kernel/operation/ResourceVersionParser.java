@@ -1,11 +1,14 @@
 package io.binnacle.kernel.operation;
 
+import java.util.regex.Pattern;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.registry.ListVersion;
 
 /// Parses resourceVersions of requests and objects, with upstream's errors.
 final class ResourceVersionParser {
+  private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+
   private ResourceVersionParser() {}
 
   /// Checks the resourceVersion of a GET.
@@ -73,7 +76,7 @@ final class ResourceVersionParser {
   }
 
   private static long parse(String version) {
-    if (!version.matches("[0-9]+")) {
+    if (!DIGITS.matcher(version).matches()) {
       throw new NumberFormatException(version);
     }
     long revision = Long.parseUnsignedLong(version);
@@ -87,7 +90,7 @@ final class ResourceVersionParser {
   }
 
   private static String parseError(String version) {
-    String why = version.matches("[0-9]+") ? "value out of range" : "invalid syntax";
+    String why = DIGITS.matcher(version).matches() ? "value out of range" : "invalid syntax";
     return "strconv.ParseUint: parsing " + FieldError.quote(version) + ": " + why;
   }
 }

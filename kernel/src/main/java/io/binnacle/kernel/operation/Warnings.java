@@ -53,10 +53,12 @@ public final class Warnings {
   /// warnings are truncated when all together are too long, and those beyond the limit are left
   /// out.
   public List<Header> headers() {
+    List<String> all = texts();
+    if (all.isEmpty()) {
+      return List.of();
+    }
     List<String> lines =
-        texts().stream()
-            .filter(text -> text.codePoints().noneMatch(Character::isISOControl))
-            .toList();
+        all.stream().filter(text -> text.codePoints().noneMatch(Character::isISOControl)).toList();
     boolean shorten = lines.stream().mapToInt(Warnings::length).sum() > MAX_TOTAL_LENGTH;
     List<Header> headers = new ArrayList<>();
     int written = 0;

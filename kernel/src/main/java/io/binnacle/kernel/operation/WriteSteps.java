@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.kernel.name.RandomUuids;
 import io.binnacle.kernel.apply.FieldManager;
 import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
@@ -22,7 +23,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /// The steps of a write between decoding and the store. [ObjectWriter] calls them in the order of
@@ -156,7 +156,8 @@ final class WriteSteps {
   /// Gives a new object its uid, its time of creation and, if it has only a `generateName`, its
   /// name.
   ObjectValue withIdentity(WriteRequest write, ObjectValue admitted) {
-    ObjectValue object = Metadata.withUid(admitted, uuid(random), write.now().toString());
+    ObjectValue object =
+        Metadata.withUid(admitted, RandomUuids.next(random), write.now().toString());
     return Metadata.usesGenerateName(object) ? Metadata.withGeneratedName(object, random) : object;
   }
 
@@ -327,13 +328,6 @@ final class WriteSteps {
     if (!errors.isEmpty()) {
       throw ApiErrors.invalid(target.resource().validatedKind(), target.key().name(), errors);
     }
-  }
-
-  /// Returns a random UUID of version 4, in which some bits are fixed (RFC 9562).
-  static UUID uuid(RandomGenerator random) {
-    long high = (random.nextLong() & 0xffffffffffff0fffL) | 0x4000L;
-    long low = (random.nextLong() & 0x3fffffffffffffffL) | 0x8000000000000000L;
-    return new UUID(high, low);
   }
 
   /// Prepares and validates updates through one path, as upstream's update strategy of a resource

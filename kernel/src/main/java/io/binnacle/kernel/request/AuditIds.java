@@ -1,7 +1,7 @@
 package io.binnacle.kernel.request;
 
+import io.binnacle.kernel.name.RandomUuids;
 import io.binnacle.kernel.exchange.RawRequest;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /// Chooses the audit ID of a request: that of its `Audit-Id` header, or a random UUID. Thread-safe
@@ -24,13 +24,6 @@ public final class AuditIds {
                 !id.isEmpty()
                     && id.length() <= MAX_LENGTH
                     && id.chars().allMatch(c -> c > 0x20 && c < 0x7f))
-        .orElseGet(this::randomUuid);
-  }
-
-  /// Returns a UUID of version 4: some of its bits are fixed (RFC 9562).
-  private String randomUuid() {
-    long high = (random.nextLong() & ~0xf000L) | 0x4000L;
-    long low = (random.nextLong() >>> 2) | Long.MIN_VALUE;
-    return new UUID(high, low).toString();
+        .orElseGet(() -> RandomUuids.next(random).toString());
   }
 }

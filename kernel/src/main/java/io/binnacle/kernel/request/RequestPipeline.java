@@ -295,7 +295,7 @@ public final class RequestPipeline {
     return new Arrival(
         accessOf(request.user(), request.info()),
         request.raw().query(),
-        allowed.dividedBy(4),
+        Duration.ofNanos(allowed.toNanos() / 4),
         handlers.forServer(),
         request.raw().client()::hasLeft);
   }

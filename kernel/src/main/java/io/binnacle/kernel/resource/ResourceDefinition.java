@@ -49,6 +49,11 @@ public record ResourceDefinition(
   }
 
   public Optional<SubresourceDefinition> subresource(String name) {
-    return subresources.stream().filter(sub -> sub.name().equals(name)).findFirst();
+    for (SubresourceDefinition subresource : subresources) {
+      if (subresource.name().equals(name)) {
+        return Optional.of(subresource);
+      }
+    }
+    return Optional.empty();
   }
 }

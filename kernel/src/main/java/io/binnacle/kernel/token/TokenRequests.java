@@ -1,5 +1,6 @@
 package io.binnacle.kernel.token;
 
+import io.binnacle.kernel.name.RandomUuids;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.ApiException;
 import io.binnacle.kernel.error.FieldError;
@@ -20,7 +21,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /// Handles TokenRequests for service accounts (`serviceaccounts/token`). Thread-safe.
@@ -110,7 +110,7 @@ public final class TokenRequests {
             && binding.pod().isPresent()
             && seconds == PROJECTED_SECONDS
             && settings.audiences().containsAll(audiences);
-    String tokenId = uuid().toString();
+    String tokenId = RandomUuids.next(random).toString();
     context.annotateAudit(ISSUED_CREDENTIAL, "JTI=" + tokenId);
     String token =
         signer.sign(
@@ -268,12 +268,5 @@ public final class TokenRequests {
       throw ApiException.causeOf(e)
           .orElseGet(() -> ApiErrors.internal(String.valueOf(e.getMessage()), e));
     }
-  }
-
-  /// Returns a random UUID of version 4, in which some bits are fixed (RFC 9562).
-  private UUID uuid() {
-    long high = (random.nextLong() & 0xffffffffffff0fffL) | 0x4000L;
-    long low = (random.nextLong() & 0x3fffffffffffffffL) | 0x8000000000000000L;
-    return new UUID(high, low);
   }
 }

@@ -20,6 +20,9 @@ public final class Formats {
   private static final Pattern HTTP_PATH_PATTERN = Pattern.compile(HTTP_PATH);
   private static final Pattern CONFIG_KEY_PATTERN = Pattern.compile("[-._a-zA-Z0-9]+");
   private static final Pattern HEADER_PATTERN = Pattern.compile("[-A-Za-z0-9]+");
+  private static final Pattern PORT_NAME_PATTERN = Pattern.compile("[-a-z0-9]+");
+  private static final Pattern LETTER_PATTERN = Pattern.compile("[a-z]");
+  private static final Pattern VARIABLE_NAME_PATTERN = Pattern.compile("[ -<>-~]+");
 
   private Formats() {}
 
@@ -36,10 +39,10 @@ public final class Formats {
     if (NameRules.bytes(name) > LONGEST_PORT_NAME) {
       errors.add("must be no more than " + LONGEST_PORT_NAME + " characters");
     }
-    if (!name.matches("[-a-z0-9]+")) {
+    if (!PORT_NAME_PATTERN.matcher(name).matches()) {
       errors.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
     }
-    if (!name.matches("(?s).*[a-z].*")) {
+    if (!LETTER_PATTERN.matcher(name).find()) {
       errors.add("must contain at least one letter (a-z)");
     }
     if (name.contains("--")) {
@@ -63,7 +66,7 @@ public final class Formats {
     if (name.isEmpty()) {
       return List.of("environment variable name must be non-empty");
     }
-    return name.chars().allMatch(c -> c >= ' ' && c < 0x7f && c != '=')
+    return VARIABLE_NAME_PATTERN.matcher(name).matches()
         ? List.of()
         : List.of(
             "a valid environment variable name must consist only of printable ASCII characters"

@@ -105,7 +105,10 @@ class ProtocolErrorHandlerTest {
         new Taken("GET /a HTTP/1.1|Host: a|Foo: a| b|" + end, "GET /a0"),
         new Taken(POST + "Content-Length: 2|Content-Length: 2|" + end + "{}", "POST /a2"),
         new Taken(
-            POST + "Content-Length: 9|Transfer-Encoding: chunked|" + end + "2|{}|0||", "POST /a2"));
+            POST + "Content-Length: 9|Transfer-Encoding: chunked|" + end + "2|{}|0||", "POST /a2"),
+        new Taken(
+            POST + "Content-Length: 1|Transfer-Encoding: chunked|" + end + "4|null|0||",
+            "POST /a4"));
   }
 
   @ParameterizedTest

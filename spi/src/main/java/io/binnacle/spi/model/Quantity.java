@@ -65,7 +65,7 @@ public record Quantity(BigDecimal amount, Format format) implements Comparable<Q
     if (!matcher.matches() || text.length() > MAX_LENGTH) {
       return Optional.empty();
     }
-    BigDecimal number = new BigDecimal(matcher.group(1).replaceFirst("\\.$", ""));
+    BigDecimal number = new BigDecimal(matcher.group(1));
     String suffix = matcher.group(2) == null ? "" : matcher.group(2);
     Format format = Format.DECIMAL_SI;
     if (suffix.endsWith("i")) {

@@ -1,6 +1,5 @@
 package io.binnacle.spi.value;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -204,12 +203,7 @@ public final class ObjectValue implements Value {
 
   private int position(String name) {
     if (names.length <= MAX_SIZE_WITHOUT_INDEX) {
-      for (int i = 0; i < names.length; i++) {
-        if (names[i].equals(name)) {
-          return i;
-        }
-      }
-      return -1;
+      return scan(names, names.length, name);
     }
     int[] slots = index;
     if (slots == null) {
@@ -224,6 +218,18 @@ public final class ObjectValue implements Value {
       int candidate = slots[slot] - 1;
       if (names[candidate].equals(name)) {
         return candidate;
+      }
+    }
+    return -1;
+  }
+
+  /// Returns the position of a name among the first `size` ones, or -1. Most searches fail, and a
+  /// string keeps its hash, so that is compared first.
+  private static int scan(String[] names, int size, String name) {
+    int hash = name.hashCode();
+    for (int i = 0; i < size; i++) {
+      if (names[i].hashCode() == hash && names[i].equals(name)) {
+        return i;
       }
     }
     return -1;
@@ -321,22 +327,23 @@ public final class ObjectValue implements Value {
 
   /// Collects members in order. Confined to one thread.
   public static final class Builder {
-    private final List<String> names;
-    private final List<Value> values;
+    private String[] names;
+    private Value[] values;
+    private int size;
 
     /// The positions of the names. The first search in a large object builds it.
     private @Nullable Map<String, Integer> positions;
 
     private Builder(int expectedSize) {
-      names = new ArrayList<>(expectedSize);
-      values = new ArrayList<>(expectedSize);
+      names = new String[expectedSize];
+      values = new Value[expectedSize];
     }
 
     /// Sets a member; an existing name keeps its position and gets the new value.
     public Builder put(String name, Value value) {
       int position = position(name);
       if (position >= 0) {
-        values.set(position, value);
+        values[position] = value;
       } else {
         append(name, value);
       }
@@ -358,18 +365,23 @@ public final class ObjectValue implements Value {
     /// Appends a member without a look-up. The caller must know that the name is new.
     public Builder append(String name, Value value) {
       if (positions != null) {
-        positions.put(name, names.size());
+        positions.put(name, size);
       }
-      names.add(name);
-      values.add(value);
+      if (size == names.length) {
+        names = Arrays.copyOf(names, 2 * size + 1);
+        values = Arrays.copyOf(values, names.length);
+      }
+      names[size] = name;
+      values[size++] = value;
       return this;
     }
 
     /// Sets all members of an object, in its order, each as [#put(String, Value)] does.
     public Builder putAll(ObjectValue members) {
-      if (names.isEmpty()) {
-        names.addAll(Arrays.asList(members.names));
-        values.addAll(Arrays.asList(members.values));
+      if (size == 0) {
+        size = members.size();
+        names = Arrays.copyOf(members.names, Math.max(size, names.length));
+        values = Arrays.copyOf(members.values, names.length);
         return this;
       }
       for (int i = 0; i < members.names.length; i++) {
@@ -383,18 +395,18 @@ public final class ObjectValue implements Value {
     }
 
     public int size() {
-      return names.size();
+      return size;
     }
 
     private int position(String name) {
-      if (names.size() <= MAX_SIZE_WITHOUT_INDEX) {
-        return names.indexOf(name);
+      if (size <= MAX_SIZE_WITHOUT_INDEX) {
+        return scan(names, size, name);
       }
       Map<String, Integer> lookup = positions;
       if (lookup == null) {
         lookup = new HashMap<>();
-        for (int i = 0; i < names.size(); i++) {
-          lookup.put(names.get(i), i);
+        for (int i = 0; i < size; i++) {
+          lookup.put(names[i], i);
         }
         positions = lookup;
       }
@@ -402,9 +414,9 @@ public final class ObjectValue implements Value {
     }
 
     public ObjectValue build() {
-      return names.isEmpty()
+      return size == 0
           ? EMPTY
-          : new ObjectValue(names.toArray(String[]::new), values.toArray(Value[]::new));
+          : new ObjectValue(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
     }
   }
 }

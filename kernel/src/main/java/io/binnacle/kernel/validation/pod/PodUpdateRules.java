@@ -49,6 +49,10 @@ final class PodUpdateRules {
       GatedPodRules.check(spec, old);
       kept = GatedPodRules.withoutAllowedChanges(kept, before);
     }
+    if (kept.equals(before)) {
+      return;
+    }
+    // Specifications that differ may still be equal as Go's structs.
     ObjectValue oldStruct = GoPodStructs.of("PodSpec", before);
     ObjectValue newStruct = GoPodStructs.of("PodSpec", kept);
     if (!oldStruct.equals(newStruct)) {
