@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import java.util.Objects;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.JSONObjectUtils;
@@ -118,7 +119,7 @@ final class Provider {
     }
     String document = client.get(keysUrl, "");
     try {
-      KeySet read = new KeySet(List.copyOf(JWKSet.parse(document).getKeys()), clock.instant());
+      KeySet read = new KeySet(parseKeys(document), clock.instant());
       issuerMetrics.ifPresent(metrics -> metrics.setKeySet(document));
       return read;
     } catch (ParseException e) {
@@ -126,10 +127,27 @@ final class Provider {
     }
   }
 
+  private static List<JWK> parseKeys(String document) throws ParseException {
+    Map<String, Object> keySet = parseObject(document);
+    if (keySet.get("keys") instanceof List<?> keys && keys.stream().anyMatch(Objects::isNull)) {
+      // The library would throw a `NullPointerException`.
+      throw new ParseException("a key is null", 0);
+    }
+    return List.copyOf(JWKSet.parse(keySet).getKeys());
+  }
+
+  private static Map<String, Object> parseObject(String document) throws ParseException {
+    Map<String, Object> object = JSONObjectUtils.parse(document);
+    if (object == null) {
+      throw new ParseException("the document is null", 0);
+    }
+    return object;
+  }
+
   private String discover() throws SpiException {
     Map<String, Object> document;
     try {
-      document = JSONObjectUtils.parse(client.get(discoveryUrl, ""));
+      document = parseObject(client.get(discoveryUrl, ""));
     } catch (ParseException e) {
       throw ProviderClient.failure(
           discoveryUrl, "failed to decode provider discovery object: " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.kernel.tls.AuthorityRotation;
 import static io.binnacle.distribution.fuzz.Internals.call;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -49,6 +50,8 @@ final class FileParsers {
   private static final Path ACCESS = Path.of("src/test/resources/io/binnacle/distribution/access");
   private static final Path TLS =
       Path.of("../compatibility/src/test/resources/io/binnacle/compatibility");
+  private static final Path ROTATION =
+      Path.of("../kernel/src/test/resources/io/binnacle/kernel/rotation/rotation.json");
 
   private FileParsers() {}
 
@@ -73,6 +76,13 @@ final class FileParsers {
         Parser.ofDocument("kubeconfig", FileParsers::kubeconfig),
         Parser.ofBytes("token-file", Parser.seeds("token-file"), FileParsers::tokenFile),
         Parser.ofDocument("abac-file", FileParsers::abacFile),
+        Parser.ofDocument(
+            "openid-keys", input -> call("auth.oidc.Provider.parseKeys", new String(input, UTF_8))),
+        Parser.ofDocument(
+            "openid-discovery",
+            input -> call("auth.oidc.Provider.parseObject", new String(input, UTF_8))),
+        Parser.ofBytes(
+            "rotation-file", List.of(Files.readAllBytes(ROTATION)), FileParsers::rotation),
         pem("certificate", certificate, FileParsers::certificate),
         pem("private-key", key, FileParsers::privateKey),
         pem("key-pair", key, input -> KeyPairCheck.error(certificate, input).isEmpty()).slow(100),
@@ -83,11 +93,16 @@ final class FileParsers {
     return Files.write(DIRECTORY.resolve(name), content);
   }
 
+  static Path directoryWith(String name, byte[] content) throws IOException {
+    file(name, content);
+    return DIRECTORY;
+  }
+
   private static Path file(byte[] content) throws IOException {
     return file("input", content);
   }
 
-  private static ObjectValue object(byte[] input) throws Throwable {
+  static ObjectValue object(byte[] input) throws Throwable {
     return (ObjectValue) call("kernel.server.ObjectFile.parse", "input", input);
   }
 
@@ -131,6 +146,10 @@ final class FileParsers {
     return call(
         "authz.abac.PolicyFile.read",
         call("authz.abac.PolicyFile.new", file(input), new Context()));
+  }
+
+  private static Object rotation(byte[] input) throws Throwable {
+    return AuthorityRotation.read(directoryWith("rotation.json", input));
   }
 
   /// Most inputs are damaged inside their base64.

@@ -61,6 +61,12 @@ class FoundInputsTest {
             "kubeconfig",
             "a null in the name of a token file",
             kubeconfig("insecure-skip-tls-verify: true", "tokenFile: \"\\0\"")),
+        new Found("openid-keys", "no document", "null"),
+        new Found("openid-keys", "no key", "{\"keys\":[null]}"),
+        new Found("grpc-response", "a window update without a number", "\0\0\0\10\0\0\0\0\0"),
+        new Found("grpc-response", "half a setting", "\0\0\1\4\0\0\0\0\0\0"),
+        new Found("grpc-response", "padding without a length", "\0\0\0\0\10\0\0\0\1"),
+        new Found("peer-frame", "a length without its body", "\2\0\0\0" + "\1".repeat(10)),
         new Found("cel", "a huge range", "lists.range(2147483647)"),
         new Found("cel", "a huge width", "'%.999999999e'.format([1.5])"),
         new Found(

@@ -49,7 +49,12 @@ record Parser(
 
   static synchronized List<Parser> all() throws Throwable {
     if (ALL.isEmpty()) {
-      Stream.of(DocumentParsers.all(), TextParsers.all(), FileParsers.all(), StoreParsers.all())
+      Stream.of(
+              DocumentParsers.all(),
+              TextParsers.all(),
+              FileParsers.all(),
+              EncryptionParsers.all(),
+              StoreParsers.all())
           .forEach(ALL::addAll);
     }
     return List.copyOf(ALL);

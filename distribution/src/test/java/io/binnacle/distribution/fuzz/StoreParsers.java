@@ -101,6 +101,16 @@ final class StoreParsers {
             List.of(header.toByteArray()),
             input -> call("backend.raft.channel.ConnectionHeader.read", stream(input))),
         Parser.ofBytes(
+            "peer-frame",
+            List.of(HexFormat.of().parseHex("00000002010000000000000001016162")),
+            input -> call("backend.raft.channel.Connection.readFrame", stream(input))),
+        Parser.ofText(
+            "member-file",
+            text ->
+                call(
+                    PEER + "MemberIdentity.read",
+                    FileParsers.directoryWith("member", text.getBytes(UTF_8)))),
+        Parser.ofBytes(
             "peer-member-change",
             List.of(
                 MemberChange.encode(new MemberChange.Add("1", "a", "a:1", true)),

@@ -244,3 +244,17 @@ kubeconfig:
 token-file: ["token,user,uid\r\n# a,b,c\na, b ,c,\"d, \"\"e\"\"\"\nf,g  h,i\n"]
 abac-file:
 - '{"apiVersion":"abac.authorization.kubernetes.io/v1beta1","kind":"Policy","spec":{"user":"*","readonly":true,"resource":"pods","nonResourcePath":"/a*"}}'
+member-file:
+  - |
+    3f0c1a52-7d4e-4b8a-9c21-5e6f7a8b9c0d
+    a-01020304
+    VOTER
+openid-discovery:
+  - |
+    {"issuer": "https://example.com", "jwks_uri": "https://example.com/keys", "scopes_supported": ["openid"]}
+openid-keys:
+  - |
+    {"keys": [{"kty": "RSA", "kid": "a", "use": "sig", "alg": "RS256", "n": "sXchDaQebHnPiGvyDOAT4saG", "e": "AQAB"},
+      {"kty": "OKP", "crv": "Ed25519", "key_ops": ["verify"], "x": "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"},
+      {"kty": "EC", "crv": "P-256", "x": "axfR8uEsQkf4vOblY6RA8ncDfYEt6zOg9KE5RdiYwpY",
+        "y": "T-NC4v4af5uO5-tKfA-eFivOM1drMV7Oy7ZAaDe_UfU"}]}

@@ -170,22 +170,30 @@ final class Connection {
     out.write(frame.body().unsafeArray());
   }
 
+  private static Frame readFrame(DataInputStream in) throws IOException {
+    int length = in.readInt();
+    if (length < 0 || length > MAX_BODY_BYTES) {
+      throw new IOException("invalid frame length: " + length);
+    }
+    byte type = in.readByte();
+    long callId = in.readLong();
+    byte kind = in.readByte();
+    // Takes memory as the bytes arrive, not as the length promises them.
+    byte[] body = in.readNBytes(length);
+    if (body.length < length) {
+      throw new EOFException();
+    }
+    return new Frame(type, callId, kind, Bytes.wrap(body));
+  }
+
   private void read() {
     try {
       DataInputStream in =
           new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
       while (closeCause == null) {
-        int length = in.readInt();
-        if (length < 0 || length > MAX_BODY_BYTES) {
-          throw new IOException("invalid frame length: " + length);
-        }
-        byte type = in.readByte();
-        long callId = in.readLong();
-        byte kind = in.readByte();
-        byte[] body = new byte[length];
-        in.readFully(body);
-        traffic.addReceived(length);
-        receive(new Frame(type, callId, kind, Bytes.wrap(body)));
+        Frame frame = readFrame(in);
+        traffic.addReceived(frame.body().length());
+        receive(frame);
       }
     } catch (EOFException e) {
       close(new IOException("the other end closed the connection", e));

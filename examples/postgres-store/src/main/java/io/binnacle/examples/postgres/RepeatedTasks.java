@@ -40,7 +40,8 @@ final class RepeatedTasks implements AutoCloseable {
           LOG.atWarn()
               .addKeyValue("task", what)
               .addKeyValue("cause", e.toString())
-              .log("a background task of the store failed; trying again; if it goes on failing, check that PostgreSQL runs and can be reached");
+              .log(
+                  "a background task of the store failed; trying again; if it goes on failing, check that PostgreSQL runs and can be reached");
         }
         hasFailed = true;
       }

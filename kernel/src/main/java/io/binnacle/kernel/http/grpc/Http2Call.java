@@ -5,7 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,6 +42,7 @@ final class Http2Call {
 
   private static final int FRAME_HEAD = 9;
   private static final int PRIORITY_BYTES = 5;
+  private static final int SETTING_BYTES = 6;
   private static final int STREAM = 1;
 
   /// What both sides accept until they agree on more.
@@ -49,7 +50,7 @@ final class Http2Call {
 
   private static final int LARGEST_HEADERS = 64 << 10;
 
-  private final SocketChannel channel;
+  private final ByteChannel channel;
   private final HpackDecoder decoder = new HpackDecoder(LARGEST_HEADERS, System::nanoTime);
   private final ByteArrayOutputStream headers = new ByteArrayOutputStream();
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -74,9 +75,18 @@ final class Http2Call {
     boolean has(int flag) {
       return (flags & flag) != 0;
     }
+
+    boolean hasValidLength() {
+      return switch (type) {
+        case SETTINGS -> payload.length() % SETTING_BYTES == 0;
+        case WINDOW_UPDATE -> payload.length() == Integer.BYTES;
+        case DATA, HEADERS -> !has(PADDED) || payload.length() > 0;
+        default -> true;
+      };
+    }
   }
 
-  Http2Call(SocketChannel channel) {
+  Http2Call(ByteChannel channel) {
     this.channel = channel;
   }
 
@@ -158,18 +168,18 @@ final class Http2Call {
   private boolean receive(Frame frame) throws IOException {
     switch (frame.type()) {
       case DATA -> {
-        body.writeBytes(content(frame));
+        append(body, content(frame), DEFAULT_WINDOW);
         return frame.has(END_STREAM);
       }
       case HEADERS -> {
-        headers.writeBytes(content(frame));
+        append(headers, content(frame), LARGEST_HEADERS);
         Frame last = frame;
         while (!last.has(END_HEADERS)) {
           last = readFrame();
           if (last.type() != CONTINUATION) {
             throw new IOException("the response has incomplete headers");
           }
-          headers.writeBytes(last.payload().unsafeArray());
+          append(headers, last.payload().unsafeArray(), LARGEST_HEADERS);
         }
         readHeaders();
         return frame.has(END_STREAM);
@@ -199,6 +209,14 @@ final class Http2Call {
       }
     }
     return false;
+  }
+
+  private static void append(ByteArrayOutputStream received, byte[] more, int limit)
+      throws IOException {
+    if (received.size() + more.length > limit) {
+      throw new IOException("the response has more than " + limit + " bytes");
+    }
+    received.writeBytes(more);
   }
 
   private void readSettings(ByteBuffer settings) {
@@ -259,7 +277,12 @@ final class Http2Call {
     int stream = head.getInt() & Integer.MAX_VALUE;
     byte[] payload = new byte[length];
     read(ByteBuffer.wrap(payload));
-    return new Frame(type, flags, stream, Bytes.wrap(payload));
+    Frame frame = new Frame(type, flags, stream, Bytes.wrap(payload));
+    if (!frame.hasValidLength()) {
+      throw new IOException(
+          "the response has a frame of type " + type + " with " + length + " bytes");
+    }
+    return frame;
   }
 
   private void read(ByteBuffer bytes) throws IOException {
