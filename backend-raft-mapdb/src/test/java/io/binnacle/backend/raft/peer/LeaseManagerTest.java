@@ -1,5 +1,12 @@
 package io.binnacle.backend.raft.peer;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import io.binnacle.backend.raft.machine.StoreStateMachine;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.Semaphore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +19,6 @@ import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +34,13 @@ class LeaseManagerTest {
   private final RatisStateMachine machine =
       new RatisStateMachine(LogLimits.DEFAULT, log, (_, _) -> {});
 
+  private final Semaphore terms = new Semaphore(0);
+
+  /// Runs once, when the leases next look at the store.
+  private final AtomicReference<Runnable> meanwhile = new AtomicReference<>(() -> {});
+
   private RaftServer server;
+  private RaftGroupId group;
   private ProposalBatcher batcher;
   private LeaseManager leases;
 
@@ -46,6 +58,7 @@ class LeaseManagerTest {
             machine,
             RatisTransportType.parameters(
                 connections, new WaitingFollowers(), machine.transfers(), log));
+    group = identity.groupId();
     RaftServer.Division division = server.getDivision(identity.groupId());
     RaftStatus status = new RaftStatus(division);
     LeaderCalls calls = new LeaderCalls(connections, status::leader);
@@ -56,8 +69,7 @@ class LeaseManagerTest {
             new ProposalForwarder(status, calls));
     leases =
         new LeaseManager(
-            machine::store, status, new ReadIndex(status, connections, calls), calls, batcher);
-    CountDownLatch leading = new CountDownLatch(1);
+            this::store, status, new ReadIndex(status, connections, calls), calls, batcher);
     machine.setListener(
         new RatisStateMachine.Listener() {
           @Override
@@ -68,12 +80,21 @@ class LeaseManagerTest {
 
           @Override
           public void onLeaderReady() {
-            leading.countDown();
+            terms.release();
           }
         });
     server.start();
     batcher.start();
-    assertThat(leading.await(1, TimeUnit.MINUTES)).as("it leads").isTrue();
+    awaitNextTerm();
+  }
+
+  private void awaitNextTerm() throws InterruptedException {
+    assertThat(terms.tryAcquire(1, TimeUnit.MINUTES)).as("it leads").isTrue();
+  }
+
+  private StoreStateMachine store() {
+    meanwhile.getAndSet(() -> {}).run();
+    return machine.store();
   }
 
   @AfterEach
@@ -109,8 +130,32 @@ class LeaseManagerTest {
     assertThat(leases.renew(lease)).isEmpty();
   }
 
+  /// The leader of the next term has deadlines of its own, which know nothing of the renewal.
+  @Test
+  void aRenewalIsNotConfirmedInALaterTerm() throws Exception {
+    long lease = grant(TimeUnit.HOURS.toMillis(1));
+    leases.renewAll();
+    meanwhile.set(() -> assertThatCode(this::beElectedAgain).doesNotThrowAnyException());
+
+    assertThatThrownBy(() -> leases.timeToLiveAsLeader(new LeaseCall(lease, /* renew= */ true)))
+        .isInstanceOf(NoQuorumException.class)
+        .hasMessageContaining("leadership was lost");
+  }
+
+  private void beElectedAgain() throws Exception {
+    server.transferLeadership(
+        new TransferLeadershipRequest(
+            ClientId.randomId(), server.getId(), group, 1, /* newLeader= */ null, 60_000));
+    awaitNextTerm();
+  }
+
   private long grantWithoutTime() throws StorageException {
-    Outcome outcome = batcher.propose(id -> new Operation.GrantLease(id, 0), Deadline.usual());
+    return grant(0);
+  }
+
+  private long grant(long ttlMillis) throws StorageException {
+    Outcome outcome =
+        batcher.propose(id -> new Operation.GrantLease(id, ttlMillis), Deadline.usual());
     return ((Outcome.LeaseGranted) outcome).leaseId();
   }
 }
