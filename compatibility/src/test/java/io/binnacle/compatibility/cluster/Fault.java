@@ -1,7 +1,5 @@
 package io.binnacle.compatibility.cluster;
 
-import java.io.IOException;
-
 /// A way to harm a node.
 enum Fault {
   KILL,
@@ -24,16 +22,16 @@ enum Fault {
   /// It is killed, and a bit of its newest snapshot turns.
   FLIP_SNAPSHOT;
 
-  /// Whether the machine lets us, and there is what it harms.
-  boolean possible(Cluster cluster, Node victim) throws IOException {
+  /// Whether the machine lets us.
+  boolean possible(Cluster cluster, Node victim) {
     boolean several = cluster.network().isPresent();
     return switch (this) {
       case KILL, PAUSE, TEAR_LOG -> true;
-      case KILL_ALL, PAUSE_TWO, ISOLATE, CUT_ONE_WAY, CUT_PAIR, FLIP_ENTRY -> several;
+      case KILL_ALL, PAUSE_TWO, ISOLATE, CUT_ONE_WAY, CUT_PAIR, FLIP_ENTRY, FLIP_SNAPSHOT ->
+          several;
       case SLOW_DISK -> victim.disk().filter(NodeDisk::canBeSlow).isPresent();
       case FULL_DISK -> several && victim.disk().isPresent();
       case CLOCK -> victim.clock().isPresent();
-      case FLIP_SNAPSHOT -> several && new NodeLog(victim.data()).hasSnapshot();
     };
   }
 }

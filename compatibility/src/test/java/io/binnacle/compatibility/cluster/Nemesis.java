@@ -14,6 +14,7 @@ final class Nemesis {
   private static final Duration HEALS_WITHIN = Duration.ofMinutes(3);
   private static final Duration FULL_WITHIN = Duration.ofMinutes(3);
   private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
+  private static final long POLL_MILLIS = 100;
 
   /// More than the store sets aside for its log, in values as large as a ConfigMap allows.
   private static final int LARGE_BYTES = 900_000;
@@ -47,7 +48,7 @@ final class Nemesis {
     return done;
   }
 
-  private Fault choose(Node victim) throws IOException {
+  private Fault choose(Node victim) {
     while (true) {
       if (next.isEmpty()) {
         next.addAll(List.of(Fault.values()));
@@ -175,6 +176,7 @@ final class Nemesis {
 
   /// The one before it and the log have what a damaged snapshot held; whoever lacks them refuses.
   private void flipSnapshot(Node node) throws Exception {
+    awaitSnapshot(node);
     node.kill();
     Path file = new NodeLog(node.data()).flipSnapshot(random);
     node.launch();
@@ -183,6 +185,18 @@ final class Nemesis {
         violations.add(node.name() + " does not name " + file + ": " + node.log());
       }
       rejoin(node);
+    }
+  }
+
+  /// The clients write too little for a node to make a snapshot by itself.
+  private static void awaitSnapshot(Node node) throws Exception {
+    long began = System.nanoTime();
+    while (!new NodeLog(node.data()).hasSnapshot()) {
+      NodeClient.Answer answer = node.client().send("POST", "/binnacle/defragment", "");
+      if (System.nanoTime() - began > HEALS_WITHIN.toNanos()) {
+        throw new AssertionError(node.name() + " makes no snapshot: " + answer);
+      }
+      Thread.sleep(POLL_MILLIS);
     }
   }
 

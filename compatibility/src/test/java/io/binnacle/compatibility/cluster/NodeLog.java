@@ -1,5 +1,6 @@
 package io.binnacle.compatibility.cluster;
 
+import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -70,12 +71,21 @@ final class NodeLog {
   }
 
   boolean hasSnapshot() throws IOException {
-    return !files("snapshot").isEmpty();
+    try {
+      return !snapshots().isEmpty();
+    } catch (UncheckedIOException renamedMeanwhile) {
+      return false;
+    }
+  }
+
+  /// Those that are complete, the newest last.
+  private List<Path> snapshots() throws IOException {
+    return files("snapshot").stream().filter(file -> file.toString().endsWith(".mapdb")).toList();
   }
 
   /// Turns a bit of the newest snapshot.
   Path flipSnapshot(Random random) throws IOException {
-    Path file = files("snapshot").getLast();
+    Path file = snapshots().getLast();
     flip(file, random.nextInt((int) Files.size(file)), random);
     return file;
   }
