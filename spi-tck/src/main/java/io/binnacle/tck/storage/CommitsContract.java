@@ -10,6 +10,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -110,5 +111,29 @@ abstract class CommitsContract extends ContractGroup {
             new Deadline(System.nanoTime() - Duration.ofSeconds(1).toNanos()));
     assertRefused(StorageException.Code.TIMEOUT, () -> store().commit(late));
     assertThat(entry("/a").value()).isEqualTo(bytes("1"));
+  }
+
+  /// The deadlines fall into every step of a commit, from 1 µs to 4 ms.
+  @Test
+  void aCommitThatTimedOutIsNeverApplied() throws StorageException {
+    List<String> timedOut = new ArrayList<>();
+    for (int i = 0; i < 600; i++) {
+      String key = "/late/" + i;
+      Duration time = Duration.ofNanos((long) (1000 * Math.pow(2, i % 100 * 0.12)));
+      try {
+        store().commit(new Commit(List.of(), List.of(putting(key, "1")), Deadline.after(time)));
+      } catch (StorageException e) {
+        assertThat(e.reason())
+            .isIn(StorageException.Code.TIMEOUT, StorageException.Code.INDETERMINATE);
+        if (e.reason() == StorageException.Code.TIMEOUT) {
+          timedOut.add(key);
+        }
+      }
+    }
+    // What is still on its way comes before this.
+    put("/last", "1");
+    for (String key : timedOut) {
+      assertThat(get(key)).isEmpty();
+    }
   }
 }

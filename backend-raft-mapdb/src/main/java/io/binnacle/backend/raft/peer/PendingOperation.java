@@ -14,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// An operation that is being proposed to the Raft log. Thread-safe.
 final class PendingOperation {
+  /// The number of attempts once the caller is told that nothing was applied: none may follow.
+  private static final int WITHDRAWN = -1;
+
   private final Operation operation;
   private final Deadline deadline;
   private final boolean forwarded;
@@ -80,11 +83,14 @@ final class PendingOperation {
     return size;
   }
 
-  void beginAttempt() {
-    attempts.incrementAndGet();
+  /// Counts an attempt that may put the operation into a log.
+  ///
+  /// @return false if the operation must not be proposed, since it has failed as not applied
+  boolean tryBeginAttempt() {
+    return attempts.updateAndGet(count -> count == WITHDRAWN ? count : count + 1) != WITHDRAWN;
   }
 
-  /// Undoes the last [#beginAttempt], after an attempt that certainly did not put the operation
+  /// Undoes the last [#tryBeginAttempt], after an attempt that certainly did not put the operation
   /// into a log.
   void undoAttempt() {
     attempts.decrementAndGet();
@@ -107,10 +113,10 @@ final class PendingOperation {
   ///
   /// @param codeIfNotInLog the code if the operation is certainly not in a log
   void fail(StorageException.Code codeIfNotInLog, String message) {
+    boolean withdrawn = attempts.updateAndGet(count -> count == 0 ? WITHDRAWN : count) == WITHDRAWN;
     outcome.completeExceptionally(
-        mayBeInLog()
-            ? new StorageException(StorageException.Code.INDETERMINATE, message)
-            : new StorageException(codeIfNotInLog, message));
+        new StorageException(
+            withdrawn ? codeIfNotInLog : StorageException.Code.INDETERMINATE, message));
   }
 
   Outcome await() throws StorageException {

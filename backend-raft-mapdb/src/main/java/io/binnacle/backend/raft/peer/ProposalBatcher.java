@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +35,7 @@ final class ProposalBatcher {
   private static final int MAX_ENTRY_BYTES = 1 << 20;
   private static final int ENTRIES_IN_FLIGHT = 4;
   private static final long RETRY_MILLIS = 20;
+  private static final String CLOSED_MESSAGE = "the store is closed";
   private static final String NO_LEADER_MESSAGE = "no leader with a quorum accepted the write";
 
   /// The first part of the [OperationId] of all operations that this process proposes.
@@ -78,6 +78,8 @@ final class ProposalBatcher {
   void close() {
     closed = true;
     failWaiting();
+    // The thread may be waiting for an entry in flight.
+    freeEntries.release();
   }
 
   /// Proposes an operation, so that all members apply it, and returns its outcome on this member.
@@ -158,9 +160,14 @@ final class ProposalBatcher {
         PendingOperation first = waiting.take();
         // What arrives during this wait goes into the same entry.
         freeEntries.acquire();
+        if (closed) {
+          first.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
+          break;
+        }
         List<PendingOperation> entry = gatherEntry(first);
-        if (entry.isEmpty()) {
-          freeEntries.release();
+        if (!status.isLeader() && status.otherLeader().isEmpty()) {
+          // Without an attempt, so that callers can be told for certain that nothing was applied.
+          finishAttempt(entry, ProposalResult.NOT_PROPOSED);
         } else {
           submit(entry);
         }
@@ -171,8 +178,7 @@ final class ProposalBatcher {
     failWaiting();
   }
 
-  /// Gathers waiting operations for one log entry, and drops those that have expired or failed:
-  /// their callers were told that nothing was applied.
+  /// Gathers waiting operations for one log entry, and drops those that have expired.
   private List<PendingOperation> gatherEntry(PendingOperation first) {
     List<PendingOperation> entry = new ArrayList<>();
     int bytes = 0;
@@ -202,24 +208,20 @@ final class ProposalBatcher {
   // Every result, including a failure, is handled by `finishAttempt`.
   @SuppressWarnings("FutureReturnValueIgnored")
   private void submit(List<PendingOperation> entry) {
+    entry.removeIf(pending -> !pending.tryBeginAttempt());
+    if (entry.isEmpty()) {
+      freeEntries.release();
+      return;
+    }
     byte[] bytes = LogEntryCodec.encode(entry.stream().map(PendingOperation::operation).toList());
-    AtomicBoolean attemptBegun = new AtomicBoolean();
-    Runnable beforeAppend =
-        () -> {
-          if (attemptBegun.compareAndSet(false, true)) {
-            entry.forEach(PendingOperation::beginAttempt);
-          }
-        };
     // Operations that a follower forwarded must not be forwarded again to a third member.
     boolean proposeHere =
         status.isLeader() || entry.stream().anyMatch(PendingOperation::isForwarded);
     CompletableFuture<ProposalResult> attempt =
-        proposeHere
-            ? proposer.propose(bytes, beforeAppend)
-            : forwarder.forward(bytes, beforeAppend);
+        proposeHere ? proposer.propose(bytes) : forwarder.forward(bytes);
     attempt.whenComplete(
         (result, failure) -> {
-          if (result == ProposalResult.NOT_PROPOSED && attemptBegun.get()) {
+          if (result == ProposalResult.NOT_PROPOSED) {
             entry.forEach(PendingOperation::undoAttempt);
           }
           finishAttempt(entry, result);
@@ -274,10 +276,10 @@ final class ProposalBatcher {
 
   private void failWaiting() {
     for (PendingOperation pending = waiting.poll(); pending != null; pending = waiting.poll()) {
-      pending.fail(StorageException.Code.CLOSED, "the store is closed");
+      pending.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
     }
     for (PendingOperation pending : unapplied.values()) {
-      pending.fail(StorageException.Code.CLOSED, "the store is closed");
+      pending.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
     }
     // Wakes the thread, since the operation that would have woken it may have been removed above.
     waiting.add(wakeUp);

@@ -19,14 +19,11 @@ final class ProposalForwarder {
   }
 
   /// Forwards a log entry to the leader. Does not try again after a failure.
-  ///
-  /// @param beforeAppend called before the entry is sent
-  CompletableFuture<ProposalResult> forward(byte[] entry, Runnable beforeAppend) {
+  CompletableFuture<ProposalResult> forward(byte[] entry) {
     Optional<String> leader = status.otherLeader();
     if (leader.isEmpty()) {
       return CompletableFuture.completedFuture(ProposalResult.NOT_PROPOSED);
     }
-    beforeAppend.run();
     return leaderCalls
         .call(leader.get(), CallKind.FORWARD_PROPOSAL, entry)
         .orTimeout(ANSWER_TIMEOUT_SECONDS, TimeUnit.SECONDS)

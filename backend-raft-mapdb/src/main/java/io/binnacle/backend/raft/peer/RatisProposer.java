@@ -43,20 +43,13 @@ final class RatisProposer {
   }
 
   /// Appends an entry to the log if this member is the leader. Does not try again after a failure.
-  ///
-  /// @param beforeAppend called before the entry may reach the log
-  CompletableFuture<ProposalResult> propose(byte[] entry, Runnable beforeAppend) {
+  CompletableFuture<ProposalResult> propose(byte[] entry) {
     if (!status.isLeader()) {
       return CompletableFuture.completedFuture(ProposalResult.NOT_PROPOSED);
     }
     AtomicBoolean mayBeInLog = new AtomicBoolean();
     long call = CallId.getAndIncrement();
-    stateMachine.runBeforeAppend(
-        call,
-        () -> {
-          mayBeInLog.set(true);
-          beforeAppend.run();
-        });
+    stateMachine.runBeforeAppend(call, () -> mayBeInLog.set(true));
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(client)
