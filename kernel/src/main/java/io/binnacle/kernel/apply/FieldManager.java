@@ -109,14 +109,16 @@ public final class FieldManager {
       TypedObject before = toTyped(ManagedFields.withoutEntries(live));
       TypedObject after = toTyped(content);
       Comparison changes = updater.compare(before, after);
+      boolean areStored = entries.equals(ManagedFields.entries(live));
       // If nothing changed, the entries stay. But entries that a client or `scale` wrote may have
       // to be normalized first.
-      if (changesOnly(changes, STRIPPED)
-          && entries.equals(ManagedFields.entries(live))
-          && isNormalized(live, entries)) {
+      if (changesOnly(changes, STRIPPED) && areStored && isNormalized(live, entries)) {
         return ManagedFields.withEntries(content, new ListValue(entries));
       }
       ManagedFields managed = ManagedFields.decodeOrEmpty(entries);
+      if (!areStored) {
+        managed.dropEncodedForms();
+      }
       update(managed, before, after, changes, manager, now);
       return ManagedFields.withEntries(content, managed.encode());
     } catch (SchemaMismatchException _) {

@@ -108,6 +108,13 @@ public final class ManagedFields {
     return times;
   }
 
+  /// Has [#encode] write all field sets anew. A client may have sent them in another order, or with
+  /// elements that mean nothing.
+  void dropEncodedForms() {
+    fields.replaceAll(
+        (_, owned) -> VersionedSet.of(owned.fields(), owned.apiVersion(), owned.isApplied()));
+  }
+
   /// Merges the oldest Update managers, if there are too many, into one for each API version.
   void capUpdateManagers() {
     List<ManagerId> updaters = new ArrayList<>();

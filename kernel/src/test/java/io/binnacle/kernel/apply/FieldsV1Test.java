@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +33,27 @@ class FieldsV1Test {
             "{\"f:a\":{},\"f:b\":{\".\":{},\"f:c\":{}},\"k:{'n':'a'}\":{},"
                 + "\"k:{'n':'x','p':80}\":{\"f:d\":{}},\"v:2\":{},\"v:'b'\":{},\"v:true\":{},"
                 + "\"i:1\":{}}");
+  }
+
+  @Test
+  void whatAClientWroteIsEncodedAnew() throws Exception {
+    ObjectValue step =
+        (ObjectValue)
+            YamlReader.parse(
+                    """
+                    update: one
+                    object:
+                      text: a
+                      metadata:
+                        managedFields:
+                        - {manager: one, operation: Update, apiVersion: test/v1, fieldsType: FieldsV1,
+                          fieldsV1: {"z:x": {}, "f:text": {".": {}}}}
+                    """)
+                .value();
+
+    ObjectValue created = new Things().run(step, Optional.empty(), Instant.EPOCH);
+
+    assertThat(JsonWriter.text(created)).contains("\"fieldsV1\":{\"f:text\":{}}");
   }
 
   @Test
