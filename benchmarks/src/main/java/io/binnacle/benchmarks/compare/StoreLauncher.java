@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.compare;
 
-import io.binnacle.launcher.ServerJvm;
 import io.binnacle.benchmarks.LoopbackCertificate;
+import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -68,6 +68,8 @@ final class ClosedLoop {
       pause.run();
       samples.add((cpuMillis.getAsDouble() - cpu) / operations);
     }
+    // So that the last sample of a server that takes turns with this one ends as the others did.
+    pause.run();
     return new Samples(samples, allOperations / (allNanos / 1e9));
   }
 

@@ -1,11 +1,11 @@
 package io.binnacle.benchmarks.load;
 
-import java.util.List;
 import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.load.ClosedLoop.Timing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

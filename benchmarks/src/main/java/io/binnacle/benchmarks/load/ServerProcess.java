@@ -1,7 +1,10 @@
 package io.binnacle.benchmarks.load;
 
+import static java.util.function.Predicate.not;
+
 import io.binnacle.benchmarks.ProcessMemory;
 import io.binnacle.benchmarks.ServerEnvironment;
+import io.binnacle.launcher.ServerJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,8 +24,8 @@ import java.util.stream.Stream;
 /// time and heap.
 final class ServerProcess implements AutoCloseable {
   private static final long STOP_SECONDS = 15;
-  private static final long TRAINING_START_SECONDS = 3;
-  private static final long POLL_MILLIS = 50;
+  private static final long TRAINING_MINUTES = 3;
+  private static final long POLL_MILLIS = 200;
   private static final Pattern READY = Pattern.compile("binnacle is ready at (\\S+) .*");
 
   private final List<String> command;
@@ -66,21 +70,28 @@ final class ServerProcess implements AutoCloseable {
   static void awaitAotCache(Path jar, List<String> jvmFlags)
       throws IOException, InterruptedException {
     try (ServerProcess first = start(jar, "memory", jvmFlags)) {
-      Process server = first.running.process();
-      // A server that makes no cache does not say so.
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRAINING_START_SECONDS);
-      while (!first.usesAotCache()
-          && server.children().findAny().isEmpty()
-          && System.nanoTime() - end < 0) {
+      Optional<Path> cache =
+          first
+              .option("-D" + ServerJvm.CACHE_PROPERTY + "=")
+              .filter(not(String::isEmpty))
+              .map(Path::of);
+      long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(TRAINING_MINUTES);
+      while (cache.filter(Files::notExists).isPresent() && System.nanoTime() - end < 0) {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
-      server.children().forEach(training -> training.onExit().join());
     }
   }
 
   boolean usesAotCache() {
+    return option("-XX:AOTCache=").isPresent();
+  }
+
+  /// Returns the value of an option that the server's JVM has.
+  private Optional<String> option(String prefix) {
     return Stream.of(running.process().info().arguments().orElse(new String[0]))
-        .anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
+        .filter(argument -> argument.startsWith(prefix))
+        .map(argument -> argument.substring(prefix.length()))
+        .findFirst();
   }
 
   private static RunningServer launch(List<String> command) throws IOException {
