@@ -27,7 +27,8 @@ public final class ServerJvm {
   /**
    * The options of a server that lives long. They let the optimizing compiler inline less, which
    * halves its work and leaves the compiled code as fast. On two cores it would otherwise take one
-   * of them for the first half minute of load.
+   * of them for the first half minute of load. The scripts {@code start} and {@code common-files}
+   * of the packages repeat them.
    */
   public static final List<String> COMPILER_OPTIONS =
       Collections.unmodifiableList(
@@ -181,7 +182,7 @@ public final class ServerJvm {
         // Loading the classes would cause a full collection, which also enlarges that generation.
         options.add("-XX:MetaspaceSize=128m");
       }
-    } else if (!hasUserOption("Inline")) {
+    } else if (hasOptimizingCompiler() && !hasUserOption("Inline")) {
       options.addAll(COMPILER_OPTIONS);
     }
     if (cache.isPresent() && cache.get().isFile()) {
@@ -205,6 +206,11 @@ public final class ServerJvm {
         || argumentList.contains("--ephemeral=true")
         || ("true".equalsIgnoreCase(environment.get("BINNACLE_EPHEMERAL"))
             && !argumentList.contains("--ephemeral=false"));
+  }
+
+  /** Other builds of HotSpot, such as Zero, would refuse to start with the compiler's options. */
+  private static boolean hasOptimizingCompiler() {
+    return System.getProperty("java.vm.name", "").contains("Server VM");
   }
 
   /** Returns whether an option of the user contains this text. */

@@ -33,7 +33,7 @@ public final class JvmReplacement {
 
   private JvmReplacement() {}
 
-  /// Replaces the JVM when that makes the program start sooner; otherwise returns. Must run before
+  /// Replaces the JVM when that gives it better options; otherwise returns. Must run before
   /// anything is printed or opened.
   ///
   /// @param arguments the arguments of the program
@@ -77,7 +77,7 @@ public final class JvmReplacement {
       }
       execute(java, command);
     } catch (IOException | RuntimeException | LinkageError e) {
-      // The program runs in this JVM instead; it only starts more slowly.
+      // The program runs in this JVM instead; it is only slower at first.
     }
   }
 

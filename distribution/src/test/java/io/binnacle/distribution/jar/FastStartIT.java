@@ -89,6 +89,16 @@ class FastStartIT {
   }
 
   @Test
+  void aDurableServerGetsTheCompilersOptionsWithoutACache() throws Exception {
+    Files.writeString(caches, "a file");
+    try (JarProcess server = start(List.of("dev", "--secure-port", "0", "--data-dir", "data"))) {
+      server.readyLine();
+      assertThat(commandLine(server)).containsAll(ServerJvm.COMPILER_OPTIONS);
+      assertServes(server);
+    }
+  }
+
+  @Test
   void aBrokenCacheIsRemovedAndNotMissed() throws Exception {
     reserveCache();
     Files.writeString(cache, "no cache");
