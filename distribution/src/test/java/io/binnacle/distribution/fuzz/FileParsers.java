@@ -1,6 +1,5 @@
 package io.binnacle.distribution.fuzz;
 
-import io.binnacle.kernel.tls.AuthorityRotation;
 import static io.binnacle.distribution.fuzz.Internals.call;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -20,6 +19,7 @@ import io.binnacle.kernel.crypto.KeyPairCheck;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.expression.PluginExpressionCompiler;
 import io.binnacle.kernel.file.TextFile;
+import io.binnacle.kernel.tls.AuthorityRotation;
 import io.binnacle.kernel.tls.PemFile;
 import io.binnacle.kernel.trace.TracingConfiguration;
 import io.binnacle.kernel.webhook.WebhookUsers;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.file.ConfigurationFiles;
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.schema.GoDuration;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

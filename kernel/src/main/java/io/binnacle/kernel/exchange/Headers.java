@@ -1,12 +1,12 @@
 package io.binnacle.kernel.exchange;
 
-import java.util.function.Predicate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The headers of a request; names in lower case. Immutable.
 public record Headers(Map<String, List<String>> byName) {

@@ -1,11 +1,11 @@
 package io.binnacle.kernel.file;
 
 import io.binnacle.spi.SpiException;
-import java.util.function.Function;
-import java.util.Optional;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Parses paths in flags, environment variables and configuration files.
 public final class PathParser {

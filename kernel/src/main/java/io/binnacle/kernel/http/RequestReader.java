@@ -1,9 +1,5 @@
 package io.binnacle.kernel.http;
 
-import java.io.ByteArrayInputStream;
-import java.io.SequenceInputStream;
-import java.util.ArrayList;
-import org.eclipse.jetty.http.HttpField;
 import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletContextRequest;
 
 import io.binnacle.kernel.error.ApiErrors;
@@ -17,15 +13,19 @@ import io.binnacle.kernel.http.ClientTimeouts.ClientWait;
 import io.binnacle.spi.storage.Deadline;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eclipse.jetty.http.HttpField;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +129,7 @@ final class RequestReader {
     try (InputStream stream = request.getInputStream()) {
       long declared = request.getContentLengthLong();
       boolean declaredTooLarge = declared > largestBody;
-      byte[] body = declaredTooLarge ? new byte[0] : readPastLimit(stream, declared);
+      byte[] body = declaredTooLarge ? new byte[0] : readUpToLimit(stream, declared);
       if (declaredTooLarge || body.length > largestBody) {
         throw ApiErrors.tooLarge("Request entity too large: limit is " + largestBody);
       }
@@ -143,11 +143,11 @@ final class RequestReader {
     }
   }
 
-  /// Reads a body, or one byte more than its limit.
+  /// Reads a body, but stops one byte after the limit.
   ///
   /// @param declared the length that the client has named, which saves a large buffer for a small
   ///   body; negative if there is none. A body in chunks may be longer
-  private byte[] readPastLimit(InputStream stream, long declared) throws IOException {
+  private byte[] readUpToLimit(InputStream stream, long declared) throws IOException {
     int expected = declared < 0 ? largestBody : (int) declared;
     byte[] start = stream.readNBytes(expected + 1);
     if (start.length <= expected || expected == largestBody) {

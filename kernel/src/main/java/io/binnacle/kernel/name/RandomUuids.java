@@ -12,7 +12,7 @@ public final class RandomUuids {
 
   /// Returns a UUID of version 4, in which some bits are fixed (RFC 9562).
   public static UUID next(RandomGenerator random) {
-    // One call, since a `SecureRandom` locks and hashes for each, and twice for a long.
+    // A `SecureRandom` locks and hashes for each call, and two longs would take four calls.
     byte[] bytes = new byte[BYTES];
     random.nextBytes(bytes);
     ByteBuffer bits = ByteBuffer.wrap(bytes);

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.operation;
 
-import java.util.regex.Pattern;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
 import io.binnacle.kernel.registry.ListVersion;
+import java.util.regex.Pattern;
 
 /// Parses resourceVersions of requests and objects, with upstream's errors.
 final class ResourceVersionParser {

@@ -1,12 +1,12 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.name.RandomUuids;
 import io.binnacle.kernel.apply.FieldManager;
 import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.error.FieldError;
+import io.binnacle.kernel.name.RandomUuids;
 import io.binnacle.kernel.schema.OmittedEmptyFields;
 import io.binnacle.kernel.strategy.ClusterLookups;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.webhook;
 
-import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.address.GoUrl;
 import io.binnacle.kernel.file.FileErrors;
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.outbound.PersistentClient;
 import io.binnacle.kernel.outbound.TlsParameters;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.webhook;
 
-import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
+import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.tls.ClientTls;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,8 +1,6 @@
 package io.binnacle.kernel.cel;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.binnacle.kernel.cel.step.Evaluation;
@@ -26,6 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Evaluates the expressions of `expressions.txt` and compares results, errors and costs with those
 /// that cel-go gave in kube-apiserver's environment (see `recorder/main.go`).

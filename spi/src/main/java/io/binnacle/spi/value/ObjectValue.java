@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -226,7 +227,7 @@ public final class ObjectValue implements Value {
   /// Returns the position of a name among the first `size` ones, or -1. Most searches fail, and a
   /// string keeps its hash, so that is compared first.
   private static int scan(String[] names, int size, String name) {
-    int hash = name.hashCode();
+    int hash = Objects.hashCode(name);
     for (int i = 0; i < size; i++) {
       if (names[i].hashCode() == hash && names[i].equals(name)) {
         return i;
@@ -335,6 +336,9 @@ public final class ObjectValue implements Value {
     private @Nullable Map<String, Integer> positions;
 
     private Builder(int expectedSize) {
+      if (expectedSize < 0) {
+        throw new IllegalArgumentException("the expected size is negative: " + expectedSize);
+      }
       names = new String[expectedSize];
       values = new Value[expectedSize];
     }

@@ -202,7 +202,10 @@ final class StringLibrary {
       }
       from = found + part.length();
     }
-    return new CelString(replaced.append(text, from, text.length()).toString());
+    replaced.append(text, from, text.length());
+    return replaced.length() > LONGEST_RESULT
+        ? tooLong("replace")
+        : new CelString(replaced.toString());
   }
 
   /// Splits a text at a separator. An empty separator splits it into characters.

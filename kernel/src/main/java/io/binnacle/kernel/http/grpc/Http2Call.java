@@ -214,7 +214,8 @@ final class Http2Call {
   private static void append(ByteArrayOutputStream received, byte[] more, int limit)
       throws IOException {
     if (received.size() + more.length > limit) {
-      throw new IOException("the response has more than " + limit + " bytes");
+      throw new IOException(
+          "the headers or the body of the response have more than " + limit + " bytes");
     }
     received.writeBytes(more);
   }
