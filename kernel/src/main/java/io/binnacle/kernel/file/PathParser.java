@@ -60,8 +60,11 @@ public final class PathParser {
   public static Path inKubeconfig(
       Path kubeconfig, String field, String text, Function<String, SpiException> error)
       throws SpiException {
-    return kubeconfig.resolveSibling(
-        literal(text).orElseThrow(() -> error.apply(field + " is not the path of a file")));
+    try {
+      return kubeconfig.resolveSibling(text);
+    } catch (InvalidPathException e) {
+      throw error.apply(field + " is not the path of a file");
+    }
   }
 
   private static IllegalArgumentException notEncodable(String text) {
