@@ -38,6 +38,9 @@ public final class ProtobufWriter {
   /// The longest tag and length: five bytes each.
   private static final int MAX_HEAD_BYTES = 10;
 
+  /// Enough for what comes before an object in an envelope or a watch event.
+  private static final int USUAL_HEAD_BYTES = 64;
+
   /// The longest tag and integer: five and ten bytes.
   private static final int MAX_SCALAR_FIELD_BYTES = 15;
 
@@ -55,7 +58,7 @@ public final class ProtobufWriter {
   /// Returns the beginning of the envelope: the magic, the type and the length of the object's
   /// message.
   public static byte[] envelopeHead(String apiVersion, String kind, int length) {
-    ProtobufFieldWriter head = new ProtobufFieldWriter();
+    ProtobufFieldWriter head = new ProtobufFieldWriter(USUAL_HEAD_BYTES);
     head.writeHead(RAW, length);
     int before = head.size();
     head.writeText(2, kind);
@@ -101,17 +104,16 @@ public final class ProtobufWriter {
     return decimal.toBytes();
   }
 
-  /// Encodes a `metav1.WatchEvent`.
+  /// Returns the beginning of a `WatchEvent`, after which its object follows.
   ///
-  /// @param object the encoded object with its envelope
-  public static byte[] watchEvent(String type, byte[] object) {
-    ProtobufFieldWriter event = new ProtobufFieldWriter();
+  /// @param length that of the encoded object with its envelope
+  public static byte[] watchEventHead(String type, int length) {
+    ProtobufFieldWriter head = new ProtobufFieldWriter(USUAL_HEAD_BYTES);
     // The object is in the field `raw` of a `RawExtension`.
-    int before = event.size();
-    event.writeBytes(1, object);
-    event.writeMessageHead(2, before);
-    event.writeText(1, type);
-    return event.toBytes();
+    head.writeHead(1, length);
+    head.writeHead(2, head.size() + length);
+    head.writeText(1, type);
+    return head.toBytes();
   }
 
   private void writeStruct(ObjectValue object, StructSchema schema, ProtobufFieldNumbers numbers) {

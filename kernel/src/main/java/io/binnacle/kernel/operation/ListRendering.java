@@ -25,6 +25,11 @@ import java.util.List;
 final class ListRendering {
   private static final byte[] COMMA = {','};
   private static final byte[] NEWLINE = {'\n'};
+  private static final byte[] ROW_END = {'}', ','};
+  private static final byte[] LAST_ROW_END = {'}'};
+  private static final byte[] ITEMS = "\"items\":[".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] ROWS = "\"rows\":[".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] OBJECT = "\"object\":".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] END = "]}\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Rendering rendering;
@@ -43,8 +48,10 @@ final class ListRendering {
 
   private Response encode(RequestTarget target, OutputFormat format, Page page) {
     if (format.shape().isTable()) {
-      return rendering.value(
-          format, 200, tables.ofList(target, format, metadata(page), page.objects()));
+      ObjectValue table = tables.ofList(target, format, metadata(page), page.objects());
+      return format.isCompactJson() && TableRendering.includesMetadata(target)
+          ? jsonResponse(tableWithMetadata(target, format.shape(), table, page.objects()))
+          : rendering.value(format, 200, table);
     }
     boolean metadataOnly = showsOnlyMetadata(target, format.shape());
     GroupVersionKind kind =
@@ -61,8 +68,34 @@ final class ListRendering {
     }
     ContentBody body = json(target, format.shape(), kind, page);
     return format.isCompactJson()
-        ? new Response.Content(200, Encoding.JSON.mediaType(), List.of(), body, AuditObject.BODY)
+        ? jsonResponse(body)
         : rendering.value(format, 200, JsonReader.readStored(body.toArray()));
+  }
+
+  private static Response jsonResponse(ContentBody body) {
+    return new Response.Content(200, Encoding.JSON.mediaType(), List.of(), body, AuditObject.BODY);
+  }
+
+  /// A Table in compact JSON. Most of a row is its object's metadata, which is encoded only once.
+  private static ContentBody tableWithMetadata(
+      RequestTarget target, Shape shape, ObjectValue table, List<ObjectVersion> objects) {
+    List<Value> rows = table.items("rows");
+    List<byte[]> chunks = new ArrayList<>(3 * rows.size() + 2);
+    chunks.add(leftOpen(table.without("rows"), ROWS));
+    for (int i = 0; i < rows.size(); i++) {
+      chunks.add(leftOpen(((ObjectValue) rows.get(i)).without("object"), OBJECT));
+      chunks.add(encodedMetadata(target, shape, objects.get(i)));
+      chunks.add(i < rows.size() - 1 ? ROW_END : LAST_ROW_END);
+    }
+    chunks.add(END);
+    return new ContentBody.Chunks(chunks);
+  }
+
+  /// Encodes an object that has members, with the beginning of one more in place of its last brace.
+  private static byte[] leftOpen(ObjectValue object, byte[] nextMember) {
+    byte[] json = JsonWriter.write(object);
+    json[json.length - 1] = ',';
+    return ProtobufRendering.join(json, nextMember);
   }
 
   /// The list in compact JSON.
@@ -81,10 +114,7 @@ final class ListRendering {
       return new ContentBody.Chunks(
           List.of(JsonWriter.write(head.with("items", NullValue.NULL)), NEWLINE));
     }
-    byte[] start = JsonWriter.write(head);
-    // The items are added to this object, so it stays open: its last brace is left out.
-    String open = new String(start, 0, start.length - 1, StandardCharsets.UTF_8) + ",\"items\":[";
-    byte[] beginning = open.getBytes(StandardCharsets.UTF_8);
+    byte[] beginning = leftOpen(head, ITEMS);
     return metadataOnly
         ? metadataItems(target, shape, beginning, page.objects())
         : new JsonListBody(beginning, page.objects(), END);

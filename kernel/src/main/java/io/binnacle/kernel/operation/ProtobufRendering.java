@@ -8,6 +8,7 @@ import io.binnacle.kernel.schema.SchemaSet;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -73,11 +74,17 @@ final class ProtobufRendering {
     return response(200, inEnvelope(kind, length, chunks));
   }
 
-  /// A message in its `runtime.Unknown` envelope.
-  byte[] inEnvelope(GroupVersionKind kind, byte[] message) {
-    return join(inEnvelope(kind, message.length, List.of(message)).toArray(byte[][]::new));
+  /// Returns a `WatchEvent`, preceded by its length in four bytes. Copies the message once.
+  byte[] watchEvent(String type, GroupVersionKind kind, byte[] message) {
+    byte[] envelopeHead =
+        ProtobufWriter.envelopeHead(kind.apiVersion(), kind.kind(), message.length);
+    int objectLength = envelopeHead.length + message.length + TAIL.length;
+    byte[] head = ProtobufWriter.watchEventHead(type, objectLength);
+    byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(head.length + objectLength).array();
+    return join(length, head, envelopeHead, message, TAIL);
   }
 
+  /// A message in its `runtime.Unknown` envelope.
   private static List<byte[]> inEnvelope(GroupVersionKind kind, int length, List<byte[]> message) {
     List<byte[]> chunks = new ArrayList<>(message.size() + 2);
     chunks.add(ProtobufWriter.envelopeHead(kind.apiVersion(), kind.kind(), length));

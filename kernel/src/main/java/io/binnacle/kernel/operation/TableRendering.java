@@ -57,6 +57,11 @@ final class TableRendering {
     }
   }
 
+  /// Whether the rows contain the metadata of their objects, as they do by default.
+  static boolean includesMetadata(RequestTarget target) {
+    return includeObject(target) == IncludeObject.METADATA;
+  }
+
   /// Parses the parameter `includeObject`: how much of its object each row contains.
   private static IncludeObject includeObject(RequestTarget target) {
     String requested = QueryParameters.text(target.request().query(), "includeObject");

@@ -11,7 +11,6 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /// Encodes watch events as frames. An event is encoded once for all watches with the same format.
@@ -37,15 +36,6 @@ final class WatchEncoding {
 
   private static byte[] start(String type) {
     return ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII);
-  }
-
-  /// Returns a protobuf `WatchEvent`, preceded by its length in four bytes.
-  private byte[] message(String type, GroupVersionKind kind, byte[] object) {
-    byte[] event = ProtobufWriter.watchEvent(type, protobufs.inEnvelope(kind, object));
-    return ByteBuffer.allocate(Integer.BYTES + event.length)
-        .putInt(event.length)
-        .put(event)
-        .array();
   }
 
   /// The key for cached frames: watches with equal encoding and shape share them.
@@ -77,7 +67,7 @@ final class WatchEncoding {
     /// The frame that ends a watch with a failure.
     byte[] error(Status status) {
       return isProtobuf()
-          ? message("ERROR", Rendering.STATUS_KIND, protobufs.status(status.toValue()))
+          ? protobufs.watchEvent("ERROR", Rendering.STATUS_KIND, protobufs.status(status.toValue()))
           : frame("ERROR", JsonWriter.write(status.toValue()));
     }
 
@@ -93,14 +83,16 @@ final class WatchEncoding {
     private byte[] wholeObject(WatchEvent event) {
       String type = event.type().name();
       return isProtobuf()
-          ? message(type, target.definition().kind(), protobufs.message(target, event.object()))
+          ? protobufs.watchEvent(
+              type, target.definition().kind(), protobufs.message(target, event.object()))
           : event.object().json(start(type), END);
     }
 
     private byte[] metadata(WatchEvent event) {
       String type = event.type().name();
       return isProtobuf()
-          ? message(type, format.shape().metadataKind(), protobufs.metadata(target, event.object()))
+          ? protobufs.watchEvent(
+              type, format.shape().metadataKind(), protobufs.metadata(target, event.object()))
           : frame(type, ListRendering.encodedMetadata(target, format.shape(), event.object()));
     }
 
@@ -143,7 +135,7 @@ final class WatchEncoding {
         case OBJECT -> {
           ObjectValue normalized = normalize(bare);
           yield isProtobuf()
-              ? message(
+              ? protobufs.watchEvent(
                   "BOOKMARK",
                   target.definition().kind(),
                   ProtobufWriter.message(normalized, target.definition().schema()))
@@ -152,7 +144,7 @@ final class WatchEncoding {
         case METADATA_V1, METADATA_V1BETA1, METADATA_LIST_V1, METADATA_LIST_V1BETA1 -> {
           GroupVersionKind kind = format.shape().metadataKind();
           yield isProtobuf()
-              ? message("BOOKMARK", kind, protobufs.metadata(bare))
+              ? protobufs.watchEvent("BOOKMARK", kind, protobufs.metadata(bare))
               : frame("BOOKMARK", JsonWriter.write(Rendering.partialObjectMetadata(kind, bare)));
         }
         case TABLE_V1, TABLE_V1BETA1 ->
