@@ -93,7 +93,6 @@ class PlantedSpiBreaksIT {
                 "-Dmaven.test.failure.ignore",
                 "-Dtest=ReleasedSpiTest",
                 // Warnings about the planted code must not end it either.
-                "-Dwerror=-nowarn",
                 "verify")
             .directory(work.resolve("spi").toFile())
             .redirectErrorStream(true)
