@@ -20,11 +20,11 @@ from pathlib import Path
 
 import yaml
 
-ROOT = Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(ROOT / "policies"))
-from record import Client, at
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
+from apiclient import Client, at
 
-TABLE = ROOT.parent / "distribution/src/test/resources/io/binnacle/distribution/admission"
+ROOT = Path(__file__).resolve().parents[2]
+TABLE = ROOT / "distribution/src/test/resources/io/binnacle/distribution/admission"
 PLUGINS = (
     "AlwaysAdmit,AlwaysPullImages,DenyServiceExternalIPs,EventRateLimit,ExtendedResourceToleration,ImagePolicyWebhook,"
     "LimitPodHardAntiAffinityTopology,NamespaceAutoProvision,NamespaceExists,OwnerReferencesPermissionEnforcement"

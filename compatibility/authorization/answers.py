@@ -15,8 +15,8 @@ from pathlib import Path
 
 import yaml
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "policies"))
-from record import Client
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
+from apiclient import Client
 
 REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 RBAC = "/apis/rbac.authorization.k8s.io/v1/"

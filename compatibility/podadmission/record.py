@@ -14,11 +14,11 @@ from pathlib import Path
 
 import yaml
 
-ROOT = Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(ROOT / "policies"))
-from record import Client, at
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
+from apiclient import Client, at
 
-CONTROLS = ROOT.parent / "admission-plugins/src/test/resources/io/binnacle/admission/podsecurity/controls.txt"
+ROOT = Path(__file__).resolve().parents[2]
+CONTROLS = ROOT / "admission-plugins/src/test/resources/io/binnacle/admission/podsecurity/controls.txt"
 
 # kube-apiserver learns of changed namespaces and pods by watches.
 WATCH_SECONDS = 0.5

@@ -7,18 +7,17 @@ README.md beside the tables explains their form.
 """
 
 import argparse
-import base64
-import http.client
 import json
 import os
 import re
-import ssl
 import sys
-import tempfile
 import time
-import urllib.parse
+from pathlib import Path
 
 import yaml
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
+from apiclient import Client, Unprepared, at, fill
 
 POLICIES = "/apis/admissionregistration.k8s.io/v1/"
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
@@ -29,68 +28,6 @@ DISCOVERY_SECONDS = 35
 
 # kube-apiserver looks for changed policies so often. One look may see only some of the changes, or no parameters yet.
 REFRESH_SECONDS = 1.2
-
-
-class Unprepared(Exception):
-    """What a request needs could not be made."""
-
-
-class Client:
-    """Sends requests over one connection."""
-
-    def __init__(self, kubeconfig: str) -> None:
-        with open(kubeconfig, encoding="utf-8") as file:
-            config = yaml.safe_load(file)
-        user = config["users"][0]["user"]
-        self.url = urllib.parse.urlparse(config["clusters"][0]["cluster"]["server"])
-        self.token = user.get("token")
-        self.tls = ssl._create_unverified_context()
-        if "client-certificate-data" in user:
-            with tempfile.NamedTemporaryFile() as pem:
-                for part in ("client-certificate-data", "client-key-data"):
-                    pem.write(base64.b64decode(user[part]) + b"\n")
-                pem.flush()
-                self.tls.load_cert_chain(pem.name)
-        self.connection = None
-
-    def send(self, request: dict, names: dict, prefix: str = "") -> tuple[int, list[str], dict]:
-        """Returns the status, the warnings and the body."""
-        method, path = fill(request["send"], names).split(" ", 1)
-        headers = {"Content-Type": "application/json", "Accept": "application/json"}
-        headers.update(request.get("with", {}))
-        if "as" in request:
-            headers["Impersonate-User"] = fill(request["as"], names)
-        if self.token:
-            headers["Authorization"] = "Bearer " + self.token
-        body = request.get("body")
-        if body is not None:
-            body = fill(json.dumps(body), names)
-        if self.connection is None:
-            self.connection = http.client.HTTPSConnection(
-                self.url.hostname, self.url.port, context=self.tls, timeout=WITHIN_SECONDS
-            )
-        self.connection.request(method, path, body, headers)
-        response = self.connection.getresponse()
-        content = response.read()
-        if response.getheader("Connection") == "close":
-            self.connection = None
-        warnings = [text.split('"', 1)[1].rsplit('"', 1)[0] for text in response.msg.get_all("Warning") or []]
-        try:
-            return response.status, warnings, json.loads(content)
-        except ValueError:
-            return response.status, warnings, {"message": content.decode(errors="replace")}
-
-    def prepare(self, request: dict, names: dict) -> None:
-        """Sends a request that has to succeed."""
-        status, _, body = self.send(request, names)
-        if status >= 300:
-            raise Unprepared(f"{fill(request['send'], names)}: {status} {body.get('message')}")
-
-
-def fill(text: str, names: dict) -> str:
-    for name, value in names.items():
-        text = text.replace("$" + name, value)
-    return text
 
 
 def policies(case: dict, table: dict, sort: str) -> list[dict]:
@@ -127,18 +64,6 @@ def await_policies(client: Client, sentinel: dict, names: dict, in_force: bool) 
             return
         time.sleep(0.05)
     raise Unprepared(f"the policies did not come into force, or end, within {WITHIN_SECONDS} seconds")
-
-
-def at(value: object, pointer: str) -> object:
-    for step in pointer.strip("/").split("/"):
-        step = step.replace("~1", "/").replace("~0", "~")
-        if isinstance(value, list) and step.isdigit() and int(step) < len(value):
-            value = value[int(step)]
-        elif isinstance(value, dict):
-            value = value.get(step)
-        else:
-            return None
-    return value
 
 
 def answer(client: Client, case: dict, table: dict, sentinel: dict, names: dict, settle: float) -> dict:

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +16,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/// Replays requests whose answers were recorded from kube-apiserver, where the recordings lie
-/// beside the checkout (`../shared/golden`, or the folder named by `BINNACLE_GOLDEN`).
+/// Replays the requests in `compatibility/golden` and compares the responses with those recorded
+/// from kube-apiserver. Needs Python 3 with PyYAML.
 class GoldenIT {
+  private static final Path GOLDEN =
+      Path.of(System.getProperty("binnacle.root"), "compatibility", "golden");
+
   private static final Pattern RESULT = Pattern.compile("(\\d+) passed, (\\d+) failed");
 
   private static final Pattern FAILURE = Pattern.compile("^FAIL \\S+: (.*)$", Pattern.MULTILINE);
@@ -62,22 +65,12 @@ class GoldenIT {
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
   void answersAsKubeApiserverDid(Arrangement arrangement) throws Exception {
-    Path golden = golden();
     List<String> missed = new ArrayList<>();
     try (Served server = arrangement.start(folder)) {
       for (Goal goal : GOALS) {
-        Path cases = cases(golden, goal, server);
+        Path cases = cases(goal, server);
         Path report = folder.resolve(goal.file() + ".txt");
-        Process replay =
-            new ProcessBuilder(
-                    "python3",
-                    golden.resolve("replay.py").toString(),
-                    "--kubeconfig",
-                    server.kubeconfig().toString(),
-                    cases.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(report.toFile())
-                .start();
+        Process replay = startReplay(server, cases, report);
         assertThat(replay.waitFor(5, TimeUnit.MINUTES)).as("%s ends", cases).isTrue();
         String text = Files.readString(report, StandardCharsets.UTF_8);
         Matcher result = RESULT.matcher(text);
@@ -116,23 +109,29 @@ class GoldenIT {
     return cases;
   }
 
-  private Path cases(Path golden, Goal goal, Served server) throws Exception {
-    String recorded = Files.readString(golden.resolve(goal.file() + ".jsonl"));
+  private Path cases(Goal goal, Served server) throws Exception {
+    String recorded = Files.readString(GOLDEN.resolve(goal.file() + ".jsonl"));
     return Files.writeString(
         folder.resolve(goal.file() + ".jsonl"), RecordedCases.of(recorded, server));
   }
 
-  private static Path golden() {
-    String named = System.getenv("BINNACLE_GOLDEN");
-    Path folder =
-        named != null
-            ? Path.of(named)
-            : Path.of(System.getProperty("binnacle.root"), "..", "shared", "golden").normalize();
-    if (!Files.exists(folder.resolve("replay.py"))) {
-      System.err.println("SKIPPED: no recorded answers in " + folder);
+  private static Process startReplay(Served server, Path cases, Path report) {
+    ProcessBuilder replay =
+        new ProcessBuilder(
+                "python3",
+                "-B",
+                GOLDEN.resolve("replay.py").toString(),
+                "--kubeconfig",
+                server.kubeconfig().toString(),
+                cases.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(report.toFile());
+    try {
+      return replay.start();
+    } catch (IOException e) {
+      throw new AssertionError(
+          "cannot run python3. Install Python 3.10 or later, then run build-tools/install-tools.",
+          e);
     }
-    Assumptions.assumeTrue(
-        Files.exists(folder.resolve("replay.py")), "no recorded answers in " + folder);
-    return folder;
   }
 }

@@ -1,7 +1,5 @@
 package io.binnacle.kernel.golden;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
@@ -10,31 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// The recorded answers, where they lie beside the checkout. They are not part of it.
+/// The kube-apiserver responses recorded in `compatibility/golden`.
 public final class RecordedAnswers {
+  /// Relative to the module's directory, in which tests run.
+  private static final Path DIRECTORY = Path.of("..", "compatibility", "golden");
+
   private RecordedAnswers() {}
 
-  /// The cases of a file, with `u` for what was another text in each run; without them the test is
-  /// skipped.
+  /// Returns the cases of a file, with `u` in place of the random suffix `{u}`.
   ///
   /// @param file e.g. `tables.jsonl`
   public static Stream<ObjectValue> of(String file) throws IOException {
-    Path found = find("shared/golden/" + file);
-    assumeTrue(Files.exists(found), "the recorded answers are not here: " + found);
-    return Files.readAllLines(found).stream()
+    return Files.readAllLines(DIRECTORY.resolve(file)).stream()
         .map(line -> line.replace("{u}", "u"))
         .map(line -> JsonReader.readStored(line.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static Path find(String file) {
-    Path folder = Path.of("").toAbsolutePath();
-    while (folder != null) {
-      Path found = folder.resolve(file);
-      if (Files.exists(found)) {
-        return found;
-      }
-      folder = folder.getParent();
-    }
-    return Path.of("..", file);
   }
 }
