@@ -2,8 +2,8 @@
 
     record.py KUBE_APISERVER...
 
-KUBE_APISERVER is the command that starts kube-apiserver and runs the command after it; CONTRIBUTING.md has it. Fills the
-answers into distribution/src/test/resources/io/binnacle/distribution/admission/requests.yaml.
+KUBE_APISERVER is the command that starts kube-apiserver and runs the command after it; CONTRIBUTING.md has it.
+Writes the responses into distribution/src/test/resources/io/binnacle/distribution/admission/requests.yaml.
 """
 
 import json
@@ -21,7 +21,7 @@ from pathlib import Path
 import yaml
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
-from apiclient import Client, at
+from apiclient import Client, JsonObject, at
 
 ROOT = Path(__file__).resolve().parents[2]
 TABLE = ROOT / "distribution/src/test/resources/io/binnacle/distribution/admission"
@@ -41,7 +41,7 @@ class ImagePolicy(BaseHTTPRequestHandler):
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         image = review["spec"]["containers"][0]["image"]
         images = [container["image"] for container in review["spec"]["containers"]]
-        status = {"allowed": True}
+        status: JsonObject = {"allowed": True}
         if any(name.startswith("denied") for name in images):
             status = {"allowed": False, "reason": "this image is denied"}
         elif image.startswith("silent"):
@@ -82,13 +82,13 @@ def start(command: list[str]) -> None:
         subprocess.run([*command, sys.executable, __file__], env=environment, check=True)
 
 
-def write(file: Path, content: dict) -> None:
+def write(file: Path, content: JsonObject) -> None:
     file.write_text(yaml.safe_dump(content), encoding="utf-8")
 
 
-def answer(client: Client, request: dict) -> dict:
+def answer(client: Client, request: JsonObject) -> JsonObject:
     status, warnings, body = client.send(request, {})
-    found = {"code": status}
+    found: JsonObject = {"code": status}
     if status >= 300:
         found.update({name: body[name] for name in ("reason", "message", "details") if name in body})
     if warnings:
@@ -96,7 +96,7 @@ def answer(client: Client, request: dict) -> dict:
     if status < 300 and "see" in request:
         found["values"] = {pointer: at(body, pointer) for pointer in request["see"]}
     # The end of a generated name is random.
-    return json.loads(re.sub(r"\ba-[a-z0-9]{5}\b", "a-xxxxx", json.dumps(found)))
+    return dict(json.loads(re.sub(r"\ba-[a-z0-9]{5}\b", "a-xxxxx", json.dumps(found))))
 
 
 def record() -> None:

@@ -1,20 +1,47 @@
 #!/usr/bin/env python3
-"""Sends requests to kube-apiserver and writes them, with what its audit log says of each, for Binnacle's tests to compare.
+"""Sends requests to kube-apiserver and records each with its audit events, for Binnacle's tests to compare.
 
 KUBECONFIG names the server, AUDIT_LOG its log file; the argument is the file to write. The README beside the recorded
 file has the whole command.
 """
-import gzip, http.client, json, os, re, ssl, sys, time
+
+import gzip
+import http.client
+import json
+import os
+import re
+import ssl
+import sys
+import time
+from collections.abc import Iterator
+from typing import Any
+
+JsonObject = dict[str, Any]
 
 KINDS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "objects.txt")
-HIDDEN = {"uid", "resourceVersion", "creationTimestamp", "requestReceivedTimestamp", "stageTimestamp", "managedFields", "clusterIP",
-          "clusterIPs", "nodePort", "auditID", "continue", "deletionTimestamp"}
-VOLATILE = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\b(127\.0\.0\.1|192\.0\.2\.\d+):\d+|(?<=\bgenerated-)[a-z0-9]{5}\b|^\d+[smh]$|\b10\.96\.\d+\.\d+\b")
+HIDDEN = {
+    "uid",
+    "resourceVersion",
+    "creationTimestamp",
+    "requestReceivedTimestamp",
+    "stageTimestamp",
+    "managedFields",
+    "clusterIP",
+    "clusterIPs",
+    "nodePort",
+    "auditID",
+    "continue",
+    "deletionTimestamp",
+}
+VOLATILE = re.compile(
+    r"[0-9a-f]{8}-[0-9a-f-]{27}|\b(127\.0\.0\.1|192\.0\.2\.\d+):\d+"
+    r"|(?<=\bgenerated-)[a-z0-9]{5}\b|^\d+[smh]$|\b10\.96\.\d+\.\d+\b"
+)
 MERGE, JSON_PATCH = "application/merge-patch+json", "application/json-patch+json"
 STRATEGIC, APPLY = "application/strategic-merge-patch+json", "application/apply-patch+yaml"
 
 
-def normal(value, key=""):
+def normal(value: Any, key: str = "") -> Any:
     """Replaces what differs from server to server."""
     if key in HIDDEN and value is not None:
         return "*"
@@ -25,7 +52,7 @@ def normal(value, key=""):
     return VOLATILE.sub("*", value) if isinstance(value, str) else value
 
 
-def request(do, body=None, **headers):
+def request(do: str, body: object = None, **headers: Any) -> JsonObject:
     """A request by the administrator; type is the body's media type, user a bearer token or None."""
     sent = {"Accept": "application/json", "User-Agent": "requests/1"}
     user = headers.pop("user", "administrator")
@@ -38,13 +65,17 @@ def request(do, body=None, **headers):
     return {"do": do, "headers": sent, **({} if text is None else {"body": text})}
 
 
-def special():
+def special() -> Iterator[JsonObject]:
     """One or more requests of every sort."""
     for name in ("half", "whole", "quiet", "plain"):
         yield request("POST /api/v1/namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     config = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "one"}, "data": {"a": "<b> & \u00fc"}}
-    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "generated-"},
-           "spec": {"containers": [{"name": "c", "image": "i"}]}}
+    pod = {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"generateName": "generated-"},
+        "spec": {"containers": [{"name": "c", "image": "i"}]},
+    }
     for name in ("half", "whole", "quiet", "plain"):
         at = f"/api/v1/namespaces/{name}/"
         one = at + "configmaps/one"
@@ -55,7 +86,11 @@ def special():
         yield request(f"PATCH {one}", {"data": {"b": "1"}}, type=MERGE)
         yield request(f"PATCH {one}", '[ {"op": "add", "path": "/data/c", "value": "2"} ]', type=JSON_PATCH)
         yield request(f"PATCH {one}", {"data": {"b": None}}, type=STRATEGIC)
-        yield request(f"PATCH {one}?fieldManager=m&force=true", {"apiVersion": "v1", "kind": "ConfigMap", "data": {"d": "4"}}, type=APPLY)
+        yield request(
+            f"PATCH {one}?fieldManager=m&force=true",
+            {"apiVersion": "v1", "kind": "ConfigMap", "data": {"d": "4"}},
+            type=APPLY,
+        )
         yield request(f"PUT {one}", config)
         yield request(f"POST {at}pods", pod)
         yield request(f"GET {at}pods", Accept="application/json;as=Table;v=v1;g=meta.k8s.io")
@@ -65,7 +100,9 @@ def special():
     yield request(f"GET {at}pods/none/log")
     yield request(f"POST {at}pods/none/exec?command=a")
     yield request(f"GET {at}pods/none/proxy/a/b")
-    yield request(f"GET {at}%70ods?labelSelector=a%3Db", X_Forwarded_For="192.0.2.9, nobody, 2001:DB8::1", X_Real_Ip="192.0.2.10")
+    yield request(
+        f"GET {at}%70ods?labelSelector=a%3Db", X_Forwarded_For="192.0.2.9, nobody, 2001:DB8::1", X_Real_Ip="192.0.2.10"
+    )
     yield request(f"GET {at}configmaps?fieldSelector=metadata.name%3Dzero")
     yield request(f"GET {at}pods", Accept="application/vnd.kubernetes.protobuf")
     yield request(f"GET {at}pods", Accept="application/yaml")
@@ -76,16 +113,27 @@ def special():
     yield request(f"GET {at}pods", user=None)
     yield request(f"GET {at}pods", user="unknown")
     yield request(f"GET {at}pods", Impersonate_User="jane", Impersonate_Group="dev")
-    yield request(f"GET {at}pods", Impersonate_User="jane", Impersonate_Group="system:masters", Impersonate_Extra_Scope="all")
+    yield request(
+        f"GET {at}pods", Impersonate_User="jane", Impersonate_Group="system:masters", Impersonate_Extra_Scope="all"
+    )
     yield request(f"GET {at}pods", Impersonate_Group="dev")
-    yield request(f"POST {at}secrets", {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "stringData": {"a": "b"}})
-    yield request(f"POST {at}serviceaccounts", {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "robot"}})
-    yield request(f"POST {at}serviceaccounts/robot/token", {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest",
-                                                           "spec": {"expirationSeconds": 600}})
+    yield request(
+        f"POST {at}secrets", {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "stringData": {"a": "b"}}
+    )
+    yield request(
+        f"POST {at}serviceaccounts", {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "robot"}}
+    )
+    yield request(
+        f"POST {at}serviceaccounts/robot/token",
+        {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": {"expirationSeconds": 600}},
+    )
     yield request(f"DELETE {at}secrets")
     yield request(f"GET {at}endpoints")
-    review = {"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview",
-              "spec": {"nonResourceAttributes": {"path": "/x", "verb": "get"}}}
+    review = {
+        "apiVersion": "authorization.k8s.io/v1",
+        "kind": "SelfSubjectAccessReview",
+        "spec": {"nonResourceAttributes": {"path": "/x", "verb": "get"}},
+    }
     yield request("POST /apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review)
     for path in ("/version", "/healthz", "/livez", "/api", "/apis/batch/v1", "/unknown"):
         yield request("GET " + path)
@@ -93,7 +141,7 @@ def special():
     yield request("HEAD /healthz")
 
 
-def of_every_kind():
+def of_every_kind() -> Iterator[JsonObject]:
     with open(KINDS) as lines:
         kinds = [line.split(" ", 1) for line in lines]
     for namespace in ("half", "whole", "quiet", "plain"):
@@ -115,8 +163,11 @@ def of_every_kind():
             yield request("PATCH " + one, {"metadata": {"labels": {"a": "b"}}}, type=MERGE)
             yield request("PATCH " + one, {"metadata": {"labels": {"a": "c"}}}, type=STRATEGIC)
             yield request("PATCH " + one, [{"op": "test", "path": "/metadata/labels/a", "value": "x"}], type=JSON_PATCH)
-            yield request(f"PATCH {one}?fieldManager=m", {"apiVersion": body["apiVersion"], "kind": body["kind"],
-                                                         "metadata": {"annotations": {"a": "b"}}}, type=APPLY)
+            yield request(
+                f"PATCH {one}?fieldManager=m",
+                {"apiVersion": body["apiVersion"], "kind": body["kind"], "metadata": {"annotations": {"a": "b"}}},
+                type=APPLY,
+            )
             yield request("PUT " + one, body)
             yield request("PUT " + one, {**body, "metadata": {"name": "other"}})
             yield request(f"GET {one}/status")
@@ -127,17 +178,19 @@ def of_every_kind():
             yield request("DELETE " + at + "?labelSelector=a%3Db")
 
 
-def send(server, requests):
+def send(server: str, requests: list[JsonObject]) -> None:
     context = ssl._create_unverified_context()
     connection = http.client.HTTPSConnection(server, context=context, timeout=30)
     for number, each in enumerate(requests):
         method, path = each["do"].split(" ", 1)
-        connection.request(method, path, each.get("body", "").encode() or None, {**each["headers"], "Audit-ID": f"request-{number}"})
+        connection.request(
+            method, path, each.get("body", "").encode() or None, {**each["headers"], "Audit-ID": f"request-{number}"}
+        )
         connection.getresponse().read()
 
 
-def events(log):
-    found = {}
+def events(log: str) -> dict[int, list[JsonObject]]:
+    found: dict[int, list[JsonObject]] = {}
     with open(log) as lines:
         for line in lines:
             event = json.loads(line)
@@ -147,9 +200,9 @@ def events(log):
     return found
 
 
-def main(file):
+def main(file: str) -> None:
     with open(os.environ["KUBECONFIG"]) as kubeconfig:
-        server = re.search(r"server: https://(\S+)", kubeconfig.read()).group(1)
+        server = re.findall(r"server: https://(\S+)", kubeconfig.read())[0]
     requests = [*special(), *of_every_kind()]
     send(server, requests)
     time.sleep(1)

@@ -16,7 +16,7 @@ from pathlib import Path
 import yaml
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
-from apiclient import Client
+from apiclient import Client, JsonObject
 
 REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 RBAC = "/apis/rbac.authorization.k8s.io/v1/"
@@ -24,17 +24,18 @@ PLURALS = {"StorageClass": "storageclasses"}
 WITHIN_SECONDS = 20
 
 
-def collection(thing: dict) -> str:
+def collection(thing: JsonObject) -> str:
     """Returns the path to which an object is posted."""
-    version, kind = thing["apiVersion"], thing["kind"]
+    version: str = thing["apiVersion"]
+    kind: str = thing["kind"]
     namespace = thing["metadata"].get("namespace")
     root = "/api/" if "/" not in version else "/apis/"
     within = f"/namespaces/{namespace}" if namespace else ""
     return root + version + within + "/" + PLURALS.get(kind, kind.lower() + "s")
 
 
-def send(client: Client, method: str, path: str, body: object = None) -> dict:
-    request = {"send": f"{method} {path}"}
+def send(client: Client, method: str, path: str, body: object = None) -> JsonObject:
+    request: JsonObject = {"send": f"{method} {path}"}
     if body is not None:
         request["body"] = body
     status, _, answer = client.send(request, {})
@@ -58,10 +59,10 @@ def aggregate(client: Client) -> None:
         send(client, "PUT", RBAC + "clusterroles/" + name, roles[name])
 
 
-def review(row: list[str]) -> dict:
+def review(row: list[str]) -> JsonObject:
     subject, verb, target, thing = row[:4]
     user, *groups = subject.split(" +")
-    spec = {"user": user, "groups": groups}
+    spec: JsonObject = {"user": user, "groups": groups}
     if target.startswith("/"):
         spec["nonResourceAttributes"] = {"verb": verb, "path": target}
         return {"spec": spec}
@@ -69,7 +70,7 @@ def review(row: list[str]) -> dict:
     resource, _, subresource = target.partition("/")
     resource, _, group = resource.partition(".")
     namespace, _, name = thing.partition("/")
-    attributes = {"verb": verb, "group": group, "resource": resource, "subresource": subresource}
+    attributes: JsonObject = {"verb": verb, "group": group, "resource": resource, "subresource": subresource}
     attributes.update({"namespace": namespace, "name": name})
     if selector:
         attributes["fieldSelector"] = {"rawSelector": selector}
@@ -80,7 +81,7 @@ def review(row: list[str]) -> dict:
 def write(client: Client, row: list[str]) -> str:
     """Sends the request of a row as its user."""
     user, *groups = row[0].split(" +")
-    request = {"send": row[1], "as": user, "with": {}}
+    request: JsonObject = {"send": row[1], "as": user, "with": {}}
     if groups:
         request["with"]["Impersonate-Group"] = groups[0]
     if row[1].startswith("PATCH"):
@@ -119,7 +120,8 @@ def fill(client: Client, table: Path, compare: bool) -> None:
             table.write_text("\n".join(lines) + "\n")
         return
     # The authorizers learn of the objects a little later.
-    answers, deadline = None, time.monotonic() + WITHIN_SECONDS
+    answers: dict[int, str] = {}
+    deadline = time.monotonic() + WITHIN_SECONDS
     while time.monotonic() < deadline:
         before, answers = answers, {i: ask(client, row) for i, row in rows.items()}
         if answers == before:
@@ -135,8 +137,12 @@ def fill(client: Client, table: Path, compare: bool) -> None:
 
 def record_roles(client: Client, file: Path) -> None:
     roles = []
-    for resource, kind in [("clusterroles", "ClusterRole"), ("clusterrolebindings", "ClusterRoleBinding"),
-                           ("roles", "Role"), ("rolebindings", "RoleBinding")]:
+    for resource, kind in [
+        ("clusterroles", "ClusterRole"),
+        ("clusterrolebindings", "ClusterRoleBinding"),
+        ("roles", "Role"),
+        ("rolebindings", "RoleBinding"),
+    ]:
         for role in send(client, "GET", RBAC + resource)["items"]:
             if "kubernetes.io/bootstrapping" not in role["metadata"].get("labels", {}):
                 continue

@@ -15,7 +15,7 @@ from pathlib import Path
 import yaml
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
-from apiclient import Client, at
+from apiclient import Client, Json, JsonObject, at
 
 ROOT = Path(__file__).resolve().parents[2]
 CONTROLS = ROOT / "admission-plugins/src/test/resources/io/binnacle/admission/podsecurity/controls.txt"
@@ -36,7 +36,7 @@ CONTAINER = {
 }
 
 
-def merged(target: object, patch: object) -> object:
+def merged(target: Json, patch: Json) -> Json:
     """Returns the target after a JSON merge patch."""
     if not isinstance(patch, dict):
         return patch
@@ -49,7 +49,7 @@ def merged(target: object, patch: object) -> object:
     return result
 
 
-def pod_of(row: dict) -> dict:
+def pod_of(row: JsonObject) -> JsonObject:
     changes = {name: value for name, value in row.items() if name not in ("annotations", "container")}
     spec = merged(SPEC, changes)
     container = merged(CONTAINER, row.get("container", {}))
@@ -72,19 +72,19 @@ def create_namespaces(client: Client) -> None:
             client.prepare({"send": "POST /api/v1/namespaces", "body": body}, {})
 
 
-def answer(client: Client, pod: dict, level: str, version: str) -> str:
+def answer(client: Client, pod: JsonObject, level: str, version: str) -> str:
     path = f"/api/v1/namespaces/{namespace(level, version)}/pods?dryRun=All"
     status, _, body = client.send({"send": "POST " + path, "body": pod}, {})
     if status == 201:
         return "allowed"
     prefix = f'pods "p" is forbidden: violates PodSecurity "{level}:{version}": '
-    message = body["message"]
+    message: str = body["message"]
     if not message.startswith(prefix):
         return "refused otherwise: " + message
     return message.removeprefix(prefix)
 
 
-def changes_of_answer(client: Client, pod: dict, level: str) -> list[str]:
+def changes_of_answer(client: Client, pod: JsonObject, level: str) -> list[str]:
     """Returns the answers that differ from that of the version before, each with its version."""
     changes, last = [], "allowed"
     for version in VERSIONS:
@@ -129,7 +129,7 @@ def record_requests(client: Client, table: Path) -> None:
             time.sleep(WATCH_SECONDS)
             request = yaml.safe_load(part)[0]
             status, warnings, body = client.send(request, {})
-            found = {"code": status}
+            found: JsonObject = {"code": status}
             if request["send"] == "GET /metrics":
                 found["metrics"] = metrics(body["message"])
             if status >= 300:

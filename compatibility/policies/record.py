@@ -17,7 +17,7 @@ from pathlib import Path
 import yaml
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
-from apiclient import Client, Unprepared, at, fill
+from apiclient import Client, JsonObject, Unprepared, at, fill
 
 POLICIES = "/apis/admissionregistration.k8s.io/v1/"
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
@@ -30,7 +30,7 @@ DISCOVERY_SECONDS = 35
 REFRESH_SECONDS = 1.2
 
 
-def policies(case: dict, table: dict, sort: str) -> list[dict]:
+def policies(case: JsonObject, table: JsonObject, sort: str) -> list[JsonObject]:
     """Returns the requests that create the policies of a case, and then those for their bindings."""
     made, bindings = [], []
     for i, given in enumerate(case.get(sort, [])):
@@ -47,11 +47,11 @@ def policies(case: dict, table: dict, sort: str) -> list[dict]:
     return made + bindings
 
 
-def creation(resource: str, name: str, spec: dict) -> dict:
+def creation(resource: str, name: str, spec: JsonObject) -> JsonObject:
     return {"send": "POST " + POLICIES + resource, "body": {"metadata": {"name": name}, "spec": spec}}
 
 
-def await_policies(client: Client, sentinel: dict, names: dict, in_force: bool) -> None:
+def await_policies(client: Client, sentinel: JsonObject, names: dict[str, str], in_force: bool) -> None:
     """Waits until the policies of a case are in force, or no longer."""
     deadline = time.monotonic() + WITHIN_SECONDS
     while time.monotonic() < deadline:
@@ -66,7 +66,9 @@ def await_policies(client: Client, sentinel: dict, names: dict, in_force: bool) 
     raise Unprepared(f"the policies did not come into force, or end, within {WITHIN_SECONDS} seconds")
 
 
-def answer(client: Client, case: dict, table: dict, sentinel: dict, names: dict, settle: float) -> dict:
+def answer(
+    client: Client, case: JsonObject, table: JsonObject, sentinel: JsonObject, names: dict[str, str], settle: float
+) -> JsonObject:
     """Returns the answer to the request of a case."""
     client.prepare({"send": "POST /api/v1/namespaces", "body": {"metadata": {"name": "$ns"}}}, names)
     for given in case.get("given", []):
@@ -87,7 +89,7 @@ def answer(client: Client, case: dict, table: dict, sentinel: dict, names: dict,
     await_policies(client, sentinel, names, False)
     time.sleep(settle)
     client.prepare({"send": "DELETE /api/v1/namespaces/$ns"}, names)
-    told = {"code": status}
+    told: JsonObject = {"code": status}
     if status >= 300:
         told["reason"] = body.get("reason", "")
         told["message"] = body.get("message", "")
@@ -100,10 +102,10 @@ def answer(client: Client, case: dict, table: dict, sentinel: dict, names: dict,
     if values and status < 300:
         told["values"] = values
     text = json.dumps(told)
-    return json.loads(text.replace(names["ns"], "$ns"))
+    return dict(json.loads(text.replace(names["ns"], "$ns")))
 
 
-def with_answer(text: str, told: dict) -> str:
+def with_answer(text: str, told: JsonObject) -> str:
     """Returns the text of a case with another answer."""
     kept = re.sub(r"(?m)^  answer:.*\n(?:    .*\n)*", "", text).rstrip("\n") + "\n"
     lines = yaml.safe_dump({"answer": told}, sort_keys=False, width=110, allow_unicode=True).splitlines()

@@ -99,9 +99,7 @@ def shared_informer(env: Environment) -> None:
         env.core.delete_namespaced_config_map("before", env.namespace)
         eventually("the changes are in the store", lambda: informer.cache.list_keys() == [f"{env.namespace}/after"])
         expect_equal(informer.cache.get_by_key(f"{env.namespace}/after").data, {"n": "2"})
-        expect_equal(
-            told, [("ADDED", "before"), ("ADDED", "after"), ("MODIFIED", "after"), ("DELETED", "before")]
-        )
+        expect_equal(told, [("ADDED", "before"), ("ADDED", "after"), ("MODIFIED", "after"), ("DELETED", "before")])
     finally:
         informer.stop()
 

@@ -2,6 +2,7 @@
 
 import os
 import tempfile
+from typing import Any
 
 import yaml
 from kubernetes import client, dynamic, utils
@@ -45,7 +46,7 @@ def dynamic_changes(env: Environment) -> None:
 def dynamic_apply(env: Environment) -> None:
     maps = dynamic.DynamicClient(env.api).resources.get(api_version="v1", kind="ConfigMap")
 
-    def apply(data: dict[str, str], manager: str, force: bool = False) -> object:
+    def apply(data: dict[str, str], manager: str, force: bool = False) -> Any:
         return maps.server_side_apply(
             namespace=env.namespace,
             name="a",
@@ -68,9 +69,7 @@ def dynamic_watch(env: Environment) -> None:
     maps = dynamic.DynamicClient(env.api).resources.get(api_version="v1", kind="ConfigMap")
     start = maps.get(namespace=env.namespace).metadata.resourceVersion
     for name in ("a", "b"):
-        maps.create(
-            body={"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}}, namespace=env.namespace
-        )
+        maps.create(body={"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}}, namespace=env.namespace)
     names = []
     for event in maps.watch(namespace=env.namespace, resource_version=start, timeout=20):
         if event["object"].metadata.name == "kube-root-ca.crt":

@@ -5,8 +5,9 @@ import json
 import sys
 import time
 import traceback
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Callable, Iterator
+from typing import Any
 
 from kubernetes import client
 
@@ -41,9 +42,9 @@ def expect_equal(actual: object, expected: object) -> None:
 
 
 @contextlib.contextmanager
-def refused(code: int, reason: str, message: str) -> Iterator[dict]:
+def refused(code: int, reason: str, message: str) -> Iterator[dict[str, Any]]:
     """Expects a failure that carries this Status, which it fills in."""
-    status: dict = {}
+    status: dict[str, Any] = {}
     try:
         yield status
     except client.ApiException as failure:
@@ -65,7 +66,7 @@ def eventually(what: str, holds: Callable[[], object]) -> None:
         time.sleep(0.02)
 
 
-def run_all(api: client.ApiClient, cases: list[Callable[[Environment], None]]) -> bool:
+def run_all(api: client.ApiClient, cases: Sequence[Callable[[Environment], None]]) -> bool:
     """Whether every case passed. Prints a line for each."""
     return all([run(api, case) for case in cases])
 

@@ -4,9 +4,7 @@ from kubernetes import client
 
 
 def config_map(name: str, data: dict[str, str], **labels: str) -> client.V1ConfigMap:
-    return client.V1ConfigMap(
-        metadata=client.V1ObjectMeta(name=name, labels=labels or None), data=data
-    )
+    return client.V1ConfigMap(metadata=client.V1ObjectMeta(name=name, labels=labels or None), data=data)
 
 
 def container(name: str = "main") -> client.V1Container:

@@ -4,7 +4,7 @@ from kubernetes import client
 from kubernetes.utils.quantity import parse_quantity
 
 from harness import Environment, eventually, expect, expect_equal, refused
-from objects import config_map, container, deployment, pod
+from objects import config_map, deployment, pod
 
 APPLY = "application/apply-patch+yaml"
 JSON_PATCH = "application/json-patch+json"
@@ -298,18 +298,17 @@ def eviction(env: Environment) -> None:
     with refused(429, "TooManyRequests", "Cannot evict pod as it would violate the pod's disruption budget."):
         evict("guarded")
     evict("free")
-    eventually("the pod is gone", lambda: [
-        each.metadata.name for each in env.core.list_namespaced_pod(env.namespace).items
-    ] == ["guarded"])
+    eventually(
+        "the pod is gone",
+        lambda: [each.metadata.name for each in env.core.list_namespaced_pod(env.namespace).items] == ["guarded"],
+    )
 
 
 def token_of_a_service_account(env: Environment) -> None:
     env.core.create_namespaced_service_account(
         env.namespace, client.V1ServiceAccount(metadata=client.V1ObjectMeta(name="robot"))
     )
-    request = client.AuthenticationV1TokenRequest(
-        spec=client.V1TokenRequestSpec(audiences=[], expiration_seconds=3600)
-    )
+    request = client.AuthenticationV1TokenRequest(spec=client.V1TokenRequestSpec(audiences=[], expiration_seconds=3600))
     token = env.core.create_namespaced_service_account_token("robot", env.namespace, request).status.token
     configuration = client.Configuration(host=env.api.configuration.host)
     configuration.ssl_ca_cert = env.api.configuration.ssl_ca_cert
@@ -324,9 +323,7 @@ def access_review(env: Environment) -> None:
     review = client.AuthorizationV1Api(env.api).create_self_subject_access_review(
         client.V1SelfSubjectAccessReview(
             spec=client.V1SelfSubjectAccessReviewSpec(
-                resource_attributes=client.V1ResourceAttributes(
-                    namespace=env.namespace, verb="delete", resource="pods"
-                )
+                resource_attributes=client.V1ResourceAttributes(namespace=env.namespace, verb="delete", resource="pods")
             )
         )
     )
