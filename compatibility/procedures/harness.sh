@@ -3,6 +3,7 @@
 # ProceduresIT starts this in namespaces of its own, in a folder that has blocks/PAGE/NUMBER for each code block of docs/.
 # A line of the script that fails is reported with the last output, and the script goes on.
 
+# shellcheck disable=SC2317,SC2329 # the sourced script calls these functions
 set -o pipefail
 export WORK=$PWD
 OUTPUT=$WORK/output
@@ -43,6 +44,7 @@ run() {
   # Otherwise a last command that fails would count again, as the status of the block.
   echo true >> "$block"
   trap 'echo "[failed: $BASH_COMMAND]"; failed=$((failed + 1))' ERR
+  # shellcheck source=/dev/null
   source "$block" > "$OUTPUT" 2>&1
   trap - ERR
   for error in "${errors[@]}"; do
@@ -102,6 +104,7 @@ stop() {
     processes=$(< "$WORK/servers")
     : > "$WORK/servers"
   fi
+  # shellcheck disable=SC2086 # a list of process IDs
   kill $processes 2> /dev/null
   for process in $processes; do
     eventually test ! -e "/proc/$process" || return
@@ -123,5 +126,6 @@ report() {
   tail --lines=15 "$OUTPUT" | cut --characters=-400 | tr --delete --complement '[:print:]\n\t' | sed 's/^/    /'
 }
 trap 'report $LINENO' ERR
+# shellcheck source=/dev/null
 source <(cat "$script"; echo true)
 exit $((problems > 0))

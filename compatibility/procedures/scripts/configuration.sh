@@ -30,6 +30,7 @@ save 'kind: AdmissionConfiguration' admission.yaml
 echo '{"apiVersion": "pod-security.admission.config.k8s.io/v1", "kind": "PodSecurityConfiguration"}' > pod-security.yaml
 page monitoring
 save 'kind: TracingConfiguration' tracing.yaml
+# shellcheck disable=SC2046 # a list of flags
 check --authentication-config authentication.yaml $(< front-proxy.flags) --authorization-config authorization.yaml \
   --admission-control-config-file admission.yaml --enable-admission-plugins EventRateLimit,ImagePolicyWebhook \
   --tracing-config-file tracing.yaml

@@ -22,6 +22,7 @@ sample 'start the server with'
 # Without the ConfigMap of kubeadm the issuer is not known; this cluster had the default.
 flags=$(grep '^ *--' "$OUTPUT" | grep --invert-match 'not in the snapshot')
 stop
+# shellcheck disable=SC2086 # a list of flags
 quietly binnacle server --name a $flags
 quietly kubectl get secret kept
 quietly binnacle backup FILE --data-dir data

@@ -28,9 +28,9 @@ run '> backup.key'
 quietly kubectl create secret generic lost
 run 'binnacle.jar verify' '[=' ']='
 sample 'FILE: good: revision'
-head --bytes=2000 plain > cut
+head --bytes=2000 plain > ./cut
 refuses 'binnacle: cut: ' binnacle verify cut
-two_backups() { [[ $(ls backups | grep --count '^binnacle-.*Z\.backup$') == 2 ]]; }
+two_backups() { [[ $(compgen -G 'backups/binnacle-*Z.backup' | wc --lines) == 2 ]]; }
 eventually two_backups
 
 figure() { kubectl get --raw /binnacle/status | jq ".store.$1"; }

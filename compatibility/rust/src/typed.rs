@@ -4,13 +4,11 @@ use crate::cases;
 use crate::harness::{Case, Environment, Outcome, eventually, refused};
 use crate::objects::{MARKED, config_map, deployment, marked_config_map, n, pod};
 use k8s_openapi::api::apps::v1::Deployment;
+use k8s_openapi::api::authentication::v1::TokenRequest;
 use k8s_openapi::api::authorization::v1::SelfSubjectAccessReview;
 use k8s_openapi::api::core::v1::{ConfigMap, Pod, ServiceAccount};
-use k8s_openapi::api::authentication::v1::TokenRequest;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
-use kube::api::{
-    DeleteParams, EvictParams, ListParams, LogParams, Patch, PatchParams, PostParams, Preconditions,
-};
+use kube::api::{DeleteParams, EvictParams, ListParams, LogParams, Patch, PatchParams, PostParams, Preconditions};
 use kube::{Api, ResourceExt};
 use serde_json::{Value, from_value, json};
 
