@@ -126,13 +126,6 @@
                     <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
                   </excludes>
                 </filter>
-                <!-- Replaced by the class in kernel. -->
-                <filter>
-                  <artifact>com.google.re2j:re2j</artifact>
-                  <excludes>
-                    <exclude>com/google/re2j/Characters.class</exclude>
-                  </excludes>
-                </filter>
                 <!-- Replaced by the class in backend-raft-mapdb. -->
                 <filter>
                   <artifact>org.apache.ratis:ratis-common</artifact>
