@@ -1,10 +1,5 @@
 package io.binnacle.kernel.regex;
 
-import io.binnacle.kernel.codec.LargeStackThread;
-import java.util.function.Supplier;
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +18,9 @@ public final class GoPattern {
 
   private static final int MAX_CACHED_INSTRUCTIONS = 10_000;
 
-  /// RE2/J compiles and matches by recursion, which may be as deep as the program is long.
-  private static final int MAX_INSTRUCTIONS_ON_THIS_THREAD = 3000;
-
   private static final Map<String, Compiled> CACHE = new ConcurrentHashMap<>();
 
-  private final Pattern pattern;
-  private final long instructions;
+  private final Program program;
 
   /// A pattern, or the error of compiling it.
   private sealed interface Compiled {
@@ -45,15 +36,14 @@ public final class GoPattern {
     private Malformed(String message) {
       super(message);
     }
+
+    Malformed(String problem, String excerpt) {
+      this("error parsing regexp: " + problem + ": `" + excerpt + "`");
+    }
   }
 
-  private GoPattern(String text) {
-    this.instructions = PatternSize.instructions(text);
-    this.pattern = withEnoughStack(() -> Pattern.compile(text));
-  }
-
-  private <T> T withEnoughStack(Supplier<T> work) {
-    return instructions > MAX_INSTRUCTIONS_ON_THIS_THREAD ? LargeStackThread.run(work) : work.get();
+  private GoPattern(Program program) {
+    this.program = program;
   }
 
   /// Compiles a pattern.
@@ -88,13 +78,13 @@ public final class GoPattern {
     }
     Compiled compiled;
     try {
-      compiled = new Compiled.Valid(new GoPattern(pattern));
-    } catch (PatternSyntaxException malformed) {
+      compiled = new Compiled.Valid(new GoPattern(PatternParser.compile(pattern)));
+    } catch (Malformed malformed) {
       compiled = new Compiled.Invalid(String.valueOf(malformed.getMessage()));
     }
     boolean isLarge =
         compiled instanceof Compiled.Valid(GoPattern valid)
-            && valid.instructions > MAX_CACHED_INSTRUCTIONS;
+            && valid.program.size() > MAX_CACHED_INSTRUCTIONS;
     if (pattern.length() <= MAX_CACHED_LENGTH && !isLarge) {
       if (CACHE.size() >= MAX_CACHED_PATTERNS) {
         CACHE.clear();
@@ -106,7 +96,7 @@ public final class GoPattern {
 
   /// Returns whether the pattern matches any part of a text.
   public boolean matches(String text) {
-    return withEnoughStack(() -> pattern.matcher(text).find());
+    return new Search(program, text).hasMatch();
   }
 
   /// Returns the parts of a text that match, from left to right, as `FindAllString`. An empty match
@@ -114,19 +104,15 @@ public final class GoPattern {
   ///
   /// @param limit the maximum number of parts; negative for all
   public List<String> findAll(String text, long limit) {
-    return withEnoughStack(() -> find(text, limit));
-  }
-
-  private List<String> find(String text, long limit) {
     List<String> found = new ArrayList<>();
-    Matcher matcher = pattern.matcher(text);
+    Search search = new Search(program, text);
     int from = 0;
     int previousEnd = -1;
-    while ((limit < 0 || found.size() < limit) && from <= text.length() && matcher.find(from)) {
-      int end = matcher.end();
+    while ((limit < 0 || found.size() < limit) && from <= text.length() && search.find(from)) {
+      int end = search.end();
       boolean empty = end == from;
-      if (!empty || matcher.start() != previousEnd) {
-        found.add(matcher.group());
+      if (!empty || search.start() != previousEnd) {
+        found.add(text.substring(search.start(), end));
       }
       from = !empty ? end : end < text.length() ? text.offsetByCodePoints(end, 1) : end + 1;
       previousEnd = end;

@@ -1,4 +1,7 @@
-/// Regular expressions as in Go. The only package that depends on RE2/J.
+/// Regular expressions with the syntax, matches and error messages of Go's `regexp` package.
+///
+/// `PatternParser` builds an `Expression`, `Program` compiles it, and `Search` runs the program.
+/// None of them recurses, so the nesting of a pattern cannot overflow the stack.
 @NullMarked
 package io.binnacle.kernel.regex;
 
