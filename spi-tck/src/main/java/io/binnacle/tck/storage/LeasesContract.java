@@ -6,17 +6,20 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.ChangeBatch;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.Lease;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Tests leases, and that their keys are deleted with them.
 abstract class LeasesContract extends ContractGroup {
   private static final Duration LONG = Duration.ofMinutes(10);
   private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final int MAX_RETRIES = 3;
 
   @Test
   void aGrantedLeaseIsListedWithItsTime() throws StorageException {
@@ -51,41 +54,45 @@ abstract class LeasesContract extends ContractGroup {
   }
 
   @Test
-  void expiryIsNotEarlyAndDeletesAllKeysInOneCommit() throws StorageException {
+  void expiryIsNotEarlyAndDeletesAllKeysInOneCommit() throws SpiException, InterruptedException {
     RecordingWatch watch = watch(ALL, 1);
     put("/c", "stays");
-    long granted = System.nanoTime();
-    Lease lease = backend().leases().grant(SHORT);
-    commit(puttingWithLease(lease, "/a"), puttingWithLease(lease, "/b"));
-    List<ChangeBatch> changes = watch.awaitChanges(3);
-    assertThat(Duration.ofNanos(System.nanoTime() - granted)).isGreaterThanOrEqualTo(SHORT);
-    ChangeBatch expiry = changes.getLast();
-    assertThat(expiry.events()).allMatch(event -> event instanceof Event.Deleted);
-    assertThat(expiry.events().stream().map(event -> event.key().utf8()))
-        .containsExactlyInAnyOrder("/a", "/b");
-    assertThat(expiry.revision()).isEqualTo(revision());
-    assertThat(get("/a")).isEmpty();
-    assertThat(get("/c")).isPresent();
-    assertRefused(
-        StorageException.Code.LEASE_NOT_FOUND, () -> backend().leases().timeToLive(lease.id()));
-    assertRefused(
-        StorageException.Code.LEASE_NOT_FOUND, () -> backend().leases().keepAlive(lease.id()));
+    withShortLease(
+        SHORT,
+        lease -> {
+          commit(puttingWithLease(lease.granted, "/a"), puttingWithLease(lease.granted, "/b"));
+          List<ChangeBatch> changes = watch.awaitChanges(3);
+          assertThat(lease.age()).isGreaterThanOrEqualTo(lease.ttl);
+          ChangeBatch expiry = changes.getLast();
+          assertThat(expiry.events()).allMatch(event -> event instanceof Event.Deleted);
+          assertThat(expiry.events().stream().map(event -> event.key().utf8()))
+              .containsExactlyInAnyOrder("/a", "/b");
+          assertThat(expiry.revision()).isEqualTo(revision());
+          assertThat(get("/a")).isEmpty();
+          assertThat(get("/c")).isPresent();
+          assertRefused(StorageException.Code.LEASE_NOT_FOUND, lease::requireAlive);
+          assertRefused(StorageException.Code.LEASE_NOT_FOUND, lease::keepAlive);
+        });
   }
 
   @Test
-  void keepAliveRestoresTheFullTimeToLive() throws StorageException, InterruptedException {
-    Lease lease = backend().leases().grant(Duration.ofSeconds(2));
-    commit(puttingWithLease(lease, "/a"));
-    long end = System.nanoTime() + Duration.ofMillis(3500).toNanos();
-    while (System.nanoTime() < end) {
-      long asked = System.nanoTime();
-      Duration remaining = backend().leases().keepAlive(lease.id()).remaining();
-      assertThat(remaining.plusNanos(System.nanoTime() - asked))
-          .as("what remains, and the time of the call")
-          .isGreaterThan(Duration.ofMillis(1500));
-      Thread.sleep(200);
-    }
-    assertThat(get("/a")).isPresent();
+  void keepAliveRestoresTheFullTimeToLive() throws SpiException, InterruptedException {
+    withShortLease(
+        Duration.ofSeconds(2),
+        lease -> {
+          commit(puttingWithLease(lease.granted, "/a"));
+          long end = System.nanoTime() + lease.ttl.plusMillis(1500).toNanos();
+          while (System.nanoTime() - end < 0) {
+            Duration remaining = lease.keepAlive().remaining();
+            assertThat(remaining.plus(lease.age()))
+                .as("what remains, and the time of the call")
+                .isGreaterThan(lease.ttl.minusMillis(500));
+            Thread.sleep(200);
+          }
+          Optional<Entry> entry = get("/a");
+          lease.requireAlive();
+          assertThat(entry).isPresent();
+        });
   }
 
   @Test
@@ -131,23 +138,87 @@ abstract class LeasesContract extends ContractGroup {
   }
 
   @Test
-  void aLeaseSurvivesACrashAndDoesNotExpireEarly() throws SpiException {
+  void aLeaseSurvivesACrashAndDoesNotExpireEarly() throws SpiException, InterruptedException {
     if (!supports(Capability.DURABLE)) {
       return;
     }
-    Lease lease = backend().leases().grant(Duration.ofSeconds(5));
-    Lease revoked = backend().leases().grant(LONG);
-    long written = commit(puttingWithLease(lease, "/a")).revision();
-    backend().leases().revoke(revoked.id());
-    crashAndReopen();
-    long reopened = System.nanoTime();
-    assertThat(backend().leases().list().stream().map(Lease::id)).containsExactly(lease.id());
-    assertThat(get("/a")).isPresent();
-    assertThat(backend().leases().grant(LONG).id()).isNotIn(lease.id(), revoked.id());
-    RecordingWatch watch = watch(ALL, written);
-    watch.awaitChanges(1);
-    assertThat(Duration.ofNanos(System.nanoTime() - reopened)).isLessThan(Duration.ofSeconds(30));
-    assertThat(get("/a")).isEmpty();
+    withShortLease(
+        Duration.ofSeconds(5),
+        lease -> {
+          long written = commit(puttingWithLease(lease.granted, "/a")).revision();
+          Lease revoked = backend().leases().grant(LONG);
+          backend().leases().revoke(revoked.id());
+          crashAndReopen();
+          long reopened = System.nanoTime();
+          List<Lease> listed = backend().leases().list();
+          Optional<Entry> entry = get("/a");
+          lease.requireAlive();
+          assertThat(listed.stream().map(Lease::id)).containsExactly(lease.granted.id());
+          assertThat(entry).isPresent();
+          assertThat(backend().leases().grant(LONG).id()).isNotIn(lease.granted.id(), revoked.id());
+          watch(ALL, written).awaitChanges(1);
+          assertThat(lease.age()).isGreaterThanOrEqualTo(lease.ttl);
+          assertThat(Duration.ofNanos(System.nanoTime() - reopened))
+              .isLessThan(lease.ttl.plusSeconds(25));
+          assertThat(get("/a")).isEmpty();
+        });
+  }
+
+  /// Runs a test with a short lease. If the machine stalls for longer than the TTL, a correct store
+  /// expires the lease while the test still needs it. The test then starts again with twice the
+  /// TTL. A lease that disappears before its TTL has elapsed always fails the test.
+  private void withShortLease(Duration ttl, LeaseScenario scenario)
+      throws SpiException, InterruptedException {
+    for (int attempt = 0; ; attempt++) {
+      TimedLease lease = new TimedLease(ttl.multipliedBy(1L << attempt));
+      try {
+        scenario.run(lease);
+        return;
+      } catch (StorageException e) {
+        boolean expiredOnTime =
+            e.reason() == StorageException.Code.LEASE_NOT_FOUND
+                && lease.age().compareTo(lease.ttl) >= 0;
+        if (!expiredOnTime || attempt == MAX_RETRIES) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  @FunctionalInterface
+  private interface LeaseScenario {
+    void run(TimedLease lease) throws SpiException, InterruptedException;
+  }
+
+  /// A lease, and the earliest time at which the store can have started its TTL.
+  private final class TimedLease {
+    final Duration ttl;
+    final Lease granted;
+    private long started;
+
+    TimedLease(Duration ttl) throws StorageException {
+      this.ttl = ttl;
+      this.started = System.nanoTime();
+      this.granted = backend().leases().grant(ttl);
+    }
+
+    /// Returns the time since the grant or the last successful keep-alive was requested.
+    Duration age() {
+      return Duration.ofNanos(System.nanoTime() - started);
+    }
+
+    Lease keepAlive() throws StorageException {
+      long requested = System.nanoTime();
+      Lease renewed = backend().leases().keepAlive(granted.id());
+      started = requested;
+      return renewed;
+    }
+
+    /// Throws `LEASE_NOT_FOUND` if the lease has expired. Otherwise, all earlier reads must have
+    /// found the lease and its keys.
+    void requireAlive() throws StorageException {
+      var _ = backend().leases().timeToLive(granted.id());
+    }
   }
 
   private static Change puttingWithLease(Lease lease, String key) {

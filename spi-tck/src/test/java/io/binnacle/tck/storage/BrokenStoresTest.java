@@ -10,6 +10,8 @@ import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.Lease;
+import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.ReadResult;
 import io.binnacle.spi.storage.StorageException;
@@ -17,6 +19,7 @@ import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,15 +81,29 @@ class BrokenStoresTest {
             "acknowledgedCommitsSurviveACrash",
             () -> new FaultyFixture().forgetting(1)),
         new Fault(
+            "compacted revision served",
+            StorageContract.Compaction.class,
+            "compactedRevisionsAreRefused",
+            () -> new FaultyFixture().store(Uncompacted::new)));
+  }
+
+  static List<Fault> leaseFaults() {
+    return List.of(
+        new Fault(
             "lease expired early",
             StorageContract.Leases.class,
             "expiryIsNotEarlyAndDeletesAllKeysInOneCommit",
             () -> new FaultyFixture().clock(() -> System.nanoTime() * 2)),
         new Fault(
-            "compacted revision served",
-            StorageContract.Compaction.class,
-            "compactedRevisionsAreRefused",
-            () -> new FaultyFixture().store(Uncompacted::new)));
+            "lease expired before its first use",
+            StorageContract.Leases.class,
+            "expiryIsNotEarlyAndDeletesAllKeysInOneCommit",
+            () -> new FaultyFixture().leases(RevokingAtOnce::new)),
+        new Fault(
+            "keep-alive acknowledged but ignored",
+            StorageContract.Leases.class,
+            "keepAliveRestoresTheFullTimeToLive",
+            () -> new FaultyFixture().leases(NotRenewing::new)));
   }
 
   private static final AtomicReference<Supplier<FaultyFixture>> CURRENT =
@@ -103,16 +120,30 @@ class BrokenStoresTest {
   @ParameterizedTest
   @MethodSource("faults")
   void isCaught(Fault fault) {
-    CURRENT.set(fault.fixture());
-    assertThat(
-            failures(selectNestedMethod(List.of(Subject.class), fault.group(), fault.caughtBy())))
-        .containsExactly(fault.caughtBy());
+    assertThat(failures(fault)).containsExactly(fault.caughtBy());
+  }
+
+  /// If the machine stalls until a lease is due, the contract cannot see that it expired early. A
+  /// contract that misses the fault for any other reason misses it in every attempt.
+  @ParameterizedTest
+  @MethodSource("leaseFaults")
+  void leaseFaultIsCaught(Fault fault) {
+    Set<String> failures = failures(fault);
+    for (int retry = 0; retry < 4 && failures.isEmpty(); retry++) {
+      failures = failures(fault);
+    }
+    assertThat(failures).containsExactly(fault.caughtBy());
   }
 
   @Test
   void aSoundStorePasses() {
     CURRENT.set(FaultyFixture::new);
     assertThat(failures(selectClass(Subject.class))).isEmpty();
+  }
+
+  private static Set<String> failures(Fault fault) {
+    CURRENT.set(fault.fixture());
+    return failures(selectNestedMethod(List.of(Subject.class), fault.group(), fault.caughtBy()));
   }
 
   private static Set<String> failures(DiscoverySelector selector) {
@@ -230,6 +261,64 @@ class BrokenStoresTest {
       } catch (StorageException e) {
         return super.read(key, ReadOptions.at(e.revision()));
       }
+    }
+  }
+
+  private static class ForwardingLeases implements Leases {
+    private final Leases sound;
+
+    ForwardingLeases(Leases sound) {
+      this.sound = sound;
+    }
+
+    @Override
+    public Lease grant(Duration ttl) throws StorageException {
+      return sound.grant(ttl);
+    }
+
+    @Override
+    public Lease keepAlive(long id) throws StorageException {
+      return sound.keepAlive(id);
+    }
+
+    @Override
+    public void revoke(long id) throws StorageException {
+      sound.revoke(id);
+    }
+
+    @Override
+    public Lease timeToLive(long id) throws StorageException {
+      return sound.timeToLive(id);
+    }
+
+    @Override
+    public List<Lease> list() throws StorageException {
+      return sound.list();
+    }
+  }
+
+  private static final class RevokingAtOnce extends ForwardingLeases {
+    RevokingAtOnce(Leases sound) {
+      super(sound);
+    }
+
+    @Override
+    public Lease grant(Duration ttl) throws StorageException {
+      Lease lease = super.grant(ttl);
+      revoke(lease.id());
+      return lease;
+    }
+  }
+
+  private static final class NotRenewing extends ForwardingLeases {
+    NotRenewing(Leases sound) {
+      super(sound);
+    }
+
+    @Override
+    public Lease keepAlive(long id) throws StorageException {
+      Duration ttl = timeToLive(id).ttl();
+      return new Lease(id, ttl, ttl);
     }
   }
 

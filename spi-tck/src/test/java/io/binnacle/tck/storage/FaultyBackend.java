@@ -1,6 +1,7 @@
 package io.binnacle.tck.storage;
 
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Store;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -9,11 +10,14 @@ import java.util.function.UnaryOperator;
 final class FaultyBackend extends ForwardingBackend {
   private final ReferenceStore sound;
   private final Store store;
+  private final Leases leases;
 
-  FaultyBackend(ReferenceStore sound, UnaryOperator<Store> fault) {
+  FaultyBackend(
+      ReferenceStore sound, UnaryOperator<Store> fault, UnaryOperator<Leases> leaseFault) {
     super(sound);
     this.sound = sound;
     this.store = fault.apply(sound);
+    this.leases = leaseFault.apply(sound.leases());
   }
 
   ReferenceStore sound() {
@@ -23,6 +27,11 @@ final class FaultyBackend extends ForwardingBackend {
   @Override
   public Store store() {
     return store;
+  }
+
+  @Override
+  public Leases leases() {
+    return leases;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.binnacle.tck.storage;
 
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.Store;
 import java.time.Duration;
@@ -14,11 +15,17 @@ import java.util.function.UnaryOperator;
 final class FaultyFixture implements StorageFixture {
   private final List<FaultyBackend> stores = new ArrayList<>();
   private UnaryOperator<Store> fault = UnaryOperator.identity();
+  private UnaryOperator<Leases> leaseFault = UnaryOperator.identity();
   private LongSupplier clock = System::nanoTime;
   private int forgotten;
 
   FaultyFixture store(UnaryOperator<Store> wrong) {
     fault = wrong;
+    return this;
+  }
+
+  FaultyFixture leases(UnaryOperator<Leases> wrong) {
+    leaseFault = wrong;
     return this;
   }
 
@@ -58,7 +65,7 @@ final class FaultyFixture implements StorageFixture {
   }
 
   private StorageBackend started(ReferenceStore sound) throws SpiException {
-    FaultyBackend store = new FaultyBackend(sound, fault);
+    FaultyBackend store = new FaultyBackend(sound, fault, leaseFault);
     stores.add(store);
     store.start();
     return store;
