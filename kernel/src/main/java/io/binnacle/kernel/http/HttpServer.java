@@ -337,6 +337,16 @@ public final class HttpServer implements AutoCloseable {
     return address;
   }
 
+  /// Sets the socket send buffer of connections that are accepted from now on. Tests use it so that
+  /// writes to a client that does not read block early; by default the OS buffers megabytes.
+  void setSendBufferSize(int bytes) {
+    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
+      if (connector instanceof VirtualThreadConnector own) {
+        own.setAcceptedSendBufferSize(bytes);
+      }
+    }
+  }
+
   /// Refuses new connections and requests, ends watches and other long-running ones, waits a few
   /// seconds for the rest, and stops.
   @Override

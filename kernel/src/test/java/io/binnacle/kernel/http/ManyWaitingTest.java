@@ -16,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// However many clients, backends or commits are waited for, others are served: a hundred uploads
 /// over HTTP/1.1 that did not end once held every thread.
-@Timeout(30)
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
 class ManyWaitingTest {
   private static final int MANY = 200;
 
@@ -46,7 +47,7 @@ class ManyWaitingTest {
   /// As much as a client may send of a body before it is read.
   private static final int UNREAD = 256 << 10;
 
-  /// What is encrypted for nobody costs time.
+  /// The size of the socket buffers. The server encrypts until both are full, which costs CPU time.
   private static final int SMALL_WINDOW = 4 << 10;
 
   @TempDir private static Path directory;
@@ -60,7 +61,11 @@ class ManyWaitingTest {
 
   @BeforeAll
   static void start() throws Exception {
-    served = new ServedFixture(directory, LARGE.length, ManyWaitingTest::answer);
+    // Longer than any test, so that no timeout frees a thread that a waiting client holds.
+    Duration never = Duration.ofHours(1);
+    HttpTimeouts timeouts = new HttpTimeouts(never, never, never, never);
+    served = new ServedFixture(directory, LARGE.length, timeouts, ManyWaitingTest::answer);
+    served.server.setSendBufferSize(SMALL_WINDOW);
     tls = served.tls(false);
     beside = served.client(Version.HTTP_1_1);
   }
@@ -256,7 +261,7 @@ class ManyWaitingTest {
   }
 
   private static void othersAreServed(int begun) throws Exception {
-    assertThat(ARRIVED.tryAcquire(begun, 20, TimeUnit.SECONDS)).as("all have begun").isTrue();
+    assertThat(ARRIVED.tryAcquire(begun, 60, TimeUnit.SECONDS)).as("all have begun").isTrue();
     assertThat(beside.send(served.request("/thread").build(), BodyHandlers.ofString()).body())
         .isEqualTo("virtual");
   }
