@@ -100,8 +100,9 @@ class DeploymentControllerTest {
         .orElseThrow();
   }
 
+  /// Returns the images of all pods, sorted: the order of the pods depends on template hashes.
   private static List<String> images() {
-    return cluster.list(Pods.RESOURCE).stream().map(pod -> imageOf(pod, "spec")).toList();
+    return cluster.list(Pods.RESOURCE).stream().map(pod -> imageOf(pod, "spec")).sorted().toList();
   }
 
   /// Does the work of the kubelets: all pods run.
@@ -155,7 +156,7 @@ class DeploymentControllerTest {
     eventually("a new pod exists", () -> images().contains("v2"));
     remains(
         "one new pod, and all old pods until it is ready",
-        () -> images().equals(List.of("v1", "v1", "v1", "v2")) || images().size() == 4);
+        () -> images().equals(List.of("v1", "v1", "v1", "v2")));
     assertThat(size("v1")).contains(3L);
     awaitRollout("v2", 3);
     assertThat(size("v1")).contains(0L);

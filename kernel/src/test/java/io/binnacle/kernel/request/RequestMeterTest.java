@@ -104,7 +104,7 @@ class RequestMeterTest {
           .endsWith(" 1");
       assertThat(lines("apiserver_request_total{")).isEmpty();
     }
-    assertThat(lines("apiserver_longrunning_requests{")).allMatch(line -> line.endsWith(" 0"));
+    assertThat(lines("apiserver_longrunning_requests{")).singleElement().asString().endsWith(" 0");
     assertThat(lines("apiserver_request_total{")).singleElement().asString().endsWith(" 1");
     assertThat(lines("apiserver_watch_events_total{"))
         .containsExactly(

@@ -231,7 +231,9 @@ class EncryptionOnNodeTest {
       List<Writer> writers =
           List.of(new Writer(node, "a", threads), new Writer(node, "b", threads));
       awaitWrites(writers);
-      assertThat(stored()).allMatch(value -> value.startsWith("k8s:enc:aescbc:v1:old:"));
+      assertThat(stored())
+          .isNotEmpty()
+          .allMatch(value -> value.startsWith("k8s:enc:aescbc:v1:old:"));
 
       var _ = configure(NEW, OLD);
       do {
@@ -256,7 +258,7 @@ class EncryptionOnNodeTest {
       writers.forEach(writer -> assertThat(writer.written).allMatch(seen::contains));
       assertThat(list(node)).isEqualTo(expected);
     }
-    assertThat(stored()).allMatch(value -> value.startsWith(WITH_NEW));
+    assertThat(stored()).hasSize(expected.size()).allMatch(value -> value.startsWith(WITH_NEW));
     try (Node node = start(withFile(Optional.empty()))) {
       assertThat(list(node)).isEqualTo(expected);
     }

@@ -242,7 +242,8 @@ class ServiceStrategyTest {
                 + "{'name':'a','port':53,'protocol':'TCP'},"
                 + "{'name':'b','port':53,'protocol':'UDP','nodePort':30053}]}}");
     assertThat(create("s", service).items("spec", "ports"))
-        .allMatch(port -> ((ObjectValue) port).integer("nodePort").orElse(0L) == 30_053);
+        .map(port -> ((ObjectValue) port).integer("nodePort").orElse(0L))
+        .containsExactly(30_053L, 30_053L);
   }
 
   private static ObjectValue object(String json) {
