@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import java.nio.charset.StandardCharsets;
@@ -56,15 +57,18 @@ class WorkQueueTest {
 
   @Test
   void delayedKeysComeInTheOrderOfTheirTimes() throws Exception {
-    queue.addAfter(A, Duration.ofDays(365_000_000));
-    queue.addAfter(A, Duration.ofMillis(500));
-    queue.addAfter(B, Duration.ofMillis(10));
-    assertThat(queue.take()).isEqualTo(B);
-    assertThat(queue.take()).isEqualTo(A);
-    queue.finish(A);
-    queue.addAfter(A, Duration.ofHours(1));
-    queue.add(A);
-    assertThat(queue.take()).as("a change does not wait for the delay").isEqualTo(A);
+    ControlledTime time = new ControlledTime(Duration.ZERO);
+    WorkQueue timed = new WorkQueue(metrics.workQueues().recorder("timed"), time);
+    timed.addAfter(A, Duration.ofDays(365_000_000));
+    timed.addAfter(A, Duration.ofHours(2));
+    timed.addAfter(B, Duration.ofHours(1));
+    time.advance(Duration.ofHours(2));
+    assertThat(timed.take()).isEqualTo(B);
+    assertThat(timed.take()).isEqualTo(A);
+    timed.finish(A);
+    timed.addAfter(A, Duration.ofHours(1));
+    timed.add(A);
+    assertThat(timed.take()).as("a change does not wait for the delay").isEqualTo(A);
   }
 
   /// Only one of the workers waits for delayed keys. None must be forgotten for that.

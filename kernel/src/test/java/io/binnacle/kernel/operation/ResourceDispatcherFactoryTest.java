@@ -409,20 +409,20 @@ class ResourceDispatcherFactoryTest {
     engine.send("DELETE " + MAPS + "/x");
 
     assertThat(
-            types(engine.watch(MAPS + "?watch=true&timeoutSeconds=1&resourceVersion=" + from, 2)))
+            types(engine.watch(MAPS + "?watch=true&timeoutSeconds=60&resourceVersion=" + from, 2)))
         .containsExactly("MODIFIED", "DELETED");
     assertThat(
             types(
                 engine.watch(
                     MAPS
-                        + "?watch=true&timeoutSeconds=1&labelSelector=w%3D1&resourceVersion="
+                        + "?watch=true&timeoutSeconds=60&labelSelector=w%3D1&resourceVersion="
                         + from,
                     2)))
         .containsExactly("ADDED", "DELETED");
     List<ObjectValue> streamed =
         engine.watch(
             MAPS
-                + "?watch=true&timeoutSeconds=1&allowWatchBookmarks=true&sendInitialEvents=true"
+                + "?watch=true&timeoutSeconds=60&allowWatchBookmarks=true&sendInitialEvents=true"
                 + "&resourceVersionMatch=NotOlderThan",
             1);
     assertThat(types(streamed)).containsExactly("BOOKMARK");
@@ -510,7 +510,7 @@ class ResourceDispatcherFactoryTest {
     assertThat(engine.send("GET /api/v1/namespaces/ns").code()).isEqualTo(404);
   }
 
-  /// Runs the finalizer until the namespace is gone, for at most ten seconds.
+  /// Runs the finalizer until the namespace is gone, for at most a minute.
   private void finalizeNamespace(String name) throws Exception {
     NamespaceController finalizer =
         new NamespaceController(
@@ -531,7 +531,7 @@ class ResourceDispatcherFactoryTest {
                     Thread.currentThread().interrupt();
                   }
                 });
-    long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+    long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
     while (engine.send("GET /api/v1/namespaces/" + name).code() != 404
         && System.nanoTime() - end < 0) {
       Thread.onSpinWait();

@@ -12,6 +12,7 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.time.ShortTimeout;
 import io.binnacle.kernel.tls.ClientTls;
 import io.binnacle.kernel.tls.FrontProxyTls;
 import io.binnacle.spi.storage.Deadline;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -191,11 +193,22 @@ class PersistentProxyTest {
   void aServerThatHangsIsLeftAtTheDeadline() throws Exception {
     // Later requests need no handshake, which may take long.
     send("GET", "");
+    AtomicBoolean arrived = new AtomicBoolean();
     CompletableFuture<Boolean> left = new CompletableFuture<>();
-    server.answerBy((_, client) -> left.complete(awaitEnd(client)));
-    Optional<Deadline> deadline = Optional.of(Deadline.after(Duration.ofSeconds(1)));
-    assertThatThrownBy(() -> proxy.forward(request("GET", ""), List.of(), there(), deadline))
-        .hasMessage("context deadline exceeded");
+    server.answerBy(
+        (_, client) -> {
+          arrived.set(true);
+          return left.complete(awaitEnd(client));
+        });
+    ShortTimeout.retryUntil(
+        "the request arrives before its deadline",
+        Duration.ofSeconds(1),
+        time -> {
+          Optional<Deadline> deadline = Optional.of(Deadline.after(time));
+          assertThatThrownBy(() -> proxy.forward(request("GET", ""), List.of(), there(), deadline))
+              .hasMessage("context deadline exceeded");
+          return arrived.get();
+        });
     assertThat(left.get(60, TimeUnit.SECONDS)).isTrue();
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.kernel.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.time.ShortTimeout;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -31,14 +32,33 @@ class TimeoutTest {
 
   @Test
   void runsNothingAfterItWasCancelled() throws Exception {
-    AtomicInteger runs = new AtomicInteger();
-    CountDownLatch later = new CountDownLatch(1);
-    Timeout cancelled = Timeout.after(Duration.ofMillis(300));
-    cancelled.thenRun(runs::incrementAndGet);
-    assertThat(cancelled.cancel()).isTrue();
-    Timeout.after(Duration.ofMillis(350)).thenRun(later::countDown);
+    ShortTimeout.retryUntil(
+        "the timeout is cancelled before it expires",
+        Duration.ofMillis(300),
+        time -> {
+          AtomicInteger runs = new AtomicInteger();
+          long start = System.nanoTime();
+          Timeout cancelled = Timeout.after(time);
+          cancelled.thenRun(runs::incrementAndGet);
+          if (!cancelled.cancel()) {
+            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(time.toNanos());
+            return false;
+          }
+          CountDownLatch later = new CountDownLatch(1);
+          Timeout.after(time.plusMillis(50)).thenRun(later::countDown);
 
-    assertThat(later.await(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(runs).hasValue(0);
+          assertThat(later.await(60, TimeUnit.SECONDS)).isTrue();
+          assertThat(runs).hasValue(0);
+          return true;
+        });
+  }
+
+  @Test
+  void doesNotWaitForALongerTimeoutThatWasAddedFirst() throws Exception {
+    try (Timeout _ = Timeout.after(Duration.ofHours(1))) {
+      CountDownLatch expired = new CountDownLatch(1);
+      Timeout.after(Duration.ofMillis(1)).thenRun(expired::countDown);
+      assertThat(expired.await(60, TimeUnit.SECONDS)).isTrue();
+    }
   }
 }

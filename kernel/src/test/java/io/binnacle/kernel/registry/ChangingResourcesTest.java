@@ -423,11 +423,13 @@ class ChangingResourcesTest {
     put(fixture, GADGETS, "ns/old", "x");
     held.hold();
     fixture.store.serve(List.of(stored(GADGETS, held)));
+    Deadline readTimeout = StoreTimeouts.forRead(soon());
     CompletableFuture<List<String>> waiting = started(() -> list(fixture, GADGETS));
     eventually(() -> held.calls.get() > 0);
     fixture.store.close();
-    assertThatThrownBy(() -> waiting.get(2, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> waiting.get(60, TimeUnit.SECONDS))
         .hasCauseInstanceOf(ApiException.class);
+    assertThat(readTimeout.passed()).as("the read waited for its own timeout").isFalse();
     held.release();
   }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.error.ApiErrors;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
+import io.binnacle.kernel.time.ShortTimeout;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Consistency;
@@ -258,9 +259,8 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void whoIsAlwaysBeatenGivesUpWhenHisTimeIsOver() {
+  void whoIsAlwaysBeatenGivesUpWhenHisTimeIsOver() throws Exception {
     create("0");
-    Deadline deadline = Deadline.after(Duration.ofSeconds(1));
     AtomicInteger writes = new AtomicInteger();
     ThreadLocal<Boolean> inside = ThreadLocal.withInitial(() -> false);
     fixture.backend.beforeCommit =
@@ -271,15 +271,23 @@ class ObjectStoreUpdateTest {
             inside.set(false);
           }
         };
-    Status status =
-        failure(
-            () ->
-                fixture.store.update(
-                    CONFIG_MAPS, key("a/x"), current -> append(current, "+mine"), deadline));
-    // Either way nothing of his is stored: the store refuses what comes after its deadline.
-    assertThat(status.code()).isIn(503, 504);
-    assertThat(status.details().orElseThrow().retryAfterSeconds()).isEqualTo(1);
-    assertThat(writes.get()).isGreaterThan(1);
+    ShortTimeout.retryUntil(
+        "the update is retried before its deadline",
+        Duration.ofSeconds(1),
+        time -> {
+          int before = writes.get();
+          Deadline deadline = Deadline.after(time);
+          Status status =
+              failure(
+                  () ->
+                      fixture.store.update(
+                          CONFIG_MAPS, key("a/x"), current -> append(current, "+mine"), deadline));
+          // Either way the update is not stored: the store rejects a commit after its deadline.
+          assertThat(status.code()).isIn(503, 504);
+          assertThat(status.details().orElseThrow().retryAfterSeconds()).isEqualTo(1);
+          assertThat(deadline.passed()).as("the deadline has passed").isTrue();
+          return writes.get() - before > 1;
+        });
     assertThat(stored()).isEqualTo("other " + writes.get());
   }
 

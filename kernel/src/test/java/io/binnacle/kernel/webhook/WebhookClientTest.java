@@ -2,8 +2,10 @@ package io.binnacle.kernel.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.time.ShortTimeout;
 import io.binnacle.kernel.tls.TestServerTls;
 import io.binnacle.kernel.webhook.TestWebhook.Handler;
 import io.binnacle.spi.storage.Deadline;
@@ -22,6 +24,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLServerSocket;
@@ -122,31 +125,53 @@ class WebhookClientTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "''              | Post \"https://ADDRESS/convert?timeout=1s\":",
-        "HTTP/1.1 200 OK | Post \"https://ADDRESS/convert?timeout=1s\":",
+        "''              | Post \"https://ADDRESS/convert?timeout=TIMEOUT\":",
+        "HTTP/1.1 200 OK | Post \"https://ADDRESS/convert?timeout=TIMEOUT\":",
         "HTTP/1.1 200 OK;Content-Length: 9;;{ | unexpected error when reading response body. "
             + "Please retry. Original error:"
       })
   void aWebhookThatHangsIsLeftAtTheDeadline(String beginning, String error) throws Exception {
-    AtomicInteger requests = new AtomicInteger();
-    Handler hanging =
-        (request, socket) -> {
-          if (requests.incrementAndGet() == 1) {
-            return ECHO.answer(request, socket);
+    ShortTimeout.retryUntil(
+        "the call fails with " + error,
+        Duration.ofMillis(900),
+        time -> {
+          try (TestWebhook webhook = TestWebhook.start(hangingAtTheSecondRequest(beginning))) {
+            // The next call needs no handshake, which may take longer than it has.
+            assertThat(call(webhook.clientConfig())).isEqualTo(REVIEW);
+            // After a stall, the error names an earlier step or a shorter timeout.
+            String expected =
+                error.replace("ADDRESS", webhook.address()).replace("TIMEOUT", roundedUp(time));
+            return timeoutError(webhook.clientConfig(), REVIEW, time)
+                .equals(expected + " context deadline exceeded");
           }
-          String text = beginning.replace(";", "\r\n");
-          socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
-          return socket.getInputStream().read() >= 0;
-        };
-    try (TestWebhook webhook = TestWebhook.start(hanging)) {
-      // The next call needs no handshake, which may take longer than it has.
-      assertThat(call(webhook.clientConfig())).isEqualTo(REVIEW);
-      assertThatThrownBy(
-              () ->
-                  client.call(
-                      webhook.clientConfig(), REVIEW, Deadline.after(Duration.ofMillis(900))))
-          .hasMessage(error.replace("ADDRESS", webhook.address()) + " context deadline exceeded");
-    }
+        });
+  }
+
+  private static Handler hangingAtTheSecondRequest(String beginning) {
+    AtomicInteger requests = new AtomicInteger();
+    return (request, socket) -> {
+      if (requests.incrementAndGet() == 1) {
+        return ECHO.answer(request, socket);
+      }
+      String text = beginning.replace(";", "\r\n");
+      socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+      return socket.getInputStream().read() >= 0;
+    };
+  }
+
+  private static String roundedUp(Duration time) {
+    return Math.ceilDiv(time.toMillis(), 1000) + "s";
+  }
+
+  /// Makes a call that must fail at its deadline, and returns the error message.
+  private String timeoutError(ObjectValue config, ObjectValue review, Duration time)
+      throws WebhookException {
+    WebhookClient.Endpoint endpoint = client.endpoint(config);
+    Deadline deadline = Deadline.after(time);
+    Throwable error = catchThrowable(() -> client.call(endpoint, review, deadline));
+    assertThat(error).hasMessageEndingWith(" context deadline exceeded");
+    assertThat(deadline.passed()).as("the deadline has passed").isTrue();
+    return String.valueOf(error.getMessage());
   }
 
   @Test
@@ -155,24 +180,38 @@ class WebhookClientTest {
     try (ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       ObjectValue config =
           ObjectValue.of("url", Value.of("https://127.0.0.1:" + server.getLocalPort()));
-      WebhookClient.Endpoint endpoint = client.endpoint(config);
-      assertThatThrownBy(() -> client.call(endpoint, large, Deadline.after(Duration.ofMillis(500))))
-          .hasMessageEndingWith("/?timeout=1s\": context deadline exceeded");
+      ShortTimeout.retryUntil(
+          "the error names the timeout",
+          Duration.ofMillis(500),
+          time ->
+              timeoutError(config, large, time)
+                  .endsWith("/?timeout=" + roundedUp(time) + "\": context deadline exceeded"));
     }
+    ShortTimeout.retryUntil(
+        "the TLS handshake completes before the deadline",
+        Duration.ofSeconds(3),
+        time -> timesOutAfterTheHandshake(large, time));
+  }
+
+  private boolean timesOutAfterTheHandshake(ObjectValue review, Duration time) throws Exception {
+    CompletableFuture<Socket> accepted = new CompletableFuture<>();
     try (SSLServerSocket server =
         (SSLServerSocket)
             TestWebhook.tls()
                 .context()
                 .getServerSocketFactory()
                 .createServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      CompletableFuture<Socket> accepted = new CompletableFuture<>();
       Thread.ofVirtual().start(() -> acceptWithoutReading(server, accepted));
       ObjectValue config =
           ObjectValue.of("url", Value.of("https://127.0.0.1:" + server.getLocalPort()))
               .with("caBundle", Value.of(TestWebhook.tls().caBundle()));
-      assertThatThrownBy(() -> client.call(config, large, Deadline.after(Duration.ofSeconds(3))))
-          .hasMessageEndingWith("context deadline exceeded");
+      var _ = timeoutError(config, review, time);
+    }
+    try {
       accepted.get(60, TimeUnit.SECONDS).close();
+      return true;
+    } catch (ExecutionException noHandshake) {
+      return false;
     }
   }
 
