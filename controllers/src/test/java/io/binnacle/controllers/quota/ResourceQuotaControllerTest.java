@@ -10,6 +10,8 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +24,7 @@ class ResourceQuotaControllerTest {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
+  private static final Duration CHECK_AFTER_CHANGE = Duration.ofSeconds(1);
 
   @TempDir static Path directory;
   private static TestCluster cluster;
@@ -88,15 +91,28 @@ class ResourceQuotaControllerTest {
 
   @Test
   void countsAgainSoonAfterAChange() {
+    eventually("the usage is changed between two counts", this::corruptUsageAfterACount);
+    cluster.advance(CHECK_AFTER_CHANGE);
+    eventuallyUsed("{pods: \"1\"}");
+  }
+
+  /// Makes the controller count, then overwrites the result.
+  ///
+  /// @return false if the machine stalled, so that the second count may already be over
+  private boolean corruptUsageAfterACount() {
+    deleteAll();
     createPod("first", "1");
     createPod("second", "1");
     createQuota("{hard: {pods: \"5\"}}");
     eventuallyUsed("{pods: \"2\"}");
+    // No count is pending after this, except the periodic one.
+    cluster.advance(CHECK_AFTER_CHANGE);
+    Instant earliestSecondCount = cluster.now().plus(CHECK_AFTER_CHANGE);
     cluster.delete(PODS, "second", "gracePeriodSeconds: 0");
     eventuallyUsed("{pods: \"1\"}");
     // As if a pod had been created during the count.
     var _ = cluster.patch(QUOTAS, "quota", "status", "status: {used: {pods: \"0\"}}");
-    eventuallyUsed("{pods: \"1\"}");
+    return cluster.now().isBefore(earliestSecondCount);
   }
 
   @Test
