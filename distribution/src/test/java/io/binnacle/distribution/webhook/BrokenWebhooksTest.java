@@ -77,7 +77,7 @@ class BrokenWebhooksTest {
             webhooks.webhook(
                 "silent",
                 silent,
-                "{\"timeoutSeconds\": 2, \"objectSelector\": {\"matchLabels\": {\"s\": \"1\"}}}"));
+                "{\"timeoutSeconds\": 30, \"objectSelector\": {\"matchLabels\": {\"s\": \"1\"}}}"));
     CompletableFuture<Answer> delayed = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(
@@ -91,11 +91,23 @@ class BrokenWebhooksTest {
       assertThat(server.createConfigMap("prompt-" + i).code()).isEqualTo(201);
     }
     assertThat(delayed).isNotDone();
-    assertThat(delayed.get(60, TimeUnit.SECONDS).message())
-        .startsWith(FAILED.formatted("silent"))
-        .endsWith("/silent?timeout=2s\": context deadline exceeded");
+    end.countDown();
+    assertThat(delayed.get(60, TimeUnit.SECONDS).code()).isEqualTo(201);
+    server.remove(configuration);
+  }
+
+  @Test
+  void aSilentWebhookFailsTheRequestAtItsTimeout() throws Exception {
+    CountDownLatch end = new CountDownLatch(1);
+    String configuration =
+        server.configure(
+            "validating", webhooks.webhook("mute", silentUntil(end), "{\"timeoutSeconds\": 2}"));
+    Answer answer = server.createConfigMap("unanswered");
     end.countDown();
     server.remove(configuration);
+    assertThat(answer.message())
+        .startsWith(FAILED.formatted("mute"))
+        .endsWith("/mute?timeout=2s\": context deadline exceeded");
   }
 
   @Test
