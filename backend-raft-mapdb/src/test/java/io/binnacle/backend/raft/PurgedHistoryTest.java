@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,10 +54,8 @@ class PurgedHistoryTest {
     }
   }
 
-  private List<Path> filesWith(String text) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      return files.filter(Files::isRegularFile).filter(file -> has(file, text)).toList();
-    }
+  private List<Path> filesWith(String text) {
+    return LiveFiles.find(directory, file -> Files.isRegularFile(file) && has(file, text));
   }
 
   private static boolean has(Path file, String text) {

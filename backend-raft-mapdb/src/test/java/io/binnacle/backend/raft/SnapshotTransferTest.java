@@ -11,8 +11,6 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +18,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
 import jdk.jfr.consumer.RecordingStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -197,10 +194,6 @@ class SnapshotTransferTest {
 
   /// What the log's library keeps for a member.
   private List<Path> below(String name) {
-    try (Stream<Path> paths = Files.walk(cluster.path(name).resolve("log"))) {
-      return paths.sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return LiveFiles.find(cluster.path(name).resolve("log"), _ -> true);
   }
 }
