@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.tls.TestNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -33,9 +34,11 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members find each other, agree, and go on without one of them.
@@ -103,6 +106,23 @@ class ClusterTest {
       assertThat(read(cluster.member(name), "/by-a")).isEqualTo("a");
       assertThat(read(cluster.member(name), "/by-b")).isEqualTo("b");
       assertThat(read(cluster.member(name), "/by-c")).isEqualTo("c");
+    }
+  }
+
+  /// The new member stores and commits the whole log, but the leader never gets the response. In an
+  /// idle cluster, no later entry tells the leader that the member has caught up.
+  @Test
+  @Timeout(value = 2, unit = TimeUnit.MINUTES)
+  void aJoinCompletesWhenTheResponseToTheLastEntriesIsLost() throws Exception {
+    String value = "x".repeat(100_000);
+    put(cluster.begin("a"), "/key", value);
+    int port = TestNetwork.freePort();
+    try (Gateway gateway = new Gateway(port, value.length() / 2, Gateway.Harm.DROP_RESPONSES)) {
+      StorageBackend joined = cluster.join("b", false, port, gateway.port());
+      assertThat(gateway.passed())
+          .as("the log was sent again")
+          .isGreaterThan(value.length() * 3L / 2);
+      assertThat(read(joined, "/key")).isEqualTo(value);
     }
   }
 

@@ -16,18 +16,27 @@ final class Gateway implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
   private final int target;
   private final long harmAfter;
-  private final boolean cut;
+  private final Harm harm;
   private final AtomicLong passed = new AtomicLong();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> muted = ConcurrentHashMap.newKeySet();
   private final CountDownLatch harmed = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
 
+  enum Harm {
+    /// Closes all connections.
+    CUT,
+    /// Forwards nothing to the member until [Gateway#goOn] is called.
+    HOLD,
+    /// Drops everything that the member sends on the existing connections.
+    DROP_RESPONSES
+  }
+
   /// @param harmAfter after how many bytes
-  /// @param cut whether all connections are cut then; otherwise nothing goes through until it may
-  Gateway(int target, long harmAfter, boolean cut) throws IOException {
+  Gateway(int target, long harmAfter, Harm harm) throws IOException {
     this.target = target;
     this.harmAfter = harmAfter;
-    this.cut = cut;
+    this.harm = harm;
     Thread.ofVirtual().start(this::listen);
   }
 
@@ -73,7 +82,9 @@ final class Gateway implements AutoCloseable {
         if (counted && passed.addAndGet(read) > harmAfter) {
           harm();
         }
-        out.write(buffer, 0, read);
+        if (counted || !muted.contains(from)) {
+          out.write(buffer, 0, read);
+        }
       }
     } catch (IOException e) {
       // It was cut, or an end closed it.
@@ -88,10 +99,12 @@ final class Gateway implements AutoCloseable {
       first = harmed.getCount() > 0;
       harmed.countDown();
     }
-    if (!cut) {
+    if (harm == Harm.HOLD) {
       goOn.await();
-    } else if (first) {
+    } else if (first && harm == Harm.CUT) {
       closeAll();
+    } else if (first) {
+      muted.addAll(sockets);
     }
   }
 

@@ -84,7 +84,7 @@ class SnapshotTransferTest {
   @Test
   void aTransferGoesOnAfterTheConnectionBroke() throws Exception {
     int port = TestNetwork.freePort();
-    try (Gateway gateway = new Gateway(port, HALF, true)) {
+    try (Gateway gateway = new Gateway(port, HALF, Gateway.Harm.CUT)) {
       assertSame(cluster.join("b", false, port, gateway.port()));
       gateway.awaitHarm();
       assertThat(gateway.passed()).isLessThan(HALF * 3);
@@ -96,7 +96,7 @@ class SnapshotTransferTest {
   void aSnapshotThatNewerOnesReplacedIsSentToItsEnd() throws Exception {
     int port = TestNetwork.freePort();
     Path sent = snapshots("a").getLast();
-    try (Gateway gateway = new Gateway(port, HALF, false)) {
+    try (Gateway gateway = new Gateway(port, HALF, Gateway.Harm.HOLD)) {
       FutureTask<RaftBackend> joining =
           inBackground(() -> cluster.join("b", false, port, gateway.port()));
       gateway.awaitHarm();
@@ -115,7 +115,7 @@ class SnapshotTransferTest {
   @Test
   void whatAnEndedMemberHadReceivedIsRemoved() throws Exception {
     int port = TestNetwork.freePort();
-    try (Gateway gateway = new Gateway(port, HALF, false)) {
+    try (Gateway gateway = new Gateway(port, HALF, Gateway.Harm.HOLD)) {
       FutureTask<RaftBackend> joining =
           inBackground(() -> cluster.join("b", false, port, gateway.port()));
       gateway.awaitHarm();

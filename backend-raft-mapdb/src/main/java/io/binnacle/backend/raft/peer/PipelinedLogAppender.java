@@ -342,6 +342,12 @@ final class PipelinedLogAppender extends LogAppenderBase {
     }
     switch (reply.getResult()) {
       case INCONSISTENCY -> {
+        // A follower rejects entries that it has already committed, as happens when they are sent
+        // again after a lost response. Committed entries are on its disk and equal to the leader's,
+        // so they count as acknowledged; otherwise a joining member would wait for the next write.
+        if (getFollower().updateMatchIndex(reply.getFollowerCommit())) {
+          getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+        }
         long first =
             failure.request().getEntriesCount() > 0
                 ? failure.request().getEntries(0).getIndex()
