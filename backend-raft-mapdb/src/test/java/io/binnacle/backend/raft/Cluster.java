@@ -150,7 +150,8 @@ final class Cluster implements AutoCloseable {
     return seen.getFirst();
   }
 
-  private Optional<String> leading() {
+  /// Returns the name of the member that leads now, if any.
+  Optional<String> leading() {
     return running.entrySet().stream()
         .filter(
             entry -> {

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -25,6 +26,7 @@ import io.binnacle.spi.value.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,12 +94,9 @@ class ClusterTest {
     put(first, "/before", "1");
     cluster.join("b", false);
     cluster.join("c", false);
-    assertThat(first.membership().orElseThrow().members())
-        .extracting(Member::id, Member::role)
-        .containsExactlyInAnyOrder(
-            tuple("a", Member.Role.LEADER),
-            tuple("b", Member.Role.FOLLOWER),
-            tuple("c", Member.Role.FOLLOWER));
+    Membership membership = first.membership().orElseThrow();
+    // A stall of the machine can cause an election, so any member may lead by now.
+    Cluster.await(() -> roles(membership).equals(rolesWithLeader(cluster.leading())));
     for (String name : List.of("a", "b", "c")) {
       put(cluster.member(name), "/by-" + name, name);
     }
@@ -107,6 +106,22 @@ class ClusterTest {
       assertThat(read(cluster.member(name), "/by-b")).isEqualTo("b");
       assertThat(read(cluster.member(name), "/by-c")).isEqualTo("c");
     }
+  }
+
+  private static Map<String, Member.Role> roles(Membership membership) {
+    try {
+      return membership.members().stream().collect(toMap(Member::id, Member::role));
+    } catch (StorageException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static Map<String, Member.Role> rolesWithLeader(Optional<String> leader) {
+    Map<String, Member.Role> roles = new HashMap<>();
+    List.of("a", "b", "c").forEach(name -> roles.put(name, Member.Role.FOLLOWER));
+    // Without a leader, the result matches no list of members.
+    roles.put(leader.orElse("nobody"), Member.Role.LEADER);
+    return roles;
   }
 
   /// The new member stores and commits the whole log, but the leader never gets the response. In an
