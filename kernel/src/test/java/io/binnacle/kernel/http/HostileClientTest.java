@@ -6,6 +6,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -194,6 +195,9 @@ class HostileClientTest {
       try {
         client.send(fault.frames().of(0));
         assertThat(client.read().type()).isEqualTo(Http2Socket.GO_AWAY);
+      } catch (SocketTimeoutException silence) {
+        throw new AssertionError(
+            "the server neither sent GOAWAY nor closed the connection", silence);
       } catch (IOException hungUp) {
         // It may do so before it is heard.
       }
