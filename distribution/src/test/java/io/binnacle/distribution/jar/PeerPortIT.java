@@ -78,13 +78,23 @@ class PeerPortIT {
     return Instant.now().minus(Duration.ofHours(12));
   }
 
+  @FunctionalInterface
+  private interface Step {
+    void run() throws Exception;
+  }
+
   /// Whether the server lets one go on who shows this.
-  private boolean letIn(SSLContext client) throws Exception {
+  ///
+  /// @param awaitDecision runs after the handshake and before the short wait for the server to
+  ///   close the connection, so that a slow server is not mistaken for one that accepts the client
+  private boolean letIn(SSLContext client, Step awaitDecision) throws Exception {
     try (SSLSocket socket =
         (SSLSocket)
             client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(SILENCE_MILLIS);
+      socket.setSoTimeout((int) TOLD_WITHIN.toMillis());
       socket.startHandshake();
+      awaitDecision.run();
+      socket.setSoTimeout(SILENCE_MILLIS);
       return socket.getInputStream().read() >= 0;
     } catch (SocketTimeoutException e) {
       // It waits for more.
@@ -117,13 +127,19 @@ class PeerPortIT {
   }
 
   private void refused(SSLContext client, String who, String why) throws Exception {
-    assertThat(letIn(client)).as("%s is let in", who).isFalse();
-    awaitLogged("refused a peer", who, why);
+    assertRefused(client, "refused a peer", who, why);
+  }
+
+  private void assertRefused(SSLContext client, String message, String... words) throws Exception {
+    assertThat(letIn(client, () -> awaitLogged(message, words)))
+        .as("%s: let in", words[0])
+        .isFalse();
+    awaitLogged(message, words);
   }
 
   @Test
   void aMembersCertificateIsTaken() throws Exception {
-    assertThat(letIn(peers().client("CN=member,O=binnacle:peers", yesterday()))).isTrue();
+    assertThat(letIn(peers().client("CN=member,O=binnacle:peers", yesterday()), () -> {})).isTrue();
     assertThat(log()).doesNotContain("CN=member");
   }
 
@@ -159,8 +175,8 @@ class PeerPortIT {
 
   @Test
   void whoShowsNoCertificateIsRefused() throws Exception {
-    assertThat(letIn(Signer.nobody())).isFalse();
-    awaitLogged("refused a connection on the peer port", "Empty client certificate chain");
+    assertRefused(
+        Signer.nobody(), "refused a connection on the peer port", "Empty client certificate chain");
   }
 
   @Test
