@@ -12,6 +12,7 @@
   <description>A Kubernetes control plane for every test: a JUnit extension, and a class for other frameworks</description>
 
   <properties>
+    <module.name>io.binnacle.test</module.name>
     <maven.compiler.release>17</maven.compiler.release>
     <fabric8.version>8.0.0</fabric8.version>
     <client-java.version>27.0.0</client-java.version>
@@ -91,6 +92,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -130,7 +135,6 @@
             <configuration>
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <systemPropertyVariables>
-                <binnacle.root>${project.basedir}/..</binnacle.root>
                 <binnacle.maven.home>${maven.home}</binnacle.maven.home>
                 <binnacle.maven.repository>${settings.localRepository}</binnacle.maven.repository>
               </systemPropertyVariables>

@@ -116,6 +116,10 @@
       <version>${client-java.prometheus.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -191,14 +195,6 @@
             </goals>
             <configuration>
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-              <systemPropertyVariables>
-                <binnacle.jar>${project.basedir}/../distribution/target/binnacle.jar</binnacle.jar>
-                <binnacle.root>${project.basedir}/..</binnacle.root>
-                <binnacle.go.sources>${project.basedir}/go</binnacle.go.sources>
-                <binnacle.go.programs>${project.build.directory}/go</binnacle.go.programs>
-                <binnacle.clients.sources>${project.basedir}</binnacle.clients.sources>
-                <binnacle.clients.programs>${project.build.directory}/clients</binnacle.clients.programs>
-              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>

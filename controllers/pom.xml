@@ -47,5 +47,9 @@
       <groupId>io.binnacle</groupId>
       <artifactId>admission-plugins</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

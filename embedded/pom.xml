@@ -12,6 +12,7 @@
   <description>How a program runs control planes within its own JVM</description>
 
   <properties>
+    <module.name>io.binnacle.embedded</module.name>
     <!-- The tests that use it may run on Java 17, and start the server as a process there. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>

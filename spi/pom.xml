@@ -12,6 +12,7 @@
   <description>What a Binnacle plugin compiles against, and nothing else</description>
 
   <properties>
+    <module.name>io.binnacle.spi</module.name>
     <!-- What plugins were compiled against, and must go on working with: released/README.md. -->
     <spi.released>${project.basedir}/released/4c0e6aa.jar</spi.released>
   </properties>

@@ -2,7 +2,7 @@ module compatibility/charts
 
 go 1.26.4
 
-// Modules with charts that only tests on request read, so the usual build does not fetch them. Nothing is built of them,
+// Modules with charts that only the long tier reads, so the usual build does not fetch them. Nothing is built of them,
 // so `go mod tidy` would drop them all. `go get MODULE@VERSION` changes a version; the next test writes its checksum.
 require (
 	github.com/dapr/dapr v1.14.0

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.ProtobufReader;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Tier;
 import java.util.Collection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -15,6 +17,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /// Runs every benchmark for a moment: it must work, whatever it measures.
+@Tag(Tier.FULL)
 class BenchmarksTest {
   /// Four of the codec, three of the cache, two of each of three stores.
   private static final int ALL = 13;

@@ -7,6 +7,7 @@ import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
+import io.binnacle.testing.Tier;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tier.FULL)
 class ControlPlaneIT {
   private static ControlPlane controlPlane;
 

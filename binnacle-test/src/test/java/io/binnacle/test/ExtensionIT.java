@@ -3,6 +3,9 @@ package io.binnacle.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.embedded.HttpCall;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,9 +28,10 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /// What runs of tests leave behind, and what they say of failures.
 @Isolated("counts threads")
+@Tag(Tier.FULL)
+@Tag(Suite.SOAK)
 class ExtensionIT {
-  /// The long form runs 1,000.
-  private static final int COUNT = Integer.getInteger("binnacle.tests", 20);
+  private static final int COUNT = TestRun.current().count(20, 1_000);
 
   private static final Set<Integer> PORTS = ConcurrentHashMap.newKeySet();
 

@@ -3,6 +3,7 @@ package io.binnacle.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.embedded.FaultHandle;
+import io.binnacle.testing.Tier;
 import io.kubernetes.client.informer.SharedIndexInformer;
 import io.kubernetes.client.informer.SharedInformerFactory;
 import io.kubernetes.client.openapi.ApiClient;
@@ -11,9 +12,11 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ConfigMapList;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The Kubernetes project's informer, whose watches are plain HTTP.
+@Tag(Tier.FULL)
 class OfficialInformerIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

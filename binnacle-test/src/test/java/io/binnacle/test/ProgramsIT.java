@@ -2,10 +2,10 @@ package io.binnacle.test;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.launcher.JavaFinder;
+import io.binnacle.testing.Tier;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -17,10 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Programs of their own: with other libraries, on an older Java, and killed.
+@Tag(Tier.FULL)
 class ProgramsIT {
   /// Parts of libraries that the server uses too, and that would end it if it met them.
   private static final List<String> TRAPS =
@@ -125,7 +127,7 @@ class ProgramsIT {
     } catch (IOException e) {
       homes = List.of();
     }
-    assumeTrue(!homes.isEmpty(), "no Java 17 or 21 in /usr/lib/jvm");
+    assertThat(homes).as("Java 17 or 21 in /usr/lib/jvm").isNotEmpty();
     Process run =
         start(
             java(homes.get(0).toString()),

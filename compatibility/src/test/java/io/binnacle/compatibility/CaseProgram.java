@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// [Cases] of a client in another language. Its sources are under `compatibility`; what it needs of
 /// its language's registry is installed below `target` the first time it runs. Where its tools are
-/// missing its tests are skipped, but on a CI machine they fail.
+/// missing its tests fail.
 ///
 /// Thread-safe.
 public final class CaseProgram {
@@ -153,10 +153,10 @@ public final class CaseProgram {
   }
 
   private Path sources() {
-    return BuildFolder.toldBy("binnacle.clients.sources").resolve(language);
+    return ModulePaths.SOURCES.resolve(language);
   }
 
   private Path target() {
-    return BuildFolder.toldBy("binnacle.clients.programs").resolve(name);
+    return ModulePaths.CLIENTS.resolve(name);
   }
 }

@@ -3,26 +3,27 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Helm installs the charts of well-known applications on hollow nodes, as `docs/charts.md` tells.
-/// The property is a pattern for the names in `applications.yaml`.
-@EnabledIfSystemProperty(named = ChartsIT.PROPERTY, matches = ".+")
+/// `-Donly` is a pattern for the names in `applications.yaml`.
+@Tag(Tier.LONG)
+@Tag(Suite.CHARTS)
 class ChartsIT {
-  static final String PROPERTY = "binnacle.charts";
-
   private static final String WAIT = "--timeout=3m";
   private static final String DEFAULT_STORAGE_CLASS =
       """
@@ -49,8 +50,7 @@ class ChartsIT {
   }
 
   static Stream<Application> chosenApplications() throws Exception {
-    Pattern chosen = Pattern.compile(System.getProperty(PROPERTY, ""));
-    return applications().filter(application -> chosen.matcher(application.name()).matches());
+    return applications().filter(application -> TestRun.current().includes(application.name()));
   }
 
   private static Stream<Application> applications() throws Exception {

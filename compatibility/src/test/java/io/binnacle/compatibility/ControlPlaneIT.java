@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,14 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// kube-controller-manager and kube-scheduler, as they are released, do with this server what they
-/// do with kube-apiserver. The cases are in `go/clientgo/workloads`. Only when asked for: to build
-/// the two takes as long as all other tests.
-@EnabledIfSystemProperty(named = "binnacle.control-plane", matches = "true")
+/// do with kube-apiserver. The cases are in `go/clientgo/workloads`.
+@Tag(Tier.LONG)
+@Tag(Suite.UPSTREAM_COMPONENTS)
 class ControlPlaneIT {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(20);
 

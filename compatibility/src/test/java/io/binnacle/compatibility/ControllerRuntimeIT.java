@@ -6,11 +6,15 @@ import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,12 +22,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 /// controller-runtime: managers, reconcilers, caches, indices, apply, leader election. The cases
 /// are in `go/newest/controllers`.
 @ExtendWith(ServerPool.Resolver.class)
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 class ControllerRuntimeIT {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(5);
 
-  /// Suites of packages, with commas between them.
-  private static final String SUITES =
-      System.getProperty("binnacle.controller-runtime.suites", "source");
+  /// The packages whose own tests the suite `controller-runtime` runs. Other runs use the first.
+  private static final List<String> PACKAGES =
+      List.of(
+          "source",
+          "client",
+          "client/apiutil",
+          "cache",
+          "controller",
+          "controller/controllerutil",
+          "cluster",
+          "handler",
+          "manager",
+          "manager/internal/integration",
+          "internal/recorder",
+          "internal/controller",
+          "builder",
+          "envtest");
 
   /// The first expects a synchronisation to take longer than the look at a cancelled context. The
   /// second wants a server without the objects of the one before. The third needs admission by a
@@ -52,8 +72,15 @@ class ControllerRuntimeIT {
   /// Each suite has a server of its own: suites take it for granted that they are alone.
   @ParameterizedTest
   @Arrangements(usual = "memory")
+  @Tag(Suite.CONTROLLER_RUNTIME)
   void itsOwnSuitesPass(Arrangement arrangement) throws Exception {
-    for (String suite : SUITES.split(",", -1)) {
+    TestRun run = TestRun.current();
+    List<String> suites =
+        run.isSuite(Suite.CONTROLLER_RUNTIME)
+            ? PACKAGES.stream().filter(run::includes).toList()
+            : PACKAGES.subList(0, 1);
+    assertThat(suites).isNotEmpty();
+    for (String suite : suites) {
       GoProgram program = GoProgram.controllerRuntimeSuite(suite);
       Path home = Files.createTempDirectory(folder, "server");
       try (Served server = arrangement.start(home)) {

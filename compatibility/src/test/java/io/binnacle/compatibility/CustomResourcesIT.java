@@ -2,6 +2,8 @@ package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 /// recorded from kube-apiserver. Both are in the tables of `custom-resources`, whose README
 /// explains them.
 @ExtendWith(ServerPool.Resolver.class)
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 class CustomResourcesIT {
   @TempDir Path folder;
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -13,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Every test suite for envtest that passes on kube-apiserver and etcd passes on this server. Only
-/// when asked for: the first build of kube-apiserver takes 15 minutes of processor time.
-@EnabledIfSystemProperty(named = "binnacle.envtest.suites", matches = ".+")
+/// Every test suite for envtest that passes on kube-apiserver and etcd passes on this server.
+@Tag(Tier.LONG)
+@Tag(Suite.ENVTEST)
 class EnvtestComparisonIT {
   private static final List<String> ALL =
       List.of(
@@ -70,13 +73,14 @@ class EnvtestComparisonIT {
             () -> new ServerSocket(METRICS_PORT, 1, InetAddress.getLoopbackAddress()).close())
         .as("the suites need the port %d", METRICS_PORT)
         .doesNotThrowAnyException();
-    String asked = System.getProperty("binnacle.envtest.suites");
+    List<String> suites = ALL.stream().filter(TestRun.current()::includes).toList();
+    assertThat(suites).isNotEmpty();
     EnvtestAssets theirs = EnvtestAssets.ofKubernetes(folder.resolve("kubernetes"));
     EnvtestAssets ours = EnvtestAssets.ofJar(folder.resolve("binnacle"));
     System.out.printf(ROW, "", theirs.name(), ours.name());
     System.out.printf(ROW, "Environment.Start(), median", start(theirs), start(ours));
     List<String> worse = new ArrayList<>();
-    for (String path : asked.equals("all") ? ALL : List.of(asked.split(",", -1))) {
+    for (String path : suites) {
       GoProgram suite = GoProgram.suite(path);
       Outcome there = Outcome.of(suite, theirs);
       Outcome here = Outcome.of(suite, ours);

@@ -3,16 +3,20 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests for envtest pass on the folder that `envtest-assets` writes.
+@Tag(Tier.FULL)
 class EnvtestIT {
   /// Libraries come from the cache that the other programs in Go are built from. The server makes
   /// no AOT cache: the process for that would outlive the test, and write to the user's cache
@@ -38,7 +42,7 @@ class EnvtestIT {
   @Test
   void theExampleOperatorPassesItsTests() throws Exception {
     GoProgram.require();
-    Path example = BuildFolder.toldBy("binnacle.clients.sources").resolveSibling("examples");
+    Path example = Checkout.resolve("examples");
     Path project = folder.resolve("website-operator");
     copy(example.resolve("website-operator"), project);
     Ended ended = assets.run(project, List.of("go", "test", "./..."), VARIABLES);

@@ -32,8 +32,8 @@ final class EtcdCases {
           Suite.ofClient("/naming"),
           Suite.ofClient("/watch"));
 
-  private final Path sources = BuildFolder.toldBy("binnacle.go.sources").resolve("etcd");
-  private final Path copy = BuildFolder.toldBy("binnacle.go.programs").resolve("etcd-tests");
+  private final Path sources = ModulePaths.GO_SOURCES.resolve("etcd");
+  private final Path copy = ModulePaths.GO_PROGRAMS.resolve("etcd-tests");
 
   private record Suite(String path, String names) {
     static Suite ofClient(String below) {

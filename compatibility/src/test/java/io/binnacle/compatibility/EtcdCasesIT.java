@@ -8,20 +8,24 @@ import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.FreshStores;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.distribution.server.ReservedPorts;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// etcd's own integration cases of its client and its API, as their authors wrote them, but for
-/// those of `etcd-cases.txt`. Each cluster of a case is a fresh store. Only when asked for, by a
-/// regular expression for their names.
-@EnabledIfSystemProperty(named = "binnacle.etcd-cases", matches = ".+")
+/// those of `etcd-cases.txt`. Each cluster of a case is a fresh store. `-Donly` is a pattern for
+/// their names.
+@Tag(Tier.LONG)
+@Tag(Suite.ETCD)
 class EtcdCasesIT {
   @TempDir Path folder;
 
@@ -38,7 +42,7 @@ class EtcdCasesIT {
     List<EtcdCases.Case> chosen =
         all.stream()
             .filter(one -> leftOut.stream().noneMatch(one.name()::matches))
-            .filter(one -> one.name().matches(System.getProperty("binnacle.etcd-cases", "")))
+            .filter(one -> TestRun.current().includes(one.name()))
             .toList();
     assertThat(chosen).isNotEmpty();
 
@@ -79,6 +83,6 @@ class EtcdCasesIT {
   }
 
   private static Path outputOf(String name) {
-    return BuildFolder.toldBy("binnacle.go.programs").resolve("etcd-tests/" + name + ".txt");
+    return ModulePaths.GO_PROGRAMS.resolve("etcd-tests/" + name + ".txt");
   }
 }

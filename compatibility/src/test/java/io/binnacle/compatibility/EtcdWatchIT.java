@@ -2,6 +2,9 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,15 +12,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The guarantees of a store's watches, through etcd's protocol, while nodes are killed and frozen.
-/// The clients and the checks are in `go/etcd/guarantees`. Only when asked for.
-@EnabledIfSystemProperty(named = "binnacle.faults.seconds", matches = "\\d+")
+/// The clients and the checks are in `go/etcd/guarantees`.
+@Tag(Tier.LONG)
+@Tag(Suite.FAULTS)
 class EtcdWatchIT {
   private static final int CHECKS = 13;
+  private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
   private enum Fault {
     KILL_LEADER,
@@ -29,19 +34,18 @@ class EtcdWatchIT {
 
   @TempDir Path folder;
 
-  private final long seed = Long.getLong("binnacle.faults.seed", new Random().nextLong());
+  private final long seed = TestRun.current().seed(EtcdWatchIT.class);
   private final Random random = new Random(seed);
 
   @Test
   void watchesKeepTheirGuarantees() throws Exception {
-    IO.println("-Dbinnacle.faults.seed=" + seed);
     List<String> command = new ArrayList<>(List.of(GoProgram.GUARANTEES.path().toString()));
     try (StoreCluster cluster = StoreCluster.ready(folder)) {
       command.add(Long.toString(seed));
       command.add(cluster.endpoints().getFirst().pki().toString());
       cluster.endpoints().forEach(endpoint -> command.add(endpoint.hostAndPort()));
       try (Background clients = Background.start(command, folder, Map.of())) {
-        harm(cluster, Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 0)));
+        harm(cluster, TestRun.current().duration(LONG_RUN, LONG_RUN));
         int status = clients.awaitEnd();
         IO.println(clients.printed());
         assertThat(clients.printed().lines())

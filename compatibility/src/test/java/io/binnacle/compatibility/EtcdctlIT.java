@@ -5,19 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/// etcdctl and etcdutl. The commands and what they print are in the resources' folder `etcdctl`. It
-/// runs only when asked for, since the first build of these programs and of etcd takes minutes.
-@EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+/// etcdctl and etcdutl. The commands and what they print are in the resources' folder `etcdctl`.
+@Tag(Tier.LONG)
+@Tag(Suite.ETCD)
 class EtcdctlIT {
   /// Leases are listed before locks and elections leave theirs behind.
   private static final List<String> AS_ETCD =
@@ -61,10 +64,11 @@ class EtcdctlIT {
   }
 
   @Test
+  @Tag(Suite.RECORD_ETCDCTL)
   void etcdPrintsTheSame() throws Exception {
     try (EtcdNode node = EtcdNode.alone(folder, "--store-only");
         RealEtcd etcd = RealEtcd.ready(folder, node.endpoint().pki())) {
-      if (Boolean.getBoolean("binnacle.etcdctl.record")) {
+      if (TestRun.current().isSuite(Suite.RECORD_ETCDCTL)) {
         record(etcd.endpoint());
       } else {
         expectAsEtcd(etcd.endpoint());
@@ -118,9 +122,7 @@ class EtcdctlIT {
   }
 
   private void record(EtcdEndpoint endpoint) throws Exception {
-    Path files =
-        BuildFolder.toldBy("binnacle.clients.sources")
-            .resolve("src/test/resources/io/binnacle/compatibility/etcdctl");
+    Path files = ModulePaths.RESOURCES.resolve("etcdctl");
     for (String name : AS_ETCD) {
       Path file = files.resolve(name);
       Files.writeString(file, transcript(endpoint).play(Files.readString(file)));

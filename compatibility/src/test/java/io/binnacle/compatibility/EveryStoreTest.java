@@ -3,8 +3,11 @@ package io.binnacle.compatibility;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.Parameter;
@@ -14,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass(name = "{0}")
 @Arrangements(usual = "raft-mapdb")
 @ExtendWith(ServerPool.Resolver.class)
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 public abstract class EveryStoreTest {
   @Parameter Arrangement arrangement = Arrangement.alone("memory");
 

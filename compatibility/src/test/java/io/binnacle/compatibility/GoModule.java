@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A Go module that tests read files of. Its version and its checksum are in `go/manifests`, or in
-/// `go/charts` if only tests on request read it.
+/// `go/charts` if only tests of the long tier read it.
 record GoModule(String name) {
   private static final Tool GO = new Tool("go", "manifests that lie in Go modules");
   private static final Duration FETCHED_WITHIN = Duration.ofMinutes(3);
@@ -33,7 +33,7 @@ record GoModule(String name) {
 
   /// The folder whose `go.mod` requires the module.
   private Path versions() throws IOException {
-    Path sources = BuildFolder.toldBy("binnacle.go.sources");
+    Path sources = ModulePaths.GO_SOURCES;
     boolean isUsual =
         Files.readString(sources.resolve("manifests/go.mod")).contains("\t" + name + " ");
     return sources.resolve(isUsual ? "manifests" : "charts");

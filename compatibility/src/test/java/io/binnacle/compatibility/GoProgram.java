@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A client written in Go, built from its module under `compatibility/go` the first time it is
-/// asked for. Where Go is missing its tests are skipped, but on a CI machine they fail.
+/// asked for. Where Go is missing its tests fail.
 ///
 /// Thread-safe.
 public final class GoProgram {
@@ -205,11 +205,11 @@ public final class GoProgram {
   }
 
   private Path moduleFolder() {
-    return BuildFolder.toldBy("binnacle.go.sources").resolve(module);
+    return ModulePaths.GO_SOURCES.resolve(module);
   }
 
   private Path target() {
-    return BuildFolder.toldBy("binnacle.go.programs").resolve(name);
+    return ModulePaths.GO_PROGRAMS.resolve(name);
   }
 
   private void build(Path target) throws Exception {

@@ -4,24 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A release from its installation to its end: by server-side apply and by the client's merges of
 /// Helm 4, and by Helm 3.
+@Tag(Suite.CLIENTS)
 class HelmIT extends KubectlTest {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(3);
-  private static final String CHART =
-      Objects.requireNonNull(HelmIT.class.getResource("chart")).getPath();
+  private static final String CHART = ModulePaths.RESOURCES.resolve("chart").toString();
 
   private Map<String, String> environment = Map.of();
 
@@ -47,13 +48,13 @@ class HelmIT extends KubectlTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+  @Tag(Tier.LONG)
   void aReleaseLivesByHelm3() throws Exception {
     aReleaseLives(GoProgram.HELM_3);
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+  @Tag(Tier.LONG)
   void aReleaseOfHelm3GoesOnWithHelm4() throws Exception {
     helm(GoProgram.HELM_3, "install", "web", CHART);
     helm(GoProgram.HELM, "upgrade", "web", CHART, "--set", "replicas=5");

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,16 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The end-to-end specs of the Kubernetes project on a control plane with controllers and hollow
-/// nodes; see `specs/README.md`. Only when asked for, by the name of the control plane.
+/// nodes; see `specs/README.md`.
+@Tag(Tier.LONG)
 class HollowNodeSpecsIT {
-  private static final String PROPERTY = "binnacle.specs";
-
   /// No spec begins after an hour.
   private static final Duration STAGE_ENDS_WITHIN = Duration.ofMinutes(70);
 
@@ -31,7 +33,8 @@ class HollowNodeSpecsIT {
   Path folder;
 
   @Test
-  @EnabledIfSystemProperty(named = PROPERTY, matches = "binnacle(-kubemark)?")
+  @Tag(Suite.E2E_HOLLOW_NODES)
+  @Tag(Suite.E2E_KUBEMARK)
   void allPassThatPassOnKubeApiServer() throws Exception {
     Path passing = specs().resolve("passing.txt");
     List<GoProgram> nodes = server().equals("binnacle") ? List.of() : List.of(GoProgram.KUBEMARK);
@@ -46,7 +49,7 @@ class HollowNodeSpecsIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = PROPERTY, matches = "kube-apiserver")
+  @Tag(Suite.RECORD_E2E)
   void recordWhichPassOnKubeApiServer() throws Exception {
     Map<String, String> states =
         run(
@@ -106,14 +109,18 @@ class HollowNodeSpecsIT {
   }
 
   private static String server() {
-    return System.getProperty(PROPERTY, "");
+    TestRun run = TestRun.current();
+    if (run.isSuite(Suite.RECORD_E2E)) {
+      return "kube-apiserver";
+    }
+    return run.isSuite(Suite.E2E_KUBEMARK) ? "binnacle-kubemark" : "binnacle";
   }
 
   private static Path specs() {
-    return BuildFolder.toldBy("binnacle.clients.sources").resolve("specs");
+    return ModulePaths.SOURCES.resolve("specs");
   }
 
   private static Path results() {
-    return BuildFolder.toldBy("binnacle.go.programs").resolveSibling("specs").resolve(server());
+    return ModulePaths.GO_PROGRAMS.resolveSibling("specs").resolve(server());
   }
 }

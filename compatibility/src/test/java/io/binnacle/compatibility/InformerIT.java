@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
-import io.binnacle.distribution.server.FaultTally;
 import io.binnacle.distribution.server.PlantedBug;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.FaultTally;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,17 +21,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// Informers and a watch of client-go, harmed at random while others write, and the server killed
 /// under them: nothing is lost, told twice or told out of order. Of several nodes one is killed,
 /// and the clients go on at the others, and then all at once. What they do is in
-/// `go/clientgo/resume`. `-Dbinnacle.faults.seed=N` does the same harm again.
+/// `go/clientgo/resume`.
+@Tag(Tier.FULL)
 class InformerIT {
-  private static final int CHANGES = Integer.getInteger("binnacle.informer.changes", 3_000);
+  /// The program counts changes, not time. A busy machine makes 100 changes a second.
+  private static final int CHANGES = Math.toIntExact(duration().toSeconds() * 100);
+
   private static final int OBJECTS = Math.max(1_000, CHANGES / 10);
   private static final int HARMS = Math.max(15, CHANGES / 1_000);
   private static final int KILLS = Math.max(2, CHANGES / 10_000);
@@ -39,16 +45,25 @@ class InformerIT {
 
   @TempDir Path folder;
 
+  private static Duration duration() {
+    Duration usual = Duration.ofSeconds(30);
+    TestRun run = TestRun.current();
+    return run.isSuite(Suite.FAULTS) ? run.duration(usual, Duration.ofSeconds(1_000)) : usual;
+  }
+
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
+  @Tag(Suite.CLIENTS)
+  @Tag(Suite.FAULTS)
   void nothingIsLostOrToldTwice(Arrangement arrangement) throws Exception {
-    try (FaultTally tally = FaultTally.begin()) {
+    try (FaultTally tally = FaultTally.begin(InformerIT.class)) {
       follow(arrangement, tally);
     }
   }
 
   @Test
-  @EnabledIfSystemProperty(named = PlantedBug.ASKED, matches = "true")
+  @Tag(Tier.LONG)
+  @Tag(Suite.PLANTED_BUGS)
   void aPlantedBugIsFound() throws Exception {
     PlantedBug.LOST_WATCH_EVENT.assertFoundBy(
         folder,
@@ -58,7 +73,7 @@ class InformerIT {
 
   private void follow(Arrangement arrangement, FaultTally tally) throws Exception {
     Path program = GoProgram.RESUME.path();
-    int kills = arrangement.store().equals("memory") ? 0 : KILLS;
+    int kills = arrangement.isDurable() ? KILLS : 0;
     Path complaints = folder.resolve("complaints.txt");
     Path home = Files.createDirectory(folder.resolve("server"));
     Served server = arrangement.start(home);

@@ -2,14 +2,17 @@ package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// The JavaScript client: typed clients, objects of any kind, watches, informers. The cases are in
 /// `javascript`.
-@EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
 @ExtendWith(ServerPool.Resolver.class)
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class JavaScriptIT {
   @ParameterizedTest
   @Arrangements(usual = "h2")

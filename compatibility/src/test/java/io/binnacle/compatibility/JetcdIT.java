@@ -3,15 +3,18 @@ package io.binnacle.compatibility;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// jetcd. The cases are in `jetcd`, a program with a class path of its own: it needs a later Vert.x
 /// than fabric8 has here.
+@Tag(Tier.FULL)
 class JetcdIT {
   @TempDir Path folder;
 
@@ -22,8 +25,8 @@ class JetcdIT {
       List<String> command = new ArrayList<>(JarServer.SHORT_LIVED);
       command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.add("-cp");
-      command.add(BuildFolder.toldBy("binnacle.clients.programs").resolve("jetcd") + "/*");
-      command.add(BuildFolder.toldBy("binnacle.clients.sources") + "/jetcd/Cases.java");
+      command.add(ModulePaths.CLIENTS.resolve("jetcd") + "/*");
+      command.add(ModulePaths.SOURCES + "/jetcd/Cases.java");
       command.addAll(List.of(node.endpoint().url(), node.endpoint().pki().toString()));
       Cases.atLeast(10).pass(command, folder, Map.of());
     }

@@ -3,6 +3,8 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,15 +13,15 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// kube-apiserver with three nodes in the place of etcd. Only when asked for: to build it takes
-/// longer than all other tests.
-@EnabledIfSystemProperty(named = "binnacle.kube-apiserver", matches = "true")
+/// kube-apiserver with three nodes in the place of etcd.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tier.LONG)
+@Tag(Suite.UPSTREAM_COMPONENTS)
 class KubeApiServerIT {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final Duration WITHIN = Duration.ofMinutes(2);
@@ -114,7 +116,6 @@ class KubeApiServerIT {
 
   /// With servers of its own: specs need history and events for longer.
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.upstream-specs", matches = "true")
   void everySpecPasses(@TempDir Path own) throws Exception {
     Path program = GoProgram.SPECS.path();
     try (StoreCluster stores = StoreCluster.ready(own);

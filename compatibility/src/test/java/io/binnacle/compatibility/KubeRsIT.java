@@ -2,14 +2,17 @@ package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// kube-rs: typed and dynamic clients, watchers, reflectors, a controller, leases. The cases are in
-/// `rust`. Only when asked for, since their first build takes minutes.
-@EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+/// `rust`. Their first build takes minutes.
 @ExtendWith(ServerPool.Resolver.class)
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class KubeRsIT {
   @ParameterizedTest
   @Arrangements(usual = {"memory", "h2", "raft-mapdb"})

@@ -3,16 +3,18 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Commands for an API that another server serves. Only when asked for, since the first build of
-/// that server takes minutes.
-@EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+/// Commands for an API that another server serves. The first build of that server takes minutes.
 @Arrangements.AlsoFollower
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class KubectlAggregatedIT extends KubectlTest {
   private static final String API_SERVICE = "v1beta1.metrics.k8s.io";
 

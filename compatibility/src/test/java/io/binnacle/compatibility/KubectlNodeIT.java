@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -228,8 +227,7 @@ class KubectlNodeIT extends KubectlTest {
   }
 
   private void requireOutside() {
-    Assumptions.assumeTrue(
-        kubelet.outside(), "SKIPPED: this machine has no address but its loopback");
+    assertThat(kubelet.outside()).as("this machine has an address other than loopback").isTrue();
   }
 
   @Test

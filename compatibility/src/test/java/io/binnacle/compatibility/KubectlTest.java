@@ -2,6 +2,8 @@ package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass(name = "{0}")
 @Arrangements(usual = "raft-mapdb")
 @ExtendWith(ServerPool.Resolver.class)
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 abstract class KubectlTest {
   /// Repetitions of a test need other namespaces: the last one may still be on its way out.
   private static final AtomicInteger COUNT = new AtomicInteger();

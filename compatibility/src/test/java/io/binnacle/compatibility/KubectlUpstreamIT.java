@@ -6,6 +6,9 @@ import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,26 +17,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// The groups of Kubernetes' `test/cmd`, as their authors wrote them, but for those of
-/// `kubectl-groups.txt`. Only when asked for, by a regular expression for their names.
-@EnabledIfSystemProperty(named = KubectlUpstreamIT.PROPERTY, matches = ".+")
+/// `kubectl-groups.txt`. `-Donly` is a pattern for their names.
+@Tag(Tier.LONG)
 class KubectlUpstreamIT {
-  static final String PROPERTY = "binnacle.kubectl-cmd";
-
   private static final Duration ENDS_WITHIN = Duration.ofHours(1);
 
   @TempDir Path folder;
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
+  @Tag(Suite.KUBECTL_CMD)
   void everyGroupPasses(Arrangement arrangement) throws Exception {
-    Assumptions.assumeTrue(arrangement.nodes() == 1, "SKIPPED: the groups know one server");
     List<String> server = JarServer.command();
     server.addAll(1, IsolatedScript.jvmOptions());
     server.addAll(List.of("dev", "--store", arrangement.store()));
@@ -43,7 +43,7 @@ class KubectlUpstreamIT {
 
   /// Tells a fault of Binnacle from one of a group, or of the way in which it is run here.
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.kube-apiserver", matches = "true")
+  @Tag(Suite.KUBECTL_CMD_UPSTREAM)
   void kubeApiServerPassesThemToo() throws Exception {
     allPass(
         "kube-apiserver",
@@ -60,19 +60,19 @@ class KubectlUpstreamIT {
       throws Exception {
     Stream.of("unshare", "ip", "bash", "curl", "jq", "script")
         .forEach(tool -> new Tool(tool, "the groups of test/cmd").require());
-    Path results = BuildFolder.toldBy("binnacle.go.programs").resolve("kubectl-cmd").resolve(label);
+    Path results = ModulePaths.GO_PROGRAMS.resolve("kubectl-cmd").resolve(label);
     Path outcomes = Files.createDirectories(results).resolve("results.txt");
     Files.writeString(outcomes, "");
     Map<String, String> environment = new HashMap<>();
     Path module = GoProgram.API_SERVER.sourceFolder().resolve("../..").normalize();
     environment.put("KUBERNETES", module.toString());
     environment.put("PROGRAMS", GoProgram.linkAll(programs, folder).toString());
-    environment.put("CHOSEN", System.getProperty(PROPERTY, ""));
+    environment.put("CHOSEN", TestRun.current().only());
     environment.put("LEFT_OUT", leftOut());
     environment.put("RESULTS", results.toString());
     environment.put("PATH", System.getenv("PATH"));
     environment.put("BINNACLE_FAST_START", "false");
-    Path script = BuildFolder.toldBy("binnacle.clients.sources").resolve("kubectl/groups.sh");
+    Path script = ModulePaths.SOURCES.resolve("kubectl/groups.sh");
 
     Ended ended = new IsolatedScript(script, environment).run(controlPlane, folder, ENDS_WITHIN);
 

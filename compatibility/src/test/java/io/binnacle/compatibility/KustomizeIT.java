@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,8 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// kustomize, as kubectl has it: a base, and two overlays with patches, generators and replacements
 /// of their own.
 class KustomizeIT extends KubectlTest {
-  private static final Path FOLDER =
-      Path.of(Objects.requireNonNull(KustomizeIT.class.getResource("kustomize")).getPath());
+  private static final Path FOLDER = ModulePaths.RESOURCES.resolve("kustomize");
 
   @ParameterizedTest
   @ValueSource(strings = {"--server-side=false", "--server-side=true"})

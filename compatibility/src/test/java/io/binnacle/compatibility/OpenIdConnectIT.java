@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// kubectl as users of an OpenID provider.
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 class OpenIdConnectIT {
   private static final Pattern TOKEN = Pattern.compile("\"token\":\"([^\"]+)\"");
 

@@ -63,10 +63,9 @@ final class OpenIdProvider implements AutoCloseable {
 
   /// Packages are looked for beside the sources, so these are copied to where packages may lie.
   private static Path install() throws Exception {
-    Path target = BuildFolder.toldBy("binnacle.clients.programs").resolve("openid");
+    Path target = ModulePaths.CLIENTS.resolve("openid");
     Files.createDirectories(target);
-    try (Stream<Path> files =
-        Files.list(BuildFolder.toldBy("binnacle.clients.sources").resolve("openid"))) {
+    try (Stream<Path> files = Files.list(ModulePaths.SOURCES.resolve("openid"))) {
       for (Path file : files.toList()) {
         Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }

@@ -2,13 +2,16 @@ package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// The page `/binnacle/ui` in Chromium, through `kubectl proxy`. The cases are in `page`.
 @ExtendWith(ServerPool.Resolver.class)
-@EnabledIfSystemProperty(named = "binnacle.clients", matches = "all")
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class PageIT {
   @ParameterizedTest
   @Arrangements(usual = "h2")

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,19 +19,18 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the code blocks of `docs/` against the built jar, by the scripts in `procedures`. The
-/// property is a pattern for the names of the scripts.
-@EnabledIfSystemProperty(named = ProceduresIT.PROPERTY, matches = ".+")
+/// Runs the code blocks of `docs/` against the built jar, by the scripts in `procedures`. `-Donly`
+/// is a pattern for the names of the scripts.
+@Tag(Tier.LONG)
+@Tag(Suite.DOCS)
 class ProceduresIT {
-  static final String PROPERTY = "binnacle.procedures";
-
   private static final Duration WITHIN = Duration.ofMinutes(10);
 
   private static final Pattern PAGE = Pattern.compile("page (\\S+)");
@@ -39,7 +42,7 @@ class ProceduresIT {
   static Stream<String> chosenScripts() throws IOException {
     return files(procedures().resolve("scripts"), ".sh").stream()
         .map(script -> script.getFileName().toString().replace(".sh", ""))
-        .filter(Pattern.compile(System.getProperty(PROPERTY, "")).asMatchPredicate());
+        .filter(TestRun.current()::includes);
   }
 
   @ParameterizedTest
@@ -147,10 +150,10 @@ class ProceduresIT {
   }
 
   private static Path procedures() {
-    return BuildFolder.toldBy("binnacle.clients.sources").resolve("procedures");
+    return ModulePaths.SOURCES.resolve("procedures");
   }
 
   private static Path root() {
-    return BuildFolder.toldBy("binnacle.clients.sources").resolve("..").normalize();
+    return Checkout.root();
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,17 +16,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The CustomResourceDefinitions that well-known projects publish, with the projects' own examples.
 ///
-/// By default there are a few definitions of three projects, with a few examples. The property
-/// `binnacle.definitions` asks for a `few` of every project, or for `all`.
+/// By default there are a few definitions of three projects, with a few examples. The suite
+/// `published-crds` uses all of them.
+@Tag(Suite.PUBLISHED_CRDS)
 class PublishedDefinitionsIT extends KubectlTest {
-  private static final String EXTENT = System.getProperty("binnacle.definitions", "");
-  private static final boolean ALL = EXTENT.equals("all");
-  private static final int PROJECTS = EXTENT.isEmpty() ? 3 : Integer.MAX_VALUE;
+  private static final boolean ALL = TestRun.current().isSuite(Suite.PUBLISHED_CRDS);
+  private static final int PROJECTS = ALL ? Integer.MAX_VALUE : 3;
   private static final int EXAMPLES_OF_A_KIND = ALL ? Integer.MAX_VALUE : 5;
   private static final Duration ESTABLISHED_WITHIN = Duration.ofSeconds(60);
   private static final Gson JSON = new GsonBuilder().serializeNulls().create();

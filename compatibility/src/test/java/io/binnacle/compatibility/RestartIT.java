@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// A server that is stopped and started again on the same directory.
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 class RestartIT {
   /// What tells of the server itself, where it listens and that it lives, is another one's
   /// afterwards.
@@ -23,10 +28,9 @@ class RestartIT {
 
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @Arrangements(usual = "raft-mapdb")
+  @ParameterizedTest(allowZeroInvocations = true)
+  @Arrangements(usual = "raft-mapdb", durable = true)
   void aSecondStartKeepsEverything(Arrangement arrangement) throws Exception {
-    arrangement.assumeDurable();
     Path program = GoProgram.KUBECTL.path();
     String before;
     long revision;

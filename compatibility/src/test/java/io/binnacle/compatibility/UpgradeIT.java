@@ -3,6 +3,10 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
+import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -13,14 +17,15 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /// The procedures of `docs/upgrades.md`, between the last release and the built jar. The load is
 /// `go/clientgo/steady`.
-@EnabledIfSystemProperty(named = "binnacle.upgrade", matches = "true")
+@Tag(Tier.LONG)
+@Tag(Suite.OPERATIONS)
 class UpgradeIT {
   private static final String LAST_RELEASE = "4c0e6aa";
   private static final String OLD_VERSION = "first-release";
@@ -52,12 +57,12 @@ class UpgradeIT {
 
   @BeforeAll
   static void findJars() throws Exception {
-    Path root = BuildFolder.toldBy("binnacle.clients.sources").resolve("..").normalize();
+    Path root = Checkout.root();
     List<String> command = List.of("sh", "build-tools/release-jar", LAST_RELEASE);
     Ended built = Ended.of(command, root, Map.of(), "", Duration.ofMinutes(30));
     assertThat(built.status()).as(built.err()).isZero();
     oldJar = Path.of(built.out().strip());
-    newJar = BuildFolder.toldBy("binnacle.jar");
+    newJar = JarServer.jar();
   }
 
   @Test

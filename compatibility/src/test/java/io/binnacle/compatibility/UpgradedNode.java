@@ -96,7 +96,7 @@ final class UpgradedNode implements AutoCloseable {
     Background running = server.orElseThrow();
     running.process().destroy();
     int status = running.awaitEnd();
-    if (jar().equals(BuildFolder.toldBy("binnacle.jar"))) {
+    if (jar().equals(JarServer.jar())) {
       assertThat(status).as(running.printed()).isZero();
     }
   }

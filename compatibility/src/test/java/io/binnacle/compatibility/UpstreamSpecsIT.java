@@ -6,6 +6,8 @@ import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,13 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// End-to-end specs of the Kubernetes project, as its authors wrote them: those of `specs.txt`,
-/// which need no nodes. Only when asked for: to build them takes longer than all other tests.
-@EnabledIfSystemProperty(named = "binnacle.upstream-specs", matches = "true")
+/// which need no nodes.
+@Tag(Tier.LONG)
+@Tag(Suite.E2E)
 class UpstreamSpecsIT {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(30);
 

@@ -11,6 +11,7 @@ import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +23,13 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A store on a disk of its own that runs full goes on when there is space again.
+@Tag(Tier.FULL)
 class FullDiskTest {
   private static final int VALUE_BYTES = 20 << 10;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -38,9 +40,9 @@ class FullDiskTest {
   @BeforeEach
   void mount() throws Exception {
     Files.createDirectories(disk());
-    Assumptions.assumeTrue(
-        run("mount", "-t", "tmpfs", "-o", "size=40m", "tmpfs", disk().toString()),
-        "SKIPPED: not allowed to mount a small disk");
+    assertThat(run("mount", "-t", "tmpfs", "-o", "size=40m", "tmpfs", disk().toString()))
+        .as("mounting a small disk, which needs root")
+        .isTrue();
   }
 
   @AfterEach

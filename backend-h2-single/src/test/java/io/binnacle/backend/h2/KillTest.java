@@ -8,6 +8,7 @@ import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,10 +18,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills a process that writes, at any moment, again and again: what it was told is there.
+@Tag(Tier.FULL)
 class KillTest {
   private static final int ROUNDS = 6;
 

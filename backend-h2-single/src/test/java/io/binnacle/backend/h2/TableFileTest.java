@@ -7,12 +7,13 @@ import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,9 +25,9 @@ class TableFileTest {
 
   /// A checkpoint gave up the lock once, and H2's own tools could open a store in use.
   @Test
+  @Tag(Tier.FULL)
   void theFileStaysLockedAfterACheckpoint() throws IOException {
     Path locks = Path.of("/proc/locks");
-    Assumptions.assumeTrue(Files.exists(locks), "SKIPPED: no list of locks");
     Tables tables = Tables.open(directory);
     try {
       add(tables, 1);

@@ -12,6 +12,7 @@ import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compaction by age, and space given back.
+@Tag(Tier.FULL)
 class UpkeepTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -12,6 +12,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,12 +26,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A store on a disk of its own that runs full: it says so, and loses nothing.
+@Tag(Tier.FULL)
 class FullDiskTest {
   private static final LogLimits SMALL = new LogLimits(100, 1 << 20);
   private static final int VALUE_BYTES = 20 << 10;
@@ -43,9 +45,9 @@ class FullDiskTest {
   @BeforeEach
   void mount() throws Exception {
     Files.createDirectories(disk());
-    Assumptions.assumeTrue(
-        run("mount", "-t", "tmpfs", "-o", "size=48m", "tmpfs", disk().toString()),
-        "SKIPPED: not allowed to mount a small disk");
+    assertThat(run("mount", "-t", "tmpfs", "-o", "size=48m", "tmpfs", disk().toString()))
+        .as("mounting a small disk, which needs root")
+        .isTrue();
   }
 
   @AfterEach

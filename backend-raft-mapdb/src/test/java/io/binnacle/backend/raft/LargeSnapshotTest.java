@@ -12,6 +12,9 @@ import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,16 +28,17 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// A member joins a store of any size, on a machine that has no time for it if wanted, while the
-/// leader serves. Prints how fast the snapshot was sent, and what limits that.
-@EnabledIfSystemProperty(named = LargeSnapshotTest.MEGABYTES, matches = "\\d+")
+/// A member joins a large store, on an idle machine and on a busy one, while the leader serves.
+/// Prints how fast the snapshot was sent, and what limits that.
+@Tag(Tier.LONG)
+@Tag(Suite.LARGE_SNAPSHOT)
 class LargeSnapshotTest {
-  static final String MEGABYTES = "binnacle.snapshot.megabytes";
-  private static final String BUSY = "binnacle.snapshot.busy";
+  private static final long SNAPSHOT_BYTES = 3L << 30;
 
   /// With its header just within the regions of G1, which would give a larger one twice the room.
   private static final int VALUE_BYTES = (4 << 20) - 64;
@@ -46,15 +50,20 @@ class LargeSnapshotTest {
 
   @TempDir private Path directory = Path.of("unset");
 
-  @Test
-  void aMemberJoinsWhileTheCoresAreBusy() throws Exception {
-    long values = (Long.getLong(MEGABYTES) << 20) / VALUE_BYTES;
+  static Stream<String> cores() {
+    return Stream.of("idle", "busy").filter(TestRun.current()::includes);
+  }
+
+  @ParameterizedTest
+  @MethodSource("cores")
+  void aMemberJoinsWhileTheLeaderServes(String cores) throws Exception {
+    long values = SNAPSHOT_BYTES / VALUE_BYTES;
     AtomicBoolean over = new AtomicBoolean();
     try (Cluster cluster = new Cluster(directory, LIMITS)) {
       RaftBackend first = cluster.begin("a");
       fill(first, values);
       long size = snapshot(first);
-      int busy = Integer.getInteger(BUSY, Runtime.getRuntime().availableProcessors());
+      int busy = cores.equals("busy") ? Runtime.getRuntime().availableProcessors() : 0;
       for (int i = 0; i < busy; i++) {
         Thread.ofPlatform().daemon().name("busy-" + i).start(() -> work(over));
       }

@@ -19,6 +19,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +33,13 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member can use no id but its own, also while members of an earlier release, whose certificates
 /// have no ids, are in the cluster.
+@Tag(Tier.FULL)
 class MemberCertificateTest {
   private static final byte PROGRESS = 22;
 

@@ -8,6 +8,10 @@ import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.FaultTally;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,17 +24,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills a process that writes, at any moment, again and again: what it was told is there.
-/// `-Dbinnacle.kills=500` or `-Dbinnacle.faults.seconds=900` is the long form;
-/// `-Dbinnacle.faults.seed=N` kills after the same times again.
+@Tag(Tier.FULL)
+@Tag(Suite.FAULTS)
 class RaftKillTest {
-  private static final int ROUNDS = Integer.getInteger("binnacle.kills", 6);
-  private static final Duration TIME =
-      Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 0));
+  private static final int ROUNDS = 6;
 
   /// How many more rounds there may be until enough was written to cut the log off. A slow machine
   /// writes little in the time that a process lives.
@@ -42,30 +46,22 @@ class RaftKillTest {
   /// By key, the revision of its last acknowledged put.
   private final Map<String, Long> acknowledged = new HashMap<>();
 
-  private int kills;
-  private long writes;
+  private final FaultTally tally = FaultTally.begin(RaftKillTest.class);
 
   @Test
   void everyAcknowledgedWriteSurvives(@TempDir Path directory)
       throws IOException, InterruptedException, SpiException {
-    long seed = Long.getLong("binnacle.faults.seed", System.nanoTime());
-    IO.println("-Dbinnacle.faults.seed=" + seed);
-    long began = System.nanoTime();
-    try {
-      killAndCheck(directory, seed, began + TIME.toNanos());
-    } finally {
-      // As build-tools/fault-series reads it.
-      IO.println(
-          "tally: seconds=%d faults=%d operations=%d"
-              .formatted(Duration.ofNanos(System.nanoTime() - began).toSeconds(), kills, writes));
+    try (tally) {
+      killAndCheck(directory, tally.seed());
     }
   }
 
-  private void killAndCheck(Path directory, long seed, long end)
+  private void killAndCheck(Path directory, long seed)
       throws IOException, InterruptedException, SpiException {
     Random random = new Random(seed);
     long newest = 1;
-    for (int round = 0; round < ROUNDS || System.nanoTime() - end < 0 || !cut(directory); round++) {
+    IntPredicate rounds = TestRun.current().rounds(ROUNDS, 500);
+    for (int round = 0; rounds.test(round) || !cut(directory); round++) {
       if (round >= ROUNDS + PATIENCE) {
         assertThat(cut(directory)).as("the log is cut off after %d rounds", round).isTrue();
       }
@@ -78,7 +74,7 @@ class RaftKillTest {
       } else {
         read(process, Duration.ofMillis(50 + random.nextInt(1200)));
       }
-      kills++;
+      tally.countFaults(1);
       newest = check(directory, newest, "round " + round + ", seed " + seed);
     }
     assertThat(acknowledged)
@@ -162,7 +158,7 @@ class RaftKillTest {
         String[] words = line.split(" ", -1);
         if (words.length == 3 && words[2].equals(".")) {
           acknowledged.put(words[0], Long.parseLong(words[1]));
-          writes++;
+          tally.countOperations(1);
         }
       }
     } finally {

@@ -15,6 +15,7 @@ import io.binnacle.spi.storage.Salvage;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,10 +29,12 @@ import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster begins anew from the files of one member.
+@Tag(Tier.FULL)
 class RecoveryTest {
   /// With snapshots, and several files of the log.
   private static final LogLimits SMALL = new LogLimits(20, 1 << 10);

@@ -11,6 +11,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,10 +22,12 @@ import java.util.concurrent.FutureTask;
 import jdk.jfr.consumer.RecordingStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members get a snapshot of the store, whatever happens on the way.
+@Tag(Tier.FULL)
 class SnapshotTransferTest {
   private static final int VALUE_BYTES = 1 << 20;
   private static final int VALUES = 16;

@@ -2,12 +2,15 @@ package io.binnacle.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A few webhooks and policies on the built jar: all must be in force and every row tell a number,
 /// whatever it is.
-@EnabledIfSystemProperty(named = "binnacle.benchmarks", matches = "all")
+@Tag(Tier.LONG)
+@Tag(Suite.BENCHMARKS)
 class AdmissionIT {
 
   @Test

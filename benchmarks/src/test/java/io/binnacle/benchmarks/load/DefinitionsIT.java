@@ -2,11 +2,14 @@ package io.binnacle.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A few definitions on the built jar: every part must work and tell a number, whatever it is.
-@EnabledIfSystemProperty(named = "binnacle.definitions", matches = ".+")
+@Tag(Tier.LONG)
+@Tag(Suite.BENCHMARKS)
 class DefinitionsIT {
 
   @Test

@@ -2,7 +2,7 @@ package io.binnacle.compatibility.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.binnacle.compatibility.BuildFolder;
+import io.binnacle.testing.Checkout;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -51,7 +51,7 @@ final class Balancer implements AutoCloseable {
   }
 
   private String install(String name) throws IOException {
-    Path examples = BuildFolder.toldBy("binnacle.clients.sources").resolveSibling("examples");
+    Path examples = Checkout.resolve("examples");
     String text =
         Files.readString(examples.resolve("load-balancer").resolve(name))
             .replace(EXAMPLE_SUBNET, network.subnet())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
 import io.binnacle.compatibility.cluster.Watcher.Seen;
 import io.binnacle.distribution.server.Forwarder;
+import io.binnacle.testing.Tier;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// kubectl and an informer of client-go watch on one of three nodes while nodes are killed and
 /// writes go on through another one.
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag(Tier.FULL)
 class ClientWatchIT {
   private static final Duration WITHIN = Duration.ofSeconds(60);
 

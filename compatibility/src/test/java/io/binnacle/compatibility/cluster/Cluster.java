@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 
 /// The nodes of one cluster, each in its own network.
 final class Cluster implements AutoCloseable {
@@ -51,8 +50,7 @@ final class Cluster implements AutoCloseable {
     return cluster.started();
   }
 
-  /// Several nodes that are members of one group; the test is skipped where a machine does not let
-  /// us make networks.
+  /// Several nodes that are members of one group. Needs root.
   ///
   /// @param more arguments of every node
   static Cluster of(int size, Path directory, String... more) throws Exception {
@@ -101,23 +99,19 @@ final class Cluster implements AutoCloseable {
     return cluster.started();
   }
 
-  /// What the machine lets us give a node of its own.
   private static Node.Parts parts(Path home, String name) throws IOException {
     Files.createDirectories(home);
-    Optional<NodeClock> clock = NodeClock.at(home.resolve("clock"));
-    try {
-      return new Node.Parts(Optional.of(NodeDisk.mount(home.resolve("data"), name)), clock);
-    } catch (IOException e) {
-      return new Node.Parts(Optional.empty(), clock);
-    }
+    NodeClock clock = NodeClock.at(home.resolve("clock"));
+    return new Node.Parts(
+        Optional.of(NodeDisk.mount(home.resolve("data"), name)), Optional.of(clock));
   }
 
-  /// A network of so many hosts; the test is skipped where a machine does not let us make it.
+  /// A network of so many hosts.
   static NodeNetwork network(int size) {
     try {
       return NodeNetwork.of(size);
     } catch (IOException e) {
-      return Assumptions.abort("SKIPPED: no networks of their own for nodes: " + e.getMessage());
+      throw new AssertionError("network namespaces for the nodes need root and iproute2", e);
     }
   }
 

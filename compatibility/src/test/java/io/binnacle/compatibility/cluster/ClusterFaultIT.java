@@ -1,43 +1,49 @@
 package io.binnacle.compatibility.cluster;
 
 import io.binnacle.distribution.server.PlantedBug;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Servers that are killed, paused and cut off at random while clients write, read and watch.
-///
-/// `-Dbinnacle.faults.seconds=3600` is the long form, for each number of nodes;
-/// `-Dbinnacle.faults.seed=N` does the same harm again.
+@Tag(Tier.FULL)
 class ClusterFaultIT {
+  private static final Duration LONG_RUN = Duration.ofMinutes(15);
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("unset");
 
   @Test
+  @Tag(Suite.FAULTS)
   void aNodeAloneKeepsItsWord() throws Exception {
-    Duration time = Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 5));
+    Duration time = TestRun.current().duration(Duration.ofSeconds(5), LONG_RUN);
     try (Cluster cluster = Cluster.ofOne(directory)) {
       new FaultRun(cluster).run(time, 4);
     }
   }
 
   @Test
+  @Tag(Suite.FAULTS)
   void threeNodesKeepTheirWord() throws Exception {
-    Duration time = Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 20));
+    Duration time = TestRun.current().duration(Duration.ofSeconds(20), LONG_RUN);
     try (Cluster cluster = Cluster.withEtcd(3, directory)) {
       new FaultRun(cluster).run(time, 3);
     }
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.faults.seconds", matches = ".+")
+  @Tag(Tier.LONG)
+  @Tag(Suite.FAULTS)
   void fiveNodesKeepTheirWord() throws Exception {
-    Duration time = Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 1));
+    Duration time = TestRun.current().duration(LONG_RUN, LONG_RUN);
     try (Cluster cluster = Cluster.withEtcd(5, directory)) {
       new FaultRun(cluster).run(time, 1);
     }
@@ -52,7 +58,8 @@ class ClusterFaultIT {
     "FORGOTTEN_VOTE, PT10M, forgot its vote",
     "EARLY_LEASE_END, PT10M, after its last renewal"
   })
-  @EnabledIfSystemProperty(named = PlantedBug.ASKED, matches = "true")
+  @Tag(Tier.LONG)
+  @Tag(Suite.PLANTED_BUGS)
   void aPlantedBugIsFound(PlantedBug bug, Duration time, String complaint) throws Exception {
     bug.assertFoundBy(
         directory,

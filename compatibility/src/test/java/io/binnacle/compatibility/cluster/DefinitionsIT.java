@@ -3,17 +3,20 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// CustomResourceDefinitions that come, change and go on real servers.
+@Tag(Tier.FULL)
 class DefinitionsIT {
   private static final Duration WITHIN = Duration.ofSeconds(60);
   private static final int ROUNDS = 5;

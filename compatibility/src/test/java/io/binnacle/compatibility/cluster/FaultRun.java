@@ -3,7 +3,7 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
-import io.binnacle.distribution.server.FaultTally;
+import io.binnacle.testing.FaultTally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +36,7 @@ final class FaultRun {
 
   /// @param clientsPerNode how many work on each node at once
   void run(Duration time, int clientsPerNode) throws Exception {
-    try (FaultTally tally = FaultTally.begin()) {
+    try (FaultTally tally = FaultTally.begin(FaultRun.class)) {
       run(time, clientsPerNode, tally);
     }
   }

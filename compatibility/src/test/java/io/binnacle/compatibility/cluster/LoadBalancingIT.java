@@ -7,6 +7,8 @@ import io.binnacle.compatibility.Tool;
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
 import io.binnacle.compatibility.cluster.Probe.Outcome;
 import io.binnacle.compatibility.cluster.ProbeProgram.Use;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,18 +25,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients reach three nodes through the balancers of `examples/load-balancer`, and by a name with
 /// three addresses. Then their node dies, or their balancer. Prints the figures of
 /// `docs/load-balancing.md`, and fails when a client that should recover does not.
-@EnabledIfSystemProperty(named = "binnacle.load-balancing", matches = "true")
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag(Tier.LONG)
+@Tag(Suite.OPERATIONS)
 class LoadBalancingIT {
   private static final int NODES = 3;
   private static final List<Integer> BALANCER_HOSTS = List.of(3, 4);

@@ -107,13 +107,11 @@ final class Node implements AutoCloseable {
   }
 
   private List<String> command(List<String> options) {
-    String jar = Optional.ofNullable(System.getProperty("binnacle.jar")).orElse("");
-    assertThat(Path.of(jar)).as("the built jar").isRegularFile();
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JarServer.jvmOptions());
     command.addAll(options);
-    command.addAll(List.of("-jar", Path.of(jar).toAbsolutePath().toString()));
+    command.addAll(List.of("-jar", JarServer.jar().toString()));
     return command;
   }
 

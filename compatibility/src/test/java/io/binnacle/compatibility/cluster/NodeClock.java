@@ -25,15 +25,16 @@ final class NodeClock {
   }
 
   /// @param file where the node is told what its clock shows
-  /// @return empty when the machine lacks the library, which `BINNACLE_FAKETIME` may name
-  static Optional<NodeClock> at(Path file) throws IOException {
-    Optional<Path> library = library();
-    if (library.isEmpty()) {
-      return Optional.empty();
-    }
-    NodeClock clock = new NodeClock(library.get(), file);
+  static NodeClock at(Path file) throws IOException {
+    Path library =
+        library()
+            .orElseThrow(
+                () ->
+                    new AssertionError(
+                        "install libfaketime, or set BINNACLE_FAKETIME to its path"));
+    NodeClock clock = new NodeClock(library, file);
     clock.jump(Duration.ZERO);
-    return Optional.of(clock);
+    return clock;
   }
 
   private static Optional<Path> library() {

@@ -3,6 +3,9 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.NodeClient.Answer;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,9 +14,11 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,10 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What three nodes promise of reads and writes while some of them are paused or gone.
-///
-/// `-Dbinnacle.stale.rounds=100` is the long form: so often for the leader, and for a follower.
+@Tag(Tier.FULL)
 class QuorumIT {
-  private static final int ROUNDS = Integer.getInteger("binnacle.stale.rounds", 1);
   private static final int READERS = 4;
   private static final Duration WITHIN = Duration.ofMinutes(3);
 
@@ -51,11 +54,15 @@ class QuorumIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag(Suite.FAULTS)
   void aNodeThatSleptShowsNothingStale(Sleeper which) throws Exception {
     try (ExecutorService readers = Executors.newCachedThreadPool()) {
       awaitWrite(cluster.nodes().getFirst(), "0");
       int answered = 0;
-      for (int round = 1; round <= ROUNDS; round++) {
+      IntPredicate rounds = TestRun.current().rounds(1, 100);
+      int round = 0;
+      while (rounds.test(round)) {
+        round++;
         Node leader = cluster.leader();
         int led = cluster.nodes().indexOf(leader);
         Node sleeper =
@@ -83,7 +90,7 @@ class QuorumIT {
       }
       System.out.printf(
           "a %s slept %d times, %d reads answered%n",
-          which.name().toLowerCase(Locale.ROOT), ROUNDS, answered);
+          which.name().toLowerCase(Locale.ROOT), round, answered);
     }
   }
 

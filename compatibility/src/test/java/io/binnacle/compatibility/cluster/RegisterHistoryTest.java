@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.RegisterHistory.Action;
 import io.binnacle.compatibility.cluster.RegisterHistory.Verdict;
+import io.binnacle.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tier.FULL)
 class RegisterHistoryTest {
   private final RegisterHistory history = new RegisterHistory();
 

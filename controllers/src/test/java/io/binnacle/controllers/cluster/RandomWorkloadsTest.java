@@ -8,6 +8,9 @@ import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,13 +20,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Workloads are created, changed and deleted at random, and pods deleted beside: in the end there
 /// is what the specs ask for, and the controllers come to rest.
+@Tag(Tier.FULL)
+@Tag(Suite.FUZZ)
 class RandomWorkloadsTest {
-  private static final int OPERATIONS = Integer.getInteger("binnacle.workload.operations", 2000);
+  private static final int OPERATIONS = TestRun.current().count(2_000, 20_000);
   private static final int NODES = 3;
   private static final int MAX_WORKLOADS = 20;
   private static final GroupVersionResource DEPLOYMENTS = apps("deployments");
@@ -44,7 +50,7 @@ class RandomWorkloadsTest {
     "scheduler"
   };
 
-  private final long seed = Long.getLong("binnacle.test.seed", System.nanoTime());
+  private final long seed = TestRun.current().seed(RandomWorkloadsTest.class);
   private final Random random = new Random(seed);
   private final Map<String, Workload> workloads = new LinkedHashMap<>();
   private int created;
@@ -80,7 +86,6 @@ class RandomWorkloadsTest {
 
   @Test
   void endsInTheStateThatTheSpecsAskFor(@TempDir Path directory) throws Exception {
-    System.out.println("RandomWorkloadsTest seed " + seed);
     Map<String, ObjectValue> controllers = new LinkedHashMap<>();
     for (String name : CONTROLLERS) {
       controllers.put(name, ObjectValue.empty());

@@ -8,6 +8,8 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,14 +25,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sends recorded requests and compares the audit log with that of kube-apiserver. See the README
 /// beside the recorded file.
+@Tag(Suite.SOAK)
 class RecordedRequestsTest {
   /// One of every sort is among the first.
-  private static final int REQUESTS = Integer.getInteger("binnacle.audit.requests", 90);
+  private static final int REQUESTS = TestRun.current().count(90, Integer.MAX_VALUE);
 
   private static final Duration LOGGED_WITHIN = Duration.ofSeconds(30);
   private static final String ID = "request-";

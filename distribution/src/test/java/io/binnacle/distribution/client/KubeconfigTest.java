@@ -86,6 +86,7 @@ class KubeconfigTest {
         oneLine("admin.crt"),
         oneLine("admin.key"));
     plugin("nothing", "\"expirationTimestamp\":null");
+    script("failing", "exit 1");
     proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     Thread.ofVirtual().start(KubeconfigTest::forward);
   }
@@ -103,18 +104,21 @@ class KubeconfigTest {
   }
 
   private static void plugin(String name, String status, String... values) throws IOException {
-    Path file = directory.resolve(name);
     String answer =
         "{\"kind\":\"ExecCredential\",\"apiVersion\":\"client.authentication.k8s.io/v1\","
             + "\"status\":{"
             + status
             + "}}";
-    Files.writeString(
-        file,
-        "#!/bin/sh\ncase $KUBERNETES_EXEC_INFO in *'\"interactive\":false'*) ;; *) exit 3;; esac\n"
+    script(
+        name,
+        "case $KUBERNETES_EXEC_INFO in *'\"interactive\":false'*) ;; *) exit 3;; esac\n"
             + "printf '%s' \""
             + answer.replace("%s", "@").replace("\"", "\\\"").transform(text -> fill(text, values))
-            + "\"\n");
+            + "\"");
+  }
+
+  private static void script(String name, String commands) throws IOException {
+    Path file = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + commands + "\n");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
@@ -290,7 +294,7 @@ class KubeconfigTest {
             "the plugin answered neither a token nor a certificate",
             exec("./nothing")),
         user("a plugin that is not there", "./none cannot be run", exec("./none")),
-        user("a plugin that fails", "false failed with exit status 1", exec("'false'")),
+        user("a plugin that fails", "./failing failed with exit status 1", exec("./failing")),
         user(
             "a plugin of an old version",
             "apiVersion \"client.authentication.k8s.io/v1alpha1\" is not supported",

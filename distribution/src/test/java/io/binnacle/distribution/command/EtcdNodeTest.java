@@ -12,6 +12,7 @@ import io.binnacle.kernel.tls.EtcdPki;
 import io.binnacle.kernel.tls.PemFile;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nodes with the etcd endpoint, started by the command line within this JVM.
 @Timeout(120)
+@Tag(Tier.FULL)
 class EtcdNodeTest {
   @TempDir private Path folder;
 

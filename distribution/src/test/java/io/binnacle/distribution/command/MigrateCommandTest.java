@@ -1,7 +1,6 @@
 package io.binnacle.distribution.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -12,6 +11,7 @@ import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,8 +144,9 @@ class MigrateCommandTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void rootDoesNotTakeTheStoreAwayFromItsUser() throws Exception {
-    assumeTrue(System.getProperty("user.name").equals("root"), "SKIPPED: only root gives away");
+    assertThat(System.getProperty("user.name")).as("only root can change owners").isEqualTo("root");
     Path data = filled(folder.resolve("data"), "raft-mapdb");
     Files.setOwner(
         data.resolve("store"),

@@ -10,6 +10,9 @@ import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -31,14 +34,16 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Control planes that are started, forked and closed in a row leave no thread and no socket, and
-/// the class loader of the server can be unloaded. `-Dbinnacle.control-planes=1000` is the long
-/// form.
+/// the class loader of the server can be unloaded.
+@Tag(Tier.FULL)
+@Tag(Suite.SOAK)
 class NothingLeftTest {
-  private static final int ROUNDS = Integer.getInteger("binnacle.control-planes", 8);
+  private static final int ROUNDS = TestRun.current().count(8, 1_000);
 
   /// How many rounds there are between two starts that are no forks.
   private static final int FORKS = 8;

@@ -8,6 +8,9 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,10 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,14 +39,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a request was authorized as is what it gets: nobody comes by a path to objects that he was
-/// not asked about. The usual run repeats the same requests; `-Dbinnacle.fuzz.requests=1000000` is
-/// the long form, with a new seed, which is printed; `-Dbinnacle.test.seed=N` repeats it.
+/// not asked about.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tier.FULL)
+@Tag(Suite.FUZZ)
 class AuthorizedPathsTest {
-  private static final int USUAL = 4000;
-  private static final int REQUESTS = Integer.getInteger("binnacle.fuzz.requests", USUAL);
-  private static final long SEED =
-      Long.getLong("binnacle.test.seed", REQUESTS == USUAL ? 42 : new Random().nextLong());
+  private static final long SEED = TestRun.current().seed(AuthorizedPathsTest.class, 42);
 
   /// After so many requests there are new objects, since many are deleted.
   private static final int PLANTED = 200;
@@ -102,13 +104,13 @@ class AuthorizedPathsTest {
   @Test
   @Order(Integer.MAX_VALUE)
   void nothingIsReadOrWrittenThatWasNotAuthorizedAsThat() throws Exception {
-    System.out.println("AuthorizedPathsTest: -Dbinnacle.test.seed=" + SEED);
     Map<Integer, Integer> statuses = new TreeMap<>();
     List<String> found = new ArrayList<>();
     List<String> names = List.of();
     int read = 0;
     int written = 0;
-    for (int i = 0; i < REQUESTS && found.size() < 5; i++) {
+    IntPredicate rounds = TestRun.current().rounds(4_000, 1_000_000);
+    for (int i = 0; rounds.test(i) && found.size() < 5; i++) {
       if (i % PLANTED == 0) {
         Walk.clearing(names).forEach(server::handle);
         known.clear();
@@ -146,7 +148,8 @@ class AuthorizedPathsTest {
     }
     System.out.printf("AuthorizedPathsTest: %s, %d read, %d written%n", statuses, read, written);
     assertThat(found).isEmpty();
-    assertThat(Math.min(read, written)).isGreaterThan(REQUESTS / 20);
+    int requests = statuses.values().stream().mapToInt(n -> n).sum();
+    assertThat(Math.min(read, written)).isGreaterThan(requests / 20);
   }
 
   private void learn(ObjectValue object) {

@@ -7,6 +7,7 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.testing.Tier;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Bodies as deep as they are read at all are answered without a defect: whoever walks through them
 /// has the stack for it. Threads of requests have no more of it than this test's.
+@Tag(Tier.FULL)
 class DeepBodyTest {
   private static final String CONFIG = "/api/v1/namespaces/default/configmaps";
   private static final String REVISION = "/apis/apps/v1/namespaces/default/controllerrevisions";

@@ -2,6 +2,8 @@ package io.binnacle.distribution.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,21 +12,20 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a request costs grows with the length of its body, not with its square, whatever there is
 /// much of in it (`large-bodies.yaml`). Two lengths are compared in one run, in processor time of
-/// the one thread; what costs too much is measured again before it counts. Not among the usual
-/// tests, for the time that it takes: `-Dbinnacle.fuzz.bytes=320000` says how long the longer ones
-/// are.
-@EnabledIfSystemProperty(named = "binnacle.fuzz.bytes", matches = "\\d+")
+/// the one thread; what costs too much is measured again before it counts.
+@Tag(Tier.LONG)
+@Tag(Suite.FUZZ)
 class LargeBodyTest {
   /// So much longer is the longer of two bodies.
   private static final int TIMES = 8;
 
-  private static final int LARGE = Integer.getInteger("binnacle.fuzz.bytes", 40_000);
+  private static final int LARGE = 320_000;
   private static final int SMALL = LARGE / TIMES;
 
   /// The square would be 64 times.

@@ -6,6 +6,7 @@ import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
+import io.binnacle.testing.TestRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -41,10 +42,9 @@ record Parser(
     Object run() throws Throwable;
   }
 
-  /// Those whose names match `-Dbinnacle.fuzz.parsers`, or all.
+  /// Those whose names match `-Donly`, or all.
   static List<Parser> chosen() throws Throwable {
-    String names = System.getProperty("binnacle.fuzz.parsers", ".*");
-    return all().stream().filter(parser -> parser.name().matches(names)).toList();
+    return all().stream().filter(parser -> TestRun.current().includes(parser.name())).toList();
   }
 
   static synchronized List<Parser> all() throws Throwable {

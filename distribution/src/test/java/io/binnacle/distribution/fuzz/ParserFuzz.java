@@ -1,5 +1,8 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,9 +17,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The parsers of [ParserFuzzTest] with inputs that are steered by what they reach. The first byte
-/// chooses the parser. Not among the usual tests: `JAZZER_FUZZ=1` and `-Dtest=ParserFuzz` run it.
-/// It goes on after a finding, and fails at the end with all of them.
+/// chooses the parser. It goes on after a finding, and fails at the end with all of them.
 @ExtendWith(SilentLog.class)
+@Tag(Tier.LONG)
+@Tag(Suite.GUIDED_FUZZ)
 class ParserFuzz {
   private static final int MAX_SEEDS = 200;
   private static List<Parser> parsers;

@@ -1,28 +1,24 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Random;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Whatever a parser gets, it takes it or refuses it with its typed error, and allocates what the
-/// length is worth. The usual run repeats the same few inputs. `-Dbinnacle.fuzz.inputs=1000000` is
-/// the long form, with a new seed, which is printed; `-Dbinnacle.test.seed=N` repeats it.
+/// length is worth.
 @ExtendWith(SilentLog.class)
+@Tag(Tier.FULL)
+@Tag(Suite.FUZZ)
 class ParserFuzzTest {
-  private static final int USUAL = 100;
-  private static final int INPUTS = Integer.getInteger("binnacle.fuzz.inputs", USUAL);
-  private static final long SEED =
-      Long.getLong("binnacle.test.seed", INPUTS == USUAL ? 42 : new Random().nextLong());
-
-  @BeforeAll
-  static void printSeed() {
-    System.out.println("ParserFuzzTest: -Dbinnacle.test.seed=" + SEED);
-  }
+  private static final long SEED = TestRun.current().seed(ParserFuzzTest.class, 42);
 
   static List<Parser> parsers() throws Throwable {
     return Parser.chosen();
@@ -30,7 +26,9 @@ class ParserFuzzTest {
 
   @ParameterizedTest
   @MethodSource("parsers")
-  void everyInputIsTakenOrRefused(Parser parser) throws Exception {
+  void everyInputIsTakenOrRefused(Parser parser) throws Throwable {
+    TestRun run = TestRun.current();
+    int parsers = parsers().size();
     ParserExamination examination = new ParserExamination(parser);
     examination.watch(
         () -> {
@@ -39,10 +37,12 @@ class ParserFuzzTest {
             examination.note("seed", "does not take its first seed", first);
           }
           Choices choices = Choices.random(SEED);
-          for (int i = 0; i < INPUTS / parser.slowness(); i++) {
+          IntPredicate rounds =
+              run.rounds(100 / parser.slowness(), 1_000_000 / parser.slowness(), parsers);
+          for (int i = 0; rounds.test(i); i++) {
             examination.examine(parser.inputs().apply(choices));
           }
-          if (INPUTS != USUAL) {
+          if (run.isLong()) {
             System.out.println(examination.summary(ParserExamination.nanos()));
           }
         });

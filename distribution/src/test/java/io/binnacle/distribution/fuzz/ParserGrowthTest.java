@@ -1,24 +1,26 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Random;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a parser costs grows with the length of its input, not with its square. One or two pieces
 /// of a seed are repeated, and then four times as often; compared are the processor time of the
-/// thread and what it allocates. Not among the usual tests: `-Dbinnacle.fuzz.repetitions=1000` says
-/// how many such inputs each parser gets, and `-Dbinnacle.test.seed=N` repeats them.
-@EnabledIfSystemProperty(named = "binnacle.fuzz.repetitions", matches = "\\d+")
+/// thread and what it allocates.
 @ExtendWith(SilentLog.class)
+@Tag(Tier.LONG)
+@Tag(Suite.FUZZ)
 class ParserGrowthTest {
-  private static final long SEED = Long.getLong("binnacle.test.seed", new Random().nextLong());
+  private static final long SEED = TestRun.current().seed(ParserGrowthTest.class);
   private static final int SHORT = 16_000;
   private static final int TIMES = 4;
 
@@ -92,25 +94,21 @@ class ParserGrowthTest {
     }
   }
 
-  @BeforeAll
-  static void printSeed() {
-    System.out.println("ParserGrowthTest: -Dbinnacle.test.seed=" + SEED);
-  }
-
   static List<Parser> parsers() throws Throwable {
     return Parser.chosen();
   }
 
   @ParameterizedTest
   @MethodSource("parsers")
-  void noInputCostsTheSquareOfItsLength(Parser parser) throws Exception {
+  void noInputCostsTheSquareOfItsLength(Parser parser) throws Throwable {
     ParserExamination examination = new ParserExamination(parser);
-    int count = Math.ceilDiv(Integer.getInteger("binnacle.fuzz.repetitions"), parser.slowness());
+    IntPredicate rounds =
+        TestRun.current().rounds(1, Math.ceilDiv(1_000, parser.slowness()), parsers().size());
     examination.watch(
         () -> {
           Choices choices = Choices.random(SEED);
           // Each further input of a parser that has the defect would take long.
-          for (int i = 0; i < count && examination.findings().isEmpty(); i++) {
+          for (int i = 0; rounds.test(i) && examination.findings().isEmpty(); i++) {
             compare(examination, Repetition.of(choices.of(parser.seeds()), choices));
           }
         });

@@ -1,13 +1,17 @@
 package io.binnacle.distribution.fuzz;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
-/// The requests of [RequestFuzzTest], steered by what of the server they reach. Not among the usual
-/// tests: `JAZZER_FUZZ=1` and `-Dtest=RequestFuzz` run it for as long as is said.
+/// The requests of [RequestFuzzTest], steered by what of the server they reach.
+@Tag(Tier.LONG)
+@Tag(Suite.GUIDED_FUZZ)
 class RequestFuzz {
   private static final Area[] AREAS = Area.values();
   private static FuzzedServer server;

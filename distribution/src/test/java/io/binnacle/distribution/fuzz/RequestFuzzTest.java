@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -11,36 +14,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Whatever is sent, the server answers in time, in its own words, without a defect, and changes
-/// nothing when it says no. The usual run repeats the same requests, so that it fails by what has
-/// changed. `-Dbinnacle.fuzz.requests=1000000` is the long form, of which half of the requests hang
-/// on a new seed, which is printed; `-Dbinnacle.test.seed=N` repeats it.
+/// nothing when it says no. Half of the requests are the same in every run.
+@Tag(Tier.FULL)
+@Tag(Suite.FUZZ)
 class RequestFuzzTest {
-  private static final int USUAL = 1000;
-  private static final int REQUESTS = Integer.getInteger("binnacle.fuzz.requests", USUAL);
   private static final long FIXED = 42;
-  private static final long SEED =
-      Long.getLong("binnacle.test.seed", REQUESTS == USUAL ? FIXED : new Random().nextLong());
+  private static final long SEED = TestRun.current().seed(RequestFuzzTest.class, FIXED);
 
   /// After so many requests what they deleted is there again.
   private static final int PLANTED = 400;
 
   private static final long HANGING = TimeUnit.SECONDS.toNanos(60);
 
-  private static final int MAX_FINDINGS = Integer.getInteger("binnacle.fuzz.findings", 5);
+  private static final int MAX_FINDINGS = 5;
 
   @TempDir private static Path directory;
   private static FuzzedServer server;
@@ -49,7 +50,6 @@ class RequestFuzzTest {
 
   @BeforeAll
   static void start() throws Exception {
-    System.out.println("RequestFuzzTest: -Dbinnacle.test.seed=" + SEED);
     server = new FuzzedServer(directory);
     seeds = new Seeds();
     Examination examination = new Examination(server, seeds);
@@ -66,9 +66,10 @@ class RequestFuzzTest {
   @EnumSource
   void everyRequestIsAnsweredWell(Area area) throws Exception {
     Queue<String> found = new ConcurrentLinkedQueue<>();
+    IntPredicate rounds = TestRun.current().rounds(1_000, 1_000_000, Area.values().length);
     AtomicInteger next = new AtomicInteger();
     List<Worker> workers =
-        Stream.generate(() -> new Worker(area, next, found)).limit(area.workers()).toList();
+        Stream.generate(() -> new Worker(area, rounds, next, found)).limit(area.workers()).toList();
     workers.forEach(Worker::start);
     for (Worker worker : workers) {
       while (!worker.join(Duration.ofMillis(200))) {
@@ -94,7 +95,10 @@ class RequestFuzzTest {
         largest.mostBytes >> 10,
         largest.largest);
     assertThat(found).isEmpty();
-    assertThat(statuses.values().stream().mapToInt(n -> n).sum()).isEqualTo(REQUESTS);
+    // Each worker takes one number that it does not use.
+    int requests = next.get() - workers.size();
+    assertThat(statuses.values().stream().mapToInt(n -> n).sum()).isEqualTo(requests);
+    assertThat(rounds).as("no worker stopped early").rejects(next.get());
   }
 
   private static Examination most(List<Worker> workers, ToLongFunction<Examination> what) {
@@ -109,7 +113,7 @@ class RequestFuzzTest {
     private final Examination examination = new Examination(server, seeds);
     private final Thread thread;
 
-    Worker(Area area, AtomicInteger next, Queue<String> found) {
+    Worker(Area area, IntPredicate rounds, AtomicInteger next, Queue<String> found) {
       thread =
           Thread.ofPlatform()
               .name("fuzz " + area)
@@ -117,7 +121,7 @@ class RequestFuzzTest {
               .unstarted(
                   () -> {
                     int i = next.getAndIncrement();
-                    while (i < REQUESTS && found.size() < MAX_FINDINGS) {
+                    while (rounds.test(i) && found.size() < MAX_FINDINGS) {
                       if (i % PLANTED == 0) {
                         examination.plant();
                       }

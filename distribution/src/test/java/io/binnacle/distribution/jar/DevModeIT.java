@@ -3,6 +3,7 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.jar.JarProcess.Ended;
+import io.binnacle.testing.Tier;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tier.FULL)
 class DevModeIT {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
@@ -195,10 +197,9 @@ class DevModeIT {
     }
   }
 
-  /// A Java before 25, where the machine has one.
+  /// A Java before 25.
   private static String olderJava() throws Exception {
     Path homes = Path.of("/usr/lib/jvm");
-    Assumptions.assumeTrue(Files.isDirectory(homes), "no " + homes + ": no older Java to try");
     try (Stream<Path> installed = Files.list(homes)) {
       Optional<Path> older =
           installed
@@ -206,7 +207,7 @@ class DevModeIT {
               .map(home -> home.resolve("bin/java"))
               .filter(Files::isExecutable)
               .findFirst();
-      Assumptions.assumeTrue(older.isPresent(), "no older Java in " + homes);
+      assertThat(older).as("a Java older than 25 in %s", homes).isPresent();
       return older.orElseThrow().toString();
     }
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.kernel.discovery.ServerVersion;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -22,12 +24,14 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The folder for envtest, whose programs are started and polled as envtest does it.
+@Tag(Tier.FULL)
 class EnvtestAssetsIT {
   /// Three JVMs start in turn, on machines that may be busy.
   private static final long SECONDS = 240;

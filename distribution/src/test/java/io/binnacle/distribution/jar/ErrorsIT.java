@@ -7,6 +7,8 @@ import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,11 +29,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// What clients are told when something is wrong: whole Status objects, letter by letter as
 /// kube-apiserver writes them.
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 class ErrorsIT {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String JSON = "application/json";

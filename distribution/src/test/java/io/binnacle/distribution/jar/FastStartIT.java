@@ -2,7 +2,11 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.distribution.server.JarServer;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,18 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The jar as users start it, without options for the JVM: the process begins anew with options and
 /// a cache of loaded classes, and nobody notices.
-@DisabledOnOs(OS.WINDOWS)
+@Tag(Tier.FULL)
 class FastStartIT {
   private static final List<String> SERVER =
       List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "data");
@@ -39,7 +40,7 @@ class FastStartIT {
     File found =
         new ServerJvm(List.of(), Map.of("XDG_CACHE_HOME", caches.toString()))
             .cache(
-                JarProcess.jar().toFile(),
+                JarServer.jar().toFile(),
                 new File(System.getProperty("java.home")),
                 Runtime.getRuntime().maxMemory(),
                 "--ephemeral")
@@ -73,8 +74,8 @@ class FastStartIT {
 
   @Test
   void theProcessStaysTheSameAndUsesTheCache() throws Exception {
-    Path built = JarProcess.jar().resolveSibling("binnacle.aot");
-    Assumptions.assumeTrue(Files.exists(built), "no cache beside the jar");
+    Path built = JarServer.jar().resolveSibling("binnacle.aot");
+    assertThat(built).as("the AOT cache that the build makes").exists();
     Files.createDirectories(caches.resolve("binnacle"));
     Files.createSymbolicLink(cache, built.toAbsolutePath());
     try (JarProcess server = start(SERVER)) {
@@ -131,7 +132,8 @@ class FastStartIT {
 
   /// The first command has no server, which does not keep it from making the cache.
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.first-start", matches = "true")
+  @Tag(Tier.LONG)
+  @Tag(Suite.OPERATIONS)
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void aCommandMakesACacheOfItsOwn() throws Exception {
     Path made =
@@ -154,7 +156,8 @@ class FastStartIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "binnacle.first-start", matches = "true")
+  @Tag(Tier.LONG)
+  @Tag(Suite.OPERATIONS)
   void ofTwoFirstServersOneMakesTheCache() throws Exception {
     try (JarProcess one = start(SERVER);
         JarProcess two =

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,14 +19,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// Replays the requests in `compatibility/golden` and compares the responses with those recorded
 /// from kube-apiserver. Needs Python 3 with PyYAML.
+@Tag(Tier.FULL)
+@Tag(Suite.CLIENTS)
 class GoldenIT {
-  private static final Path GOLDEN =
-      Path.of(System.getProperty("binnacle.root"), "compatibility", "golden");
+  private static final Path GOLDEN = Checkout.resolve("compatibility/golden");
 
   private static final Pattern RESULT = Pattern.compile("(\\d+) passed, (\\d+) failed");
 

@@ -47,12 +47,6 @@ final class JarProcess implements AutoCloseable {
     }
   }
 
-  static Path jar() {
-    String jar = System.getProperty("binnacle.jar");
-    assertThat(jar).as("the system property binnacle.jar").isNotNull();
-    return Path.of(jar);
-  }
-
   /// The Java that the tests run on.
   static String java() {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -126,7 +120,7 @@ final class JarProcess implements AutoCloseable {
   private static JarProcess launch(
       List<String> command, Path directory, Map<String, String> environment, String... arguments)
       throws IOException {
-    command.addAll(List.of("-jar", jar().toAbsolutePath().toString()));
+    command.addAll(List.of("-jar", JarServer.jar().toString()));
     command.addAll(List.of(arguments));
     Path out = Files.createTempFile("binnacle-out", ".txt");
     Path err = Files.createTempFile("binnacle-err", ".txt");

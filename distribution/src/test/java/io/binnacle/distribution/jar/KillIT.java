@@ -1,12 +1,14 @@
 package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
-import io.binnacle.distribution.server.FaultTally;
 import io.binnacle.distribution.server.PlantedBug;
+import io.binnacle.testing.FaultTally;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,21 +23,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Kills the server again and again while clients write, and looks for what was acknowledged.
-/// `-Dbinnacle.kills=500` or `-Dbinnacle.faults.seconds=900` is the long form;
-/// `-Dbinnacle.faults.seed=N` kills after the same times again.
+@Tag(Tier.FULL)
 class KillIT {
-  private static final int ROUNDS = Integer.getInteger("binnacle.kills", 3);
-  private static final Duration TIME =
-      Duration.ofSeconds(Long.getLong("binnacle.faults.seconds", 0));
   private static final int WRITERS = 4;
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final Pattern ENTRY = Pattern.compile("\"k\":\"(w\\d+)=(\\d+)\"");
@@ -55,26 +54,29 @@ class KillIT {
   /// The resource version of the last check's list.
   private long checked;
 
-  @ParameterizedTest
-  @Arrangements(usual = {"raft-mapdb", "h2"})
+  @ParameterizedTest(allowZeroInvocations = true)
+  @Arrangements(
+      usual = {"raft-mapdb", "h2"},
+      durable = true,
+      alone = true)
+  @Tag(Suite.FAULTS)
   void everyAcknowledgedWriteSurvivesEveryKill(Arrangement arrangement) throws Exception {
-    arrangement.assumeDurable();
-    assumeTrue(arrangement.nodes() == 1, "SKIPPED: ClusterFaultIT kills one of several nodes");
     killAndCheck(arrangement.store());
   }
 
   @ParameterizedTest
   @CsvSource({"LOST_WRITE, h2, 'seed \\d+: w\\d'", "LOST_WATCH_EVENT, raft-mapdb, the watch after"})
-  @EnabledIfSystemProperty(named = PlantedBug.ASKED, matches = "true")
+  @Tag(Tier.LONG)
+  @Tag(Suite.PLANTED_BUGS)
   void aPlantedBugIsFound(PlantedBug bug, String store, String complaint) throws Exception {
     bug.assertFoundBy(folder, () -> killAndCheck(store), complaint);
   }
 
   private void killAndCheck(String store) throws Exception {
-    try (FaultTally tally = FaultTally.begin()) {
+    try (FaultTally tally = FaultTally.begin(KillIT.class)) {
       Random random = new Random(tally.seed());
-      long end = System.nanoTime() + TIME.toNanos();
-      for (int round = 1; round <= ROUNDS || System.nanoTime() - end < 0; round++) {
+      IntPredicate rounds = TestRun.current().rounds(3, 500);
+      for (int round = 0; rounds.test(round); round++) {
         try (JarProcess server = JarProcess.ready(folder, "--store", store);
             AdminClient admin = server.admin()) {
           check(admin, "round " + round + ", seed " + tally.seed());

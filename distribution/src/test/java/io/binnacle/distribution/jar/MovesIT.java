@@ -1,7 +1,6 @@
 package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.binnacle.distribution.client.ApiClient;
 import io.binnacle.distribution.client.ApiResponse;
@@ -9,6 +8,9 @@ import io.binnacle.distribution.release.ServerHere;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,12 +25,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The procedures of `docs/moves.md`, and log levels, with the built jar.
-@EnabledIfSystemProperty(named = "binnacle.moves", matches = "true")
+@Tag(Tier.LONG)
+@Tag(Suite.OPERATIONS)
 class MovesIT {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
@@ -272,9 +275,9 @@ class MovesIT {
   @Test
   void aMigrationFillsTheDisk() throws Exception {
     String disk = Files.createDirectory(folder.resolve("a")).toString();
-    assumeTrue(
-        succeeds("mount", "-t", "tmpfs", "-o", "size=300m,mode=700", "tmpfs", disk),
-        "SKIPPED: not allowed to mount a small disk");
+    assertThat(succeeds("mount", "-t", "tmpfs", "-o", "size=300m,mode=700", "tmpfs", disk))
+        .as("mounting a small disk, which needs root")
+        .isTrue();
     try {
       Node node = filled("a");
       Path ballast = node.data.resolve("ballast");

@@ -1,11 +1,13 @@
 package io.binnacle.distribution.jar;
 
-import static io.binnacle.distribution.jar.Polling.eventually;
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.jar.JarProcess.Ended;
+import io.binnacle.distribution.server.JarServer;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -23,12 +25,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What operators do to a server's store, by the jar's commands.
+@Tag(Tier.FULL)
 class OperationsIT {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String SECRET_VALUE = "bm90IGluIGFueSBmaWxl";
@@ -260,7 +264,7 @@ class OperationsIT {
           new ProcessBuilder(
                   JarProcess.java(),
                   "-jar",
-                  JarProcess.jar().toAbsolutePath().toString(),
+                  JarServer.jar().toString(),
                   "backup",
                   "-",
                   "--data-dir",

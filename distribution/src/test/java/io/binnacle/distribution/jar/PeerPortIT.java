@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.distribution.tls.Signer;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -19,6 +20,7 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Who comes to the port for members, and is none: refused, and told of in the log.
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag(Tier.FULL)
 class PeerPortIT {
   private static final Duration TOLD_WITHIN = Duration.ofSeconds(60);
 

@@ -1,11 +1,13 @@
 package io.binnacle.distribution.jar;
 
-import static io.binnacle.distribution.jar.Polling.eventually;
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.jar.JarProcess.Ended;
 import io.binnacle.distribution.server.ExampleBuild;
+import io.binnacle.distribution.server.JarServer;
 import io.binnacle.spi.SpiVersion;
+import io.binnacle.testing.Tier;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.http.HttpResponse;
@@ -20,10 +22,12 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The example plugins, built as strangers build theirs and dropped into the plugin folder.
+@Tag(Tier.FULL)
 class PluginFolderIT {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String MAIN_CLASS = "io/binnacle/examples/label/RequiredLabelPlugin.class";
@@ -173,7 +177,7 @@ class PluginFolderIT {
   @Test
   void thePluginFolderBesideTheJarIsUsedUnasked() throws Exception {
     drop(requiredLabel);
-    Path jar = Files.copy(JarProcess.jar(), folder.resolve("binnacle.jar"));
+    Path jar = Files.copy(JarServer.jar(), folder.resolve("binnacle.jar"));
     Process listing =
         new ProcessBuilder(JarProcess.java(), "-jar", jar.toString(), "plugins")
             .directory(work.toFile())

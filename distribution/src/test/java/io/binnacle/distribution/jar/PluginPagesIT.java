@@ -1,21 +1,25 @@
 package io.binnacle.distribution.jar;
 
-import static io.binnacle.distribution.jar.Polling.eventually;
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.distribution.server.ReservedPorts;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The guide to plugins and the pages of the examples, followed word for word with the built jar
 /// and kubectl. Only their ports are others.
-@EnabledIfSystemProperty(named = "binnacle.plugin-pages", matches = "true")
+@Tag(Tier.LONG)
+@Tag(Suite.DOCS)
 class PluginPagesIT {
   private static final String KUBECTL = "KUBECONFIG=binnacle-data/admin.kubeconfig\nkubectl ";
   private static final String SERVER = "java -jar binnacle.jar";
@@ -32,7 +36,7 @@ class PluginPagesIT {
   }
 
   private static Walkthrough inCopyOf(String example) throws IOException {
-    ExampleBuild.copy(ExampleBuild.root().resolve("examples/" + example), work.resolve(example));
+    ExampleBuild.copy(Checkout.resolve("examples/" + example), work.resolve(example));
     return new Walkthrough(work.resolve(example));
   }
 
@@ -48,7 +52,7 @@ class PluginPagesIT {
   @Test
   void theGuideLeadsFromAnEmptyFolderToAPolicy(@TempDir Path empty) throws Exception {
     try (Walkthrough reader = new Walkthrough(empty)) {
-      reader.follow(Files.readString(ExampleBuild.root().resolve("docs/plugins.md")));
+      reader.follow(Files.readString(Checkout.resolve("docs/plugins.md")));
       reader.run(KUBECTL + "get deployment web -o jsonpath='{.spec.replicas}'", "3");
     }
   }

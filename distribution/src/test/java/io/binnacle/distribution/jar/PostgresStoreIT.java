@@ -1,11 +1,13 @@
 package io.binnacle.distribution.jar;
 
-import static io.binnacle.distribution.jar.Polling.eventually;
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,14 +25,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `examples/postgres-store`, built with its tests and used as its README says.
-@EnabledIfSystemProperty(named = "binnacle.postgres", matches = "true")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag(Tier.LONG)
+@Tag(Suite.DOCS)
 class PostgresStoreIT {
   private static final String MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";

@@ -10,6 +10,9 @@ import io.binnacle.kernel.tls.AuthorityHash;
 import io.binnacle.kernel.tls.PemFile;
 import io.binnacle.kernel.tls.ServingIdentity;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,12 +33,13 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The rotation of the authorities as `docs/certificates.md` describes it, while clients write.
-@EnabledIfSystemProperty(named = "binnacle.rotation", matches = "true")
+@Tag(Tier.LONG)
+@Tag(Suite.OPERATIONS)
 class RotationIT {
   private static final Map<String, String> ENVIRONMENT =
       Map.of(

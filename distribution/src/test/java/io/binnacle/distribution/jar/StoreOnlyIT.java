@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.client.ApiClient;
 import io.binnacle.distribution.server.ReservedPorts;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of nodes that serve the store alone.
+@Tag(Tier.FULL)
 class StoreOnlyIT {
   @TempDir private Path folder;
 

@@ -1,6 +1,6 @@
 package io.binnacle.distribution.jar;
 
-import static io.binnacle.distribution.jar.Polling.eventually;
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ExampleBuild;
@@ -42,7 +42,7 @@ final class Walkthrough implements AutoCloseable {
 
   Walkthrough(Path folder) throws IOException {
     this.folder = folder;
-    Files.copy(JarProcess.jar(), folder.resolve("binnacle.jar"));
+    Files.copy(JarServer.jar(), folder.resolve("binnacle.jar"));
   }
 
   /// Follows a page from its first block to its last.

@@ -3,14 +3,17 @@ package io.binnacle.distribution.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tier.FULL)
 class IdleGarbageCollectionTest {
   @Test
   void anIdleProcessGivesItsHeapBack() throws Exception {

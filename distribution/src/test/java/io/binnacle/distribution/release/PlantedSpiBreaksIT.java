@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Builds a copy of `spi` with changes that compile and break plugins: the build must name each.
-@EnabledIfSystemProperty(named = "binnacle.spi-breaks", matches = "true")
+@Tag(Tier.LONG)
+@Tag(Suite.PLANTED_BUGS)
 class PlantedSpiBreaksIT {
   /// @param type the source, below `io/binnacle/spi`
   /// @param complaint what the build says of the change
@@ -77,8 +81,8 @@ class PlantedSpiBreaksIT {
 
   @Test
   void theBuildNamesEachBreak() throws Exception {
-    Files.copy(ExampleBuild.root().resolve("pom.xml"), work.resolve("pom.xml"));
-    ExampleBuild.copy(ExampleBuild.root().resolve("spi"), work.resolve("spi"));
+    Files.copy(Checkout.resolve("pom.xml"), work.resolve("pom.xml"));
+    ExampleBuild.copy(Checkout.resolve("spi"), work.resolve("spi"));
     for (Break planted : BREAKS) {
       plant(planted);
     }

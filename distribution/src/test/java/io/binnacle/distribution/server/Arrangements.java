@@ -1,52 +1,59 @@
 package io.binnacle.distribution.server;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.AnnotationBasedArgumentsProvider;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.ArgumentsProvider;
 import org.junit.jupiter.params.provider.ArgumentsSource;
-import org.junit.jupiter.params.support.AnnotationConsumer;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
-/// Runs a test once for each [Arrangement] of the run.
+/// Runs a test once for each of its usual stores. The suites `clients` and `faults` run it in every
+/// [Arrangement] instead, or in those whose label matches `-Donly`.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @ArgumentsSource(Arrangements.Provider.class)
 public @interface Arrangements {
-  /// The stores that are tried when the run names none.
   String[] usual();
 
-  /// Makes a class or a method run against a follower of three as well when the run names nothing.
+  /// Whether the test needs a store that survives a restart.
+  boolean durable() default false;
+
+  /// Whether the test needs a server that is not part of a cluster.
+  boolean alone() default false;
+
+  /// Makes a class or a method run against a follower of three as well as its usual stores.
   @Target({ElementType.TYPE, ElementType.METHOD})
   @Retention(RetentionPolicy.RUNTIME)
   @interface AlsoFollower {}
 
   /// Provides the arrangements.
-  final class Provider implements ArgumentsProvider, AnnotationConsumer<Arrangements> {
-    private List<String> usual = List.of();
-
+  final class Provider extends AnnotationBasedArgumentsProvider<Arrangements> {
     @Override
-    public void accept(Arrangements annotation) {
-      usual = List.of(annotation.usual());
+    protected Stream<? extends Arguments> provideArguments(
+        ParameterDeclarations parameters, ExtensionContext context, Arrangements test) {
+      return ofThisRun(test, context)
+          .filter(arrangement -> arrangement.isDurable() || !test.durable())
+          .filter(arrangement -> arrangement.nodes() == 1 || !test.alone())
+          .map(Arguments::of);
     }
 
-    @Override
-    public Stream<? extends Arguments> provideArguments(
-        ParameterDeclarations parameters, ExtensionContext context) {
-      List<Arrangement> all = new ArrayList<>(Arrangement.ofThisRun(usual));
-      boolean also = context.getElement().orElseThrow().isAnnotationPresent(AlsoFollower.class);
-      if (also && !Arrangement.asked()) {
-        all.add(Arrangement.follower());
+    private static Stream<Arrangement> ofThisRun(Arrangements test, ExtensionContext context) {
+      TestRun run = TestRun.current();
+      if (run.isSuite(Suite.CLIENTS) || run.isSuite(Suite.FAULTS)) {
+        return Arrangement.all().stream().filter(arrangement -> run.includes(arrangement.label()));
       }
-      return all.stream().map(Arguments::of);
+      Stream<Arrangement> usual = Stream.of(test.usual()).map(Arrangement::alone);
+      return context.getElement().orElseThrow().isAnnotationPresent(AlsoFollower.class)
+          ? Stream.concat(usual, Stream.of(Arrangement.follower()))
+          : usual;
     }
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.distribution.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ public final class ExampleBuild {
   /// @return the jar
   public static Path jar(String example, Path work, String... modules) throws Exception {
     Path project = work.resolve(example);
-    copy(root().resolve("examples").resolve(example), project);
+    copy(Checkout.resolve("examples").resolve(example), project);
     List<String> command = new ArrayList<>(List.of(maven().toString()));
     command.addAll(options(work, modules));
     command.add("package");
@@ -65,7 +66,7 @@ public final class ExampleBuild {
   /// Makes a local repository in `work` with these modules of Binnacle, and returns the options
   /// with which Maven uses it.
   public static List<String> options(Path work, String... modules) throws IOException {
-    Path root = root();
+    Path root = Checkout.root();
     Path repository = work.resolve("repository");
     String version = version(root);
     place(repository, "binnacle", version, root.resolve("pom.xml"), "pom");
@@ -83,11 +84,6 @@ public final class ExampleBuild {
         "--global-settings=" + settings,
         "-Dmaven.repo.local=" + repository,
         "-Dbinnacle.version=" + version);
-  }
-
-  /// Binnacle's checkout.
-  public static Path root() throws IOException {
-    return Path.of(System.getProperty("binnacle.root")).toRealPath();
   }
 
   /// The command `mvn` that runs the tests.

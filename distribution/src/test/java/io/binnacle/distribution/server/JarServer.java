@@ -2,6 +2,7 @@ package io.binnacle.distribution.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +37,7 @@ public final class JarServer implements Served {
           "BINNACLE_FAST_START",
           "false");
 
+  private static final String BUILT_JAR = "distribution/target/binnacle.jar";
   private static final Duration READY_WITHIN = Duration.ofMinutes(5);
   private static final Duration STOPPED_WITHIN = Duration.ofSeconds(60);
   private static final Pattern READY =
@@ -85,7 +86,7 @@ public final class JarServer implements Served {
   /// make a cache of their own in the user's folder.
   public static List<String> jvmOptions() {
     List<String> options = new ArrayList<>(SHORT_LIVED);
-    Path cache = Path.of(System.getProperty("binnacle.jar", "")).resolveSibling(CACHE);
+    Path cache = jar().resolveSibling(CACHE);
     if (Files.isRegularFile(cache)) {
       options.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off"));
     }
@@ -107,13 +108,18 @@ public final class JarServer implements Served {
     return builder.start();
   }
 
+  /// The jar under test: `-Dbinnacle.jar`, or else the one that the build made.
+  public static Path jar() {
+    Path jar = Checkout.resolve(System.getProperty("binnacle.jar", BUILT_JAR)).normalize();
+    assertThat(jar).as("the built jar").isRegularFile();
+    return jar;
+  }
+
   /// What every command of the jar begins with.
   public static List<String> command() {
-    String jar = Optional.ofNullable(System.getProperty("binnacle.jar")).orElse("");
-    assertThat(Path.of(jar)).as("the built jar").isRegularFile();
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-jar", Path.of(jar).toAbsolutePath().toString()));
+    command.addAll(List.of("-jar", jar().toString()));
     return command;
   }
 

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.binnacle.testing.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -22,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.opentest4j.TestAbortedException;
 
 /// A bug that a test with faults must find, planted in a copy of the built jar.
 ///
@@ -35,9 +35,6 @@ public enum PlantedBug {
   EARLY_LEASE_END,
   LOST_WRITE;
 
-  /// The property that asks for the tests with planted bugs.
-  public static final String ASKED = "binnacle.planted-bugs";
-
   private static final String JAR = "binnacle.jar";
 
   /// Runs a test whose servers have this bug, and requires that it fails.
@@ -46,13 +43,10 @@ public enum PlantedBug {
   /// @param complaint a regular expression for a part of the failure's message
   public void assertFoundBy(Path folder, ThrowingCallable test, String complaint)
       throws IOException {
-    String built = requireNonNull(System.getProperty(JAR), JAR);
-    System.setProperty(JAR, plant(Path.of(built), folder).toString());
+    Path built = JarServer.jar();
+    System.setProperty(JAR, plant(built, folder).toString());
     try {
       Throwable failure = catchThrowable(test);
-      if (failure instanceof TestAbortedException skipped) {
-        throw skipped;
-      }
       assertThat(failure)
           .as("the failure of a run with %s", this)
           .isInstanceOf(AssertionError.class);
@@ -60,7 +54,7 @@ public enum PlantedBug {
       assertThat(found.find()).as("'%s' in: %s", complaint, failure).isTrue();
       IO.println(this + " is found: " + found.group());
     } finally {
-      System.setProperty(JAR, built);
+      System.setProperty(JAR, built.toString());
     }
   }
 
@@ -98,7 +92,7 @@ public enum PlantedBug {
   }
 
   private Path source() throws IOException {
-    return ExampleBuild.root().resolve(lines().getFirst());
+    return Checkout.resolve(lines().getFirst());
   }
 
   private String linesAfter(String sign) throws IOException {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The tests with planted bugs run on request. This tells at once when a change takes the place of
-/// a bug away.
+/// The tests with planted bugs are in the long tier. This test fails when a change takes the place
+/// of a bug away.
 class PlantedBugIT {
   @ParameterizedTest
   @EnumSource

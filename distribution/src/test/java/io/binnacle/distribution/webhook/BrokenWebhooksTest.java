@@ -10,6 +10,7 @@ import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,12 +24,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Webhooks that do not work harm the requests that need them, and no others.
 @Timeout(120)
+@Tag(Tier.FULL)
 class BrokenWebhooksTest {
   private static final TestWebhooks.Answer ALLOW = TestWebhooks.response("{\"allowed\": true}");
   private static final String FAILED =

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.binnacle.etcd.message.EtcdError;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.Event;
@@ -23,16 +25,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Clients of two members send random transactions at the same time. In the order of their
 /// revisions, the responses and the events of watches must be those of [EtcdModel].
+@Tag(Suite.FUZZ)
 class RandomTransactionsTest {
   private static final int CLIENTS = 6;
-  private static final int TRANSACTIONS = Integer.getInteger("binnacle.etcd.transactions", 150);
+  private static final int TRANSACTIONS = TestRun.current().count(150, 2_000);
   private static final long LEASE = 77;
 
-  private final long seed = Long.getLong("binnacle.test.seed", System.nanoTime());
+  private final long seed = TestRun.current().seed(RandomTransactionsTest.class);
 
   private record Done(TxnRequest request, TxnResponse response) {
     long revision() {
@@ -42,7 +46,6 @@ class RandomTransactionsTest {
 
   @Test
   void responsesAndEventsAreThoseOfOneOrder() throws Exception {
-    System.out.println("-Dbinnacle.test.seed=" + seed);
     try (TestCluster cluster = new TestCluster()) {
       List<TestClient> members = List.of(cluster.newMember(), cluster.newMember());
       var _ = members.getFirst().grant(LEASE, 3600);

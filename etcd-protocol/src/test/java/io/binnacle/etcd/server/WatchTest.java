@@ -8,6 +8,7 @@ import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.tck.storage.ForwardingBackend;
+import io.binnacle.testing.Tier;
 import io.etcd.jetcd.api.WatchCancelRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchProgressRequest;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WatchTest {
@@ -91,6 +93,7 @@ class WatchTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aClientThatDoesNotReadDelaysNobodyAndMissesNothing() throws Exception {
     TestClient client = cluster.newMember();
     var stalled = client.watch(watchPrefix("k"));

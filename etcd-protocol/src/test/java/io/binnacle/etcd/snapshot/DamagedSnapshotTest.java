@@ -3,6 +3,8 @@ package io.binnacle.etcd.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -10,23 +12,25 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// `-Dbinnacle.damages=N` damages so many files, `-Dbinnacle.test.seed=N` in other ways.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag(Suite.FUZZ)
 class DamagedSnapshotTest {
   private static final int PAGE = 512;
-  private static final int DAMAGES = Integer.getInteger("binnacle.damages", 1500);
-  private static final long SEED = Long.getLong("binnacle.test.seed", 1);
+  private static final long SEED = TestRun.current().seed(DamagedSnapshotTest.class, 1);
 
   private final EtcdSnapshot state = Snapshots.state(100);
   private final Random random = new Random(SEED);
+  private final IntPredicate rounds = TestRun.current().rounds(1_500, 100_000);
 
   @Test
   void withItsChecksumEveryDamageIsNoticed() throws Exception {
     byte[] whole = Snapshots.file(state, PAGE);
-    for (int i = 0; i < DAMAGES; i++) {
+    for (int i = 0; rounds.test(i); i++) {
       byte[] damaged = damage(whole);
       boolean lacksOnlyChecksum = damaged.length == whole.length - EtcdSchema.CHECKSUM_BYTES;
       if (!Arrays.equals(damaged, whole) && !lacksOnlyChecksum) {
@@ -43,7 +47,8 @@ class DamagedSnapshotTest {
     byte[] whole = withoutChecksum(state);
     int root = new String(whole, StandardCharsets.ISO_8859_1).lastIndexOf("key") + "key".length();
     int refused = 0;
-    for (int i = 0; i < DAMAGES; i++) {
+    int i = 0;
+    for (; rounds.test(i); i++) {
       try {
         byte[] damaged = damage(whole);
         int keys = Snapshots.read(damaged).entries().size();
@@ -58,7 +63,7 @@ class DamagedSnapshotTest {
         throw new AssertionError("damage " + i + " of seed " + SEED, e);
       }
     }
-    assertThat(refused).isGreaterThan(DAMAGES / 3);
+    assertThat(refused).isGreaterThan(i / 3);
   }
 
   @Test

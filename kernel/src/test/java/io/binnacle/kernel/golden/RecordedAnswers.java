@@ -2,6 +2,7 @@ package io.binnacle.kernel.golden;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,8 +11,7 @@ import java.util.stream.Stream;
 
 /// The kube-apiserver responses recorded in `compatibility/golden`.
 public final class RecordedAnswers {
-  /// Relative to the module's directory, in which tests run.
-  private static final Path DIRECTORY = Path.of("..", "compatibility", "golden");
+  private static final Path DIRECTORY = Checkout.resolve("compatibility/golden");
 
   private RecordedAnswers() {}
 

@@ -7,6 +7,7 @@ import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +28,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// However many clients, backends or commits are waited for, others are served: a hundred uploads
 /// over HTTP/1.1 that did not end once held every thread.
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag(Tier.FULL)
 class ManyWaitingTest {
   private static final int MANY = 200;
 

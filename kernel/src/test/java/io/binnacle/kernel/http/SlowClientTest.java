@@ -10,6 +10,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.http.Http2Socket.Frame;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -36,6 +38,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /// Clients that let the server wait, with patience a hundredth of the usual. What trickles in is
 /// never silent, but late.
 @ExtendWith(SlowClientTest.AgainWithMorePatience.class)
+@Tag(Tier.FULL)
 class SlowClientTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int LARGE = 32 << 20;

@@ -3,14 +3,14 @@ package io.binnacle.kernel.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.Meters;
+import io.binnacle.testing.Tier;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 class MetricsTest {
   private final Metrics metrics = new Metrics();
@@ -101,7 +101,7 @@ class MetricsTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Tag(Tier.FULL)
   void memoryAndFilesOfTheProcessAreMeasured() {
     assertThat(value("process_open_fds")).isBetween(3.0, value("process_max_fds"));
     assertThat(value("process_resident_memory_bytes"))

@@ -26,11 +26,11 @@ import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.TestRun;
 import java.io.ByteArrayOutputStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
@@ -41,11 +41,10 @@ import org.junit.jupiter.api.TestFactory;
 class RoundTripTest {
   private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
   private static final BuiltInDefaults DEFAULTS = new BuiltInDefaults();
-  private static final long SEED = Long.getLong("binnacle.test.seed", new Random().nextLong());
+  private static final long SEED = TestRun.current().seed(RoundTripTest.class);
 
   @TestFactory
   Stream<DynamicContainer> nothingIsLostAndNothingInvented() {
-    System.out.println("RoundTripTest: -Dbinnacle.test.seed=" + SEED);
     return CATALOG.all().stream()
         .sorted(Comparator.comparing(RoundTripTest::name))
         .map(resource -> dynamicContainer(name(resource), tests(resource)));

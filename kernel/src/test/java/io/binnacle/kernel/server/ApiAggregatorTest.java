@@ -9,6 +9,7 @@ import io.binnacle.kernel.aggregation.TestApiServer.Received;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -28,12 +29,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A whole server, and behind it one that serves the API `toys.example.com/v1`.
 @Timeout(120)
+@Tag(Tier.FULL)
 class ApiAggregatorTest {
   private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
   private static final String API = "/apis/toys.example.com/v1";

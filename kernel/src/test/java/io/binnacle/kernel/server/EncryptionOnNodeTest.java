@@ -14,6 +14,7 @@ import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,12 +37,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Keys are replaced while a server runs, and between its starts.
 @Timeout(180)
+@Tag(Tier.FULL)
 class EncryptionOnNodeTest {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String OLD =

@@ -8,15 +8,16 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.TestRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Decodes and defaults random objects by random schemas. A new seed each time, which is printed;
-/// `-Dbinnacle.test.seed=N` repeats it.
+/// `-Dseed=N` repeats it.
 class RandomObjectsTest {
-  private static final long SEED = Long.getLong("binnacle.test.seed", new Random().nextLong());
+  private static final long SEED = TestRun.current().seed(RandomObjectsTest.class);
   private static final int SCHEMAS = 500;
   private static final int OBJECTS = 10;
   private static final List<String> NAMES = List.of("a", "b", "c", "d.e", "f");
@@ -25,7 +26,6 @@ class RandomObjectsTest {
 
   @Test
   void whatIsDecodedAndDefaultedStaysAsItIs() throws Exception {
-    System.out.println("RandomObjectsTest: -Dbinnacle.test.seed=" + SEED);
     for (int i = 0; i < SCHEMAS; i++) {
       ObjectValue specification = schema(0);
       StructuralSchema schema =

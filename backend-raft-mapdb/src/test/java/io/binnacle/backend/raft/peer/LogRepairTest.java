@@ -8,6 +8,7 @@ import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -20,12 +21,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Harms the log of a real member in every way that a crash or a disk may, and starts it again.
+@Tag(Tier.FULL)
 class LogRepairTest {
   private static final int SECTOR = 512;
   private static final int PREALLOCATED = 1 << 20;

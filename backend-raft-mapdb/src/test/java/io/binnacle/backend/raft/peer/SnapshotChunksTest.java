@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.backend.raft.DigestCounter;
+import io.binnacle.testing.Tier;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +15,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileChunkReader;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tier.FULL)
 class SnapshotChunksTest {
   private static final long SIZE = (2L << 30) + (1 << 20);
 

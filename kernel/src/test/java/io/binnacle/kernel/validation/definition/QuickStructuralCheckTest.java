@@ -8,6 +8,7 @@ import io.binnacle.kernel.validation.BuiltInRules;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.TestRun;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Most schemas are judged by fewer rules, which must come to the same result as all of them.
-/// `-Dbinnacle.test.seed=N` repeats a run.
+/// `-Dseed=N` repeats a run.
 class QuickStructuralCheckTest {
-  private static final long SEED = Long.getLong("binnacle.test.seed", new Random().nextLong());
+  private static final long SEED = TestRun.current().seed(QuickStructuralCheckTest.class);
   private static final int SCHEMAS = 3_000;
 
   private static final List<String> KEYWORDS =
@@ -58,7 +59,6 @@ class QuickStructuralCheckTest {
 
   @Test
   void lookingAtFewerRulesFindsTheSameErrors() {
-    System.out.println("QuickStructuralCheckTest: -Dbinnacle.test.seed=" + SEED);
     int valid = 0;
     int usual = 0;
     for (int i = 0; i < SCHEMAS; i++) {

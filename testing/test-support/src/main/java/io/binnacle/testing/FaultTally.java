@@ -1,13 +1,12 @@
-package io.binnacle.distribution.server;
+package io.binnacle.testing;
 
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 
-/// The seed of a run with faults, and how much the run did. It prints the first at its beginning
-/// and the second at its end, also after a failure; `build-tools/fault-series` reads that.
-///
-/// Thread-safe.
+/**
+ * The seed of a fault test and how much the test did. The tally is printed at the end, also after a
+ * failure, for {@code build-tools/fault-series}. Thread-safe.
+ */
 public final class FaultTally implements AutoCloseable {
   private final long seed;
   private final long began = System.nanoTime();
@@ -18,12 +17,8 @@ public final class FaultTally implements AutoCloseable {
     this.seed = seed;
   }
 
-  /// Begins with the seed of `-Dbinnacle.faults.seed`, or with a new one.
-  public static FaultTally begin() {
-    long seed =
-        Long.getLong("binnacle.faults.seed", ThreadLocalRandom.current().nextLong(1_000_000_000));
-    IO.println("-Dbinnacle.faults.seed=" + seed);
-    return new FaultTally(seed);
+  public static FaultTally begin(Class<?> test) {
+    return new FaultTally(TestRun.current().seed(test));
   }
 
   public long seed() {
@@ -34,14 +29,14 @@ public final class FaultTally implements AutoCloseable {
     faults.add(count);
   }
 
-  /// Counts operations whose outcome is checked.
+  /** Counts operations whose outcome is checked. */
   public void countOperations(long count) {
     operations.add(count);
   }
 
   @Override
   public void close() {
-    IO.println(
+    System.out.println(
         "tally: seconds=%d faults=%d operations=%d"
             .formatted(
                 Duration.ofNanos(System.nanoTime() - began).toSeconds(),
