@@ -275,6 +275,19 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
         nanos);
   }
 
+  /// Waits until the informer has the object without finalizers, or has received its removal.
+  ///
+  /// @return false when the time has passed
+  boolean awaitFinalization(ObjectKey key, String uid, long nanos) throws InterruptedException {
+    return await(
+        () ->
+            get(key)
+                .filter(object -> object.text("metadata", "uid").equals(Optional.of(uid)))
+                .filter(object -> !object.items("metadata", "finalizers").isEmpty())
+                .isEmpty(),
+        nanos);
+  }
+
   /// Waits until all objects that existed at the start have been received.
   ///
   /// @return false when the time has passed

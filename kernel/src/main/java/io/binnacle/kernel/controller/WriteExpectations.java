@@ -31,7 +31,17 @@ final class WriteExpectations {
 
   private record ChangedObject(GroupVersionResource resource, ObjectKey key) {}
 
-  private record DeletedObject(GroupVersionResource resource, ObjectKey key, String uid) {}
+  /// @param finalized whether the controller removed the last finalizer, instead of requesting the
+  ///   deletion
+  private record DeletedObject(
+      GroupVersionResource resource, ObjectKey key, String uid, boolean finalized) {
+
+    boolean await(SharedInformer informer, long nanos) throws InterruptedException {
+      return finalized
+          ? informer.awaitFinalization(key, uid, nanos)
+          : informer.awaitDeletion(key, uid, nanos);
+    }
+  }
 
   /// @param informers returns the informer of a resource if the controller reads it
   WriteExpectations(Function<GroupVersionResource, Optional<SharedInformer>> informers) {
@@ -48,12 +58,22 @@ final class WriteExpectations {
   }
 
   /// Adds an object that was changed. The change may have deleted it, by removing its last
-  /// finalizer.
+  /// finalizer. The response then has the previous resourceVersion, which the informer may already
+  /// have, so waiting for that revision is not enough.
   void addChange(GroupVersionResource resource, ObjectKey key, ObjectValue changed) {
     if (informers.apply(resource).isPresent()) {
       synchronized (this) {
         changes.merge(
             new ChangedObject(resource, key), SharedInformer.revision(changed), Math::max);
+        if (changed.text("metadata", "deletionTimestamp").isPresent()
+            && changed.items("metadata", "finalizers").isEmpty()) {
+          deletions.add(
+              new DeletedObject(
+                  resource,
+                  key,
+                  changed.text("metadata", "uid").orElse(""),
+                  /* finalized= */ true));
+        }
       }
     }
   }
@@ -64,7 +84,7 @@ final class WriteExpectations {
   void addDeletion(GroupVersionResource resource, ObjectKey key, String uid) {
     if (informers.apply(resource).isPresent()) {
       synchronized (this) {
-        deletions.add(new DeletedObject(resource, key, uid));
+        deletions.add(new DeletedObject(resource, key, uid, /* finalized= */ false));
       }
     }
   }
@@ -117,10 +137,7 @@ final class WriteExpectations {
     }
     for (DeletedObject deletion : deleted) {
       Optional<SharedInformer> informer = informers.apply(deletion.resource());
-      if (informer.isPresent()
-          && !informer
-              .get()
-              .awaitDeletion(deletion.key(), deletion.uid(), end - System.nanoTime())) {
+      if (informer.isPresent() && !deletion.await(informer.get(), end - System.nanoTime())) {
         return false;
       }
     }
