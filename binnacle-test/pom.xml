@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.binnacle</groupId>
     <artifactId>binnacle</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>binnacle-test</artifactId>
   <description>A Kubernetes control plane for every test: a JUnit extension, and a class for other frameworks</description>

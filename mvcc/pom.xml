@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.binnacle</groupId>
     <artifactId>binnacle</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>mvcc</artifactId>
   <description>The multi-version state that stores keep in memory</description>
