@@ -96,7 +96,6 @@ class PlantedSpiBreaksIT {
                 // Otherwise the build would end with ReleasedSpiTest, before japicmp has run.
                 "-Dmaven.test.failure.ignore",
                 "-Dtest=ReleasedSpiTest",
-                // Warnings about the planted code must not end it either.
                 "verify")
             .directory(work.resolve("spi").toFile())
             .redirectErrorStream(true)
