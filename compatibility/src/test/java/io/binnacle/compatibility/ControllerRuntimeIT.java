@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 class ControllerRuntimeIT {
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(5);
 
-  /// The packages whose own tests the suite `controller-runtime` runs. Other runs use the first.
+  /// The packages whose own tests the suite `controller-runtime` runs. `clients` runs the first.
   private static final List<String> PACKAGES =
       List.of(
           "source",
@@ -72,6 +72,7 @@ class ControllerRuntimeIT {
   /// Each suite has a server of its own: suites take it for granted that they are alone.
   @ParameterizedTest
   @Arrangements(usual = "memory")
+  @Tag(Tier.LONG)
   @Tag(Suite.CONTROLLER_RUNTIME)
   void itsOwnSuitesPass(Arrangement arrangement) throws Exception {
     TestRun run = TestRun.current();

@@ -2,17 +2,22 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Manifests as people write them come back with the server's defaults and nothing else, and are
 /// settled: applied again they are unchanged, and nothing differs.
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class ManifestsIT extends KubectlTest {
   private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
   private static final List<String> OF_THE_SERVER =

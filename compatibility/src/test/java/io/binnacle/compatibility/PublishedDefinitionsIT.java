@@ -7,6 +7,7 @@ import com.google.gson.GsonBuilder;
 import io.binnacle.distribution.server.Ended;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 ///
 /// By default there are a few definitions of three projects, with a few examples. The suite
 /// `published-crds` uses all of them.
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 @Tag(Suite.PUBLISHED_CRDS)
 class PublishedDefinitionsIT extends KubectlTest {
   private static final boolean ALL = TestRun.current().isSuite(Suite.PUBLISHED_CRDS);

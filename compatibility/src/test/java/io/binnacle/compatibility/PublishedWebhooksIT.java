@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import io.binnacle.compatibility.WebhookServer.Review;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,10 +14,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The webhook configurations and admission policies that well-known projects publish. A server of
 /// the test's answers in place of the projects' own.
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class PublishedWebhooksIT extends KubectlTest {
   private static final String CERT_MANAGER = "github.com/cert-manager/cert-manager";
   private static final String GATEKEEPER = "github.com/open-policy-agent/gatekeeper/v3";

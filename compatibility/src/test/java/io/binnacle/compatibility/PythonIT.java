@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 /// The Python client: typed and dynamic clients, watches, informers, leader election, manifests.
 /// The cases are in `python`.
 @ExtendWith(ServerPool.Resolver.class)
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
 @Tag(Suite.CLIENTS)
 class PythonIT {
   @ParameterizedTest

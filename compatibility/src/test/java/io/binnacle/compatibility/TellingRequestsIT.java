@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.compatibility.cluster.Credentials;
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -26,6 +29,8 @@ import org.yaml.snakeyaml.Yaml;
 /// Requests whose answers tell kube-apiserver from what only resembles it: a test a row of
 /// `telling.yaml`.
 @Arrangements.AlsoFollower
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 class TellingRequestsIT extends EveryStoreTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int FAR = 100_000;

@@ -10,6 +10,7 @@ import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Harms each file of a store in each way: the verification names the file and changes nothing, and
 /// a start refuses the store, or has all of it.
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
+@Tag(Suite.FAULTS)
 class VerifyTest {
   private static final LogLimits SMALL = new LogLimits(190, 24 << 10);
   private static final int KEYS = 400;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.gson.JsonObject;
 import io.binnacle.compatibility.EveryStoreTest;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.Tier;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
@@ -30,11 +32,14 @@ import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests of the Kubernetes project's client, run once a store. Each test has a client and a
 /// namespace of its own.
 @Timeout(60)
+@Tag(Tier.LONG)
+@Tag(Suite.CLIENTS)
 abstract class OfficialTest extends EveryStoreTest {
   ApiClient client;
   CoreV1Api core;

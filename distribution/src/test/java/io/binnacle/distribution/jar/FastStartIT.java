@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The jar as users start it, without options for the JVM: the process begins anew with options and
 /// a cache of loaded classes, and nobody notices.
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
+@Tag(Suite.OPERATIONS)
 class FastStartIT {
   private static final List<String> SERVER =
       List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "data");
@@ -132,8 +133,6 @@ class FastStartIT {
 
   /// The first command has no server, which does not keep it from making the cache.
   @Test
-  @Tag(Tier.LONG)
-  @Tag(Suite.OPERATIONS)
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void aCommandMakesACacheOfItsOwn() throws Exception {
     Path made =
@@ -156,8 +155,6 @@ class FastStartIT {
   }
 
   @Test
-  @Tag(Tier.LONG)
-  @Tag(Suite.OPERATIONS)
   void ofTwoFirstServersOneMakesTheCache() throws Exception {
     try (JarProcess one = start(SERVER);
         JarProcess two =

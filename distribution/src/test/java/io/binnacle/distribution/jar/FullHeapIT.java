@@ -3,6 +3,7 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A server that is given more than its heap can hold.
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
+@Tag(Suite.OPERATIONS)
 class FullHeapIT {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 

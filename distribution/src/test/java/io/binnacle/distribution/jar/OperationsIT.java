@@ -7,6 +7,7 @@ import io.binnacle.distribution.jar.JarProcess.Ended;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -32,7 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What operators do to a server's store, by the jar's commands.
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
+@Tag(Suite.OPERATIONS)
 class OperationsIT {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String SECRET_VALUE = "bm90IGluIGFueSBmaWxl";

@@ -8,6 +8,7 @@ import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Harms the log of a real member in every way that a crash or a disk may, and starts it again.
-@Tag(Tier.FULL)
+@Tag(Tier.LONG)
+@Tag(Suite.FAULTS)
 class LogRepairTest {
   private static final int SECTOR = 512;
   private static final int PREALLOCATED = 1 << 20;
