@@ -11,11 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
@@ -43,7 +43,7 @@ class LogDirectoryTest {
   @TempDir Path directory;
 
   /// What happened in which order, with the term and the vote that `raft-meta` told by then.
-  private final List<String> events = Collections.synchronizedList(new ArrayList<>());
+  private final List<String> events = new CopyOnWriteArrayList<>();
 
   private final LogDirectory log =
       new LogDirectory(path -> note("forced " + path.getFileName()), (why, cause) -> note(why));
