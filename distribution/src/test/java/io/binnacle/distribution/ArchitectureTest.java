@@ -21,7 +21,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.SpiException;
 import java.time.Clock;
 import java.time.Instant;
@@ -45,14 +45,15 @@ import org.slf4j.Logger;
 class ArchitectureTest {
   private static final String[] PURE = {
     "io.binnacle.kernel.value..",
-    "io.binnacle.kernel.name..",
+    "io.binnacle.apimachinery.name..",
+    "io.binnacle.apimachinery.time..",
     "io.binnacle.kernel.metadata..",
-    "io.binnacle.kernel.address..",
+    "io.binnacle.apimachinery.address..",
     "io.binnacle.kernel.yaml..",
     "io.binnacle.kernel.regex..",
     "io.binnacle.kernel.schema..",
     "io.binnacle.kernel.patch..",
-    "io.binnacle.kernel.selector..",
+    "io.binnacle.apimachinery.selector..",
     "io.binnacle.kernel.table..",
     "io.binnacle.kernel.apply..",
     "io.binnacle.kernel.cel..",
@@ -141,7 +142,7 @@ class ArchitectureTest {
           .because("values cross threads and plugins");
 
   @ArchTest
-  static final ArchRule pluginsSeeTheSpiAlone =
+  static final ArchRule pluginsDoNotSeeTheServer =
       noClasses()
           .that()
           .resideInAnyPackage(PLUGIN_MODULES)
@@ -163,6 +164,22 @@ class ArchitectureTest {
           .onlyDependOnClassesThat()
           .resideInAnyPackage("java..", "org.jspecify..", "io.binnacle.spi..", "io.binnacle.mvcc..")
           .because("every store may build on it, whatever its log and its files are");
+
+  @ArchTest
+  static final ArchRule apiMachineryNeedsNoServer =
+      classes()
+          .that()
+          .resideInAPackage("io.binnacle.apimachinery..")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "java..",
+              "javax.security..",
+              "org.jspecify..",
+              "org.bouncycastle..",
+              "io.binnacle.spi..",
+              "io.binnacle.apimachinery..")
+          .because("the server and the plugins share it");
 
   @ArchTest
   static final ArchRule theKernelKnowsNoPlugin =
@@ -232,13 +249,6 @@ class ArchitectureTest {
           "com.fasterxml.jackson..");
 
   @ArchTest
-  static final ArchRule patternsHaveOneRoom =
-      fence(
-          "io.binnacle.kernel.regex..",
-          "patterns that clients send are read as Go reads them",
-          "com.google.re2j..");
-
-  @ArchTest
   static final ArchRule expressionsHaveOneRoom =
       fence(
           "io.binnacle.kernel.cel..",
@@ -274,7 +284,7 @@ class ArchitectureTest {
           "io.grpc.netty..");
 
   @ArchTest
-  static final ArchRule etcdNeedsTheSpiAlone =
+  static final ArchRule etcdNeedsNoServer =
       noClasses()
           .that()
           .resideInAPackage("io.binnacle.etcd..")
@@ -283,7 +293,10 @@ class ArchitectureTest {
               resideInAPackage("io.binnacle..")
                   .and(
                       DescribedPredicate.not(
-                          resideInAnyPackage("io.binnacle.spi..", "io.binnacle.etcd.."))))
+                          resideInAnyPackage(
+                              "io.binnacle.spi..",
+                              "io.binnacle.apimachinery..",
+                              "io.binnacle.etcd.."))))
           .because("it serves every store, with an API server or without");
 
   @ArchTest

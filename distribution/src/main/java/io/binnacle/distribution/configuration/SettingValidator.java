@@ -1,6 +1,6 @@
 package io.binnacle.distribution.configuration;
 
-import io.binnacle.kernel.address.Cidr;
+import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;

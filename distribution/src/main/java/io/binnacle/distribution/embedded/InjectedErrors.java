@@ -2,8 +2,8 @@ package io.binnacle.distribution.embedded;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInfo.ResourceInfo;

@@ -2,7 +2,7 @@ package io.binnacle.distribution.embedded;
 
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;

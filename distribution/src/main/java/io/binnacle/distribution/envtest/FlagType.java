@@ -1,7 +1,7 @@
 package io.binnacle.distribution.envtest;
 
-import io.binnacle.kernel.address.IpAddress;
-import io.binnacle.kernel.schema.GoDuration;
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.time.GoDuration;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.binnacle.distribution.fuzz;
 
 import com.sun.management.ThreadMXBean;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.value.Bytes;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.distribution.webhook.WebhookedServer.Answer;
-import io.binnacle.kernel.error.FailureSource;
+import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.schema.Times;
-import io.binnacle.kernel.selector.SelectorReader;
+import io.binnacle.apimachinery.selector.SelectorReader;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.file.ConfigurationFiles;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

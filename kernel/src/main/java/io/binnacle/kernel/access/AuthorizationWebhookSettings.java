@@ -1,9 +1,9 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.kernel.file.PathParser;
-import io.binnacle.kernel.schema.GoDuration;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;

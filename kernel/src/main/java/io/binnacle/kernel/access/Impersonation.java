@@ -1,9 +1,9 @@
 package io.binnacle.kernel.access;
 
 import io.binnacle.kernel.audit.AuditTrail;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.metrics.AccessMetrics;
 import io.binnacle.kernel.trace.Latency;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
@@ -90,7 +90,7 @@ enum ImpersonationMode {
 
   /// Checks the requester's permissions and returns the user to act as.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 403 when this mode does not allow it
+  /// @throws io.binnacle.apimachinery.error.ApiException 403 when this mode does not allow it
   UserInfo impersonate(
       ImpersonationPermissions permissions, AccessRequest request, UserInfo target) {
     UserInfo requester = requesterToAuthorize(request.user());

@@ -11,7 +11,7 @@ import java.time.Duration;
 record ImpersonationPermissions(
     AuthorizationChain authorization, AccessMetrics metrics, String mode) {
 
-  /// @throws io.binnacle.kernel.error.ApiException 403 unless the request is allowed
+  /// @throws io.binnacle.apimachinery.error.ApiException 403 unless the request is allowed
   void require(AccessRequest request) {
     Decision decision = decide(request);
     if (!(decision instanceof Decision.Allow)) {

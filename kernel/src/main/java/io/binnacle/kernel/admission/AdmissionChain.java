@@ -1,7 +1,7 @@
 package io.binnacle.kernel.admission;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionPlugin;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.admission;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.schema.TypeMetaErrors;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.admission;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.FailureSource;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.kernel.metrics.MatchConditionMeter;

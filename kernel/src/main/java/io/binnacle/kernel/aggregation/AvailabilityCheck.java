@@ -1,7 +1,7 @@
 package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.aggregation.RemoteApiService.ServicePort;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;

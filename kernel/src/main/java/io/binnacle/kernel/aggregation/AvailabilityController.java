@@ -1,6 +1,6 @@
 package io.binnacle.kernel.aggregation;
 
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.metrics.AggregationMetrics;
 import io.binnacle.kernel.namespace.TaskScope;
 import io.binnacle.spi.ErrorKind;

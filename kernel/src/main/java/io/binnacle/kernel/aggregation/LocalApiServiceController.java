@@ -1,7 +1,7 @@
 package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.aggregation.RemoteApiService.ServicePort;
-import io.binnacle.kernel.crypto.CaBundleCheck;
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.outbound.PersistentProxy;
 import io.binnacle.kernel.outbound.TlsParameters;

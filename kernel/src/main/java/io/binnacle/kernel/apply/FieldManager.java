@@ -1,8 +1,8 @@
 package io.binnacle.kernel.apply;
 
 import io.binnacle.kernel.apply.VersionConverter.TypedObject;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ListValue;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.apply;
 
 import io.binnacle.kernel.codec.GoStrings;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Identifies a field manager of an object. Identifiers are ordered by their JSON, as upstream.

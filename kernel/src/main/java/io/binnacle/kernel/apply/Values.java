@@ -2,7 +2,7 @@ package io.binnacle.kernel.apply;
 
 import io.binnacle.kernel.codec.GoFloat;
 import io.binnacle.kernel.codec.GoStrings;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

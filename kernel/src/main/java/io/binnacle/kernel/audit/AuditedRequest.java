@@ -1,6 +1,6 @@
 package io.binnacle.kernel.audit;
 
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.outbound.UrlPath;

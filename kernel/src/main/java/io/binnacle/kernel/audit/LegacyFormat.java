@@ -1,6 +1,6 @@
 package io.binnacle.kernel.audit;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 import java.util.stream.Collectors;

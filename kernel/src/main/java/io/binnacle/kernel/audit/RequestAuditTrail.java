@@ -3,7 +3,7 @@ package io.binnacle.kernel.audit;
 import io.binnacle.kernel.audit.AuditPolicy.Decision;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.schema.GoDuration;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.model.UserInfo;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.backup;
 
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.value.Bytes;
 import java.security.MessageDigest;
 

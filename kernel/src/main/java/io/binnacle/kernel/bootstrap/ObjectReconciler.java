@@ -4,7 +4,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.error.FailureSource;
+import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.model.GroupVersionKind;
 import java.util.Map;
 import java.util.Set;
@@ -84,7 +84,7 @@ final class BuiltInFieldLabels {
 
   /// Returns the field that a label in a field selector stands for.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 400 if the kind does not support the label
+  /// @throws io.binnacle.apimachinery.error.ApiException 400 if the kind does not support the label
   static String fieldOf(GroupVersionKind kind, String label) {
     String key = kind.apiVersion() + "/" + kind.kind();
     if (key.equals("v1/Pod") && label.equals("spec.host")) {

@@ -4,7 +4,7 @@ import io.binnacle.kernel.apply.FieldManager;
 import io.binnacle.kernel.apply.ResetFields;
 import io.binnacle.kernel.apply.TypeDefs;
 import io.binnacle.kernel.apply.VersionConverter;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.ObjectNormalizer;
 import io.binnacle.kernel.schema.StructSchema;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;

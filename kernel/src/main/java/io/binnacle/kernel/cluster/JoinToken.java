@@ -1,6 +1,6 @@
 package io.binnacle.kernel.cluster;
 
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

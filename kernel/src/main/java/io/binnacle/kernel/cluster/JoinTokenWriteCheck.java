@@ -2,8 +2,8 @@ package io.binnacle.kernel.cluster;
 
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.GarbageCollectorFields;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;

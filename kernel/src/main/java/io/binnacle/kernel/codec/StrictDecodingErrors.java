@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.codec;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.yaml.Yaml;
 import io.binnacle.kernel.yaml.YamlDocument;
 import io.binnacle.kernel.yaml.YamlNode;

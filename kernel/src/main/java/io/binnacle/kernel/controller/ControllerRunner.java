@@ -1,6 +1,6 @@
 package io.binnacle.kernel.controller;
 
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.Lifecycle;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.controller;
 
 import io.binnacle.kernel.controller.EventRecorder.Occurrence;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;

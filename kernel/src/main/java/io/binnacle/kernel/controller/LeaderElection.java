@@ -1,7 +1,7 @@
 package io.binnacle.kernel.controller;
 
 import io.binnacle.kernel.controller.ControllerLease.State;
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.metrics.WorkQueueMetrics;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;

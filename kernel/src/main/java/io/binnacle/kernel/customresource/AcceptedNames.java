@@ -1,7 +1,7 @@
 package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.customresource.DefinitionConditions.Condition;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;

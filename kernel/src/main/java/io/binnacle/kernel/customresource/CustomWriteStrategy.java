@@ -1,7 +1,7 @@
 package io.binnacle.kernel.customresource;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;

@@ -1,10 +1,10 @@
 package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.catalog.LiveCatalog;
-import io.binnacle.kernel.crypto.CaBundleCheck;
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.kernel.customresource.DefinitionConditions.Condition;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.catalog.StoredDefinition;
 import io.binnacle.kernel.lazy.Lazy;
-import io.binnacle.kernel.name.ApiVersionOrder;
+import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.kernel.resource.BuiltInResourceDefinitions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;

@@ -2,8 +2,8 @@ package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.customresource.DefinitionConditions.Condition;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.namespace.ParallelDeleter;
 import io.binnacle.kernel.namespace.TaskScope;
 import io.binnacle.kernel.operation.OperationDispatcher;

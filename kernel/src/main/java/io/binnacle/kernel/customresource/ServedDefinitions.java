@@ -2,9 +2,9 @@ package io.binnacle.kernel.customresource;
 
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.ShutdownLogging;
-import io.binnacle.kernel.name.ApiVersionOrder;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.discovery;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.name.ApiVersionOrder;
+import io.binnacle.apimachinery.name.ApiVersionOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

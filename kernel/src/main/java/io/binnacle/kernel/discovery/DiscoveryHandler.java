@@ -1,7 +1,7 @@
 package io.binnacle.kernel.discovery;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.discovery;
 
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.kernel.discovery.DiscoveredGroups.DiscoveredVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;

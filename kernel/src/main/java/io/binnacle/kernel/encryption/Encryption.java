@@ -2,8 +2,8 @@ package io.binnacle.kernel.encryption;
 
 import io.binnacle.kernel.encryption.ValueCipher.Context;
 import io.binnacle.kernel.encryption.ValueCipher.Plaintext;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;

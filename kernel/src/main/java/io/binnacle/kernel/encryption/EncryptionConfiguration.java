@@ -1,7 +1,7 @@
 package io.binnacle.kernel.encryption;
 
 import io.binnacle.kernel.encryption.EncryptionProvider.KeyService;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;

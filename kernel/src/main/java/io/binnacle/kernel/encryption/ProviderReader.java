@@ -5,7 +5,7 @@ import static io.binnacle.kernel.encryption.EncryptionConfiguration.object;
 import static io.binnacle.kernel.file.ConfigurationFiles.addUnknown;
 
 import io.binnacle.kernel.encryption.EncryptionProvider.NamedKey;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.encryption;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.encryption;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;

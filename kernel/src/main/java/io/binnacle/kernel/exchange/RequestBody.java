@@ -10,8 +10,8 @@ public interface RequestBody {
 
   /// The whole body; empty when there is none.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 413 when it exceeds the server's limit, 504 when
-  ///   the client does not send it in time
+  /// @throws io.binnacle.apimachinery.error.ApiException 413 when it exceeds the server's limit,
+  ///   504 when the client does not send it in time
   byte[] read();
 
   /// Returns the body as a stream, of any length; used instead of [#read]. Empty when there is no

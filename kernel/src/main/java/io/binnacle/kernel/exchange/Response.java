@@ -1,6 +1,6 @@
 package io.binnacle.kernel.exchange;
 
-import io.binnacle.kernel.error.FailureSource;
+import io.binnacle.apimachinery.error.FailureSource;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.file;
 
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;

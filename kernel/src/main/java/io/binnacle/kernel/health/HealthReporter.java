@@ -1,6 +1,6 @@
 package io.binnacle.kernel.health;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;

@@ -2,8 +2,8 @@ package io.binnacle.kernel.http;
 
 import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletContextRequest;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.maintenance;
 
 import io.binnacle.kernel.encryption.Reencryption;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.metadata;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.metadata;
 
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.metadata;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.metrics;
 
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.Meters;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;

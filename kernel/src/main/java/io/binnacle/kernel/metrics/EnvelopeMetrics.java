@@ -1,6 +1,6 @@
 package io.binnacle.kernel.metrics;
 
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.kernel.metrics.EncryptionMetrics.Direction;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;

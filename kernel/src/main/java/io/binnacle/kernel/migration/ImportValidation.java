@@ -1,7 +1,7 @@
 package io.binnacle.kernel.migration;
 
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.strategy.AllocationSources;

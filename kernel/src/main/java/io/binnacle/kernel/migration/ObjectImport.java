@@ -5,7 +5,7 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.encryption.ValueEncryption;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.migration.UpstreamDecoder.BuiltInObject;
 import io.binnacle.kernel.operation.AllocationObjects;
 import io.binnacle.kernel.registry.ControllerDefaults;

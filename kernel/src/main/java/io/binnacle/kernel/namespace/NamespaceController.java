@@ -1,9 +1,9 @@
 package io.binnacle.kernel.namespace;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;

@@ -12,12 +12,12 @@ public interface AdmissionControl {
   /// has none.
   ///
   /// @param origin the client's request, which collects warnings and audit annotations
-  /// @throws io.binnacle.kernel.error.ApiException when the request is denied
+  /// @throws io.binnacle.apimachinery.error.ApiException when the request is denied
   Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin);
 
   /// Runs validating admission.
   ///
   /// @param origin the client's request, which collects warnings and audit annotations
-  /// @throws io.binnacle.kernel.error.ApiException when the request is denied
+  /// @throws io.binnacle.apimachinery.error.ApiException when the request is denied
   void validate(AdmissionRequest request, OperationRequest origin);
 }

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.name.RandomUuids;
+import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Allocation;
 import io.binnacle.kernel.strategy.ServiceAllocations;

@@ -4,7 +4,7 @@ import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.ParsedDocument;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.WriteOptions.FieldValidation;
 import io.binnacle.kernel.schema.JsonTypeName;

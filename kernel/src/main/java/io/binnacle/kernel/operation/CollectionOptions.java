@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.spi.model.GroupVersionKind;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public record CollectionOptions(
 
   /// Checks that `timeoutSeconds` and `limit` are integers.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 400 when one is not
+  /// @throws io.binnacle.apimachinery.error.ApiException 400 when one is not
   public static void checkIntegers(Query query) {
     QueryParameters.integer(query, "timeoutSeconds");
     QueryParameters.integer(query, "limit");

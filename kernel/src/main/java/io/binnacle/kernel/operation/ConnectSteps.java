@@ -1,8 +1,8 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceVersions;
@@ -33,8 +33,8 @@ record ConnectSteps(
 
   /// Reads an object that the request needs.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 404 when it does not exist; the message names
-  ///   the resource of the request, as upstream's
+  /// @throws io.binnacle.apimachinery.error.ApiException 404 when it does not exist; the message
+  ///   names the resource of the request, as upstream's
   ObjectValue readObject(RequestTarget target, GroupVersionResource resource, ObjectKey key) {
     return store
         .get(

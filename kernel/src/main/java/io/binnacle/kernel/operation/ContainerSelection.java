@@ -1,6 +1,6 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ final class ContainerSelection {
   /// Returns the name of the container. The request can leave it out when the pod has only one.
   ///
   /// @param name the name in the request; may be empty
-  /// @throws io.binnacle.kernel.error.ApiException 400 when there is no such container, or a
+  /// @throws io.binnacle.apimachinery.error.ApiException 400 when there is no such container, or a
   ///   required name is missing
   static String select(ObjectValue pod, String name) {
     List<String> main = names(pod, "containers");

@@ -2,8 +2,8 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.patch.GoValueFormatter;
 import io.binnacle.kernel.schema.JsonTypeName;
 import io.binnacle.spi.value.NullValue;

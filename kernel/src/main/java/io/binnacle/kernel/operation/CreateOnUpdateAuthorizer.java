@@ -4,7 +4,7 @@ package io.binnacle.kernel.operation;
 @FunctionalInterface
 public interface CreateOnUpdateAuthorizer {
 
-  /// @throws io.binnacle.kernel.error.ApiException 403 when the user may not
+  /// @throws io.binnacle.apimachinery.error.ApiException 403 when the user may not
   void check(OperationRequest request);
 
   /// As [#check(OperationRequest)].

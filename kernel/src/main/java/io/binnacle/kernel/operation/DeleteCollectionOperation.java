@@ -1,6 +1,6 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.ListOperation.Page;
 import io.binnacle.kernel.registry.ObjectVersion;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.BoolValue;
@@ -66,7 +66,7 @@ record DeleteOptions(
 
   /// Returns the options if they are valid.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 422 otherwise
+  /// @throws io.binnacle.apimachinery.error.ApiException 422 otherwise
   private static DeleteOptions validate(
       OptionalLong grace,
       Optional<String> uid,

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.ServerResponseErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.ServerResponseErrors;
 import io.binnacle.spi.model.Status;
 import java.util.Optional;
 

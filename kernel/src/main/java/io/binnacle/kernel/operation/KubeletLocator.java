@@ -1,6 +1,6 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.outbound.Destination;
 import io.binnacle.kernel.tls.OutboundTls;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;

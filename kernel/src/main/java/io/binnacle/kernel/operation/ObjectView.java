@@ -2,7 +2,7 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.apply.FieldManager;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.schema.ObjectNormalizer;

@@ -8,6 +8,6 @@ interface Operation {
   /// Handles a request, after the dispatcher has checked that the resource supports its verb and
   /// path.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException when the request fails
+  /// @throws io.binnacle.apimachinery.error.ApiException when the request fails
   Response execute(RequestTarget target);
 }

@@ -7,6 +7,6 @@ public interface OperationDispatcher {
 
   /// Handles the request.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException when the request fails
+  /// @throws io.binnacle.apimachinery.error.ApiException when the request fails
   Response dispatch(OperationRequest request);
 }

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.spi.model.GroupVersionKind;
 import java.time.DateTimeException;
@@ -29,7 +29,8 @@ record PodLogOptions(
   private static final GroupVersionKind KIND = new GroupVersionKind("", "", "PodLogOptions");
 
   /// @param name the name of the pod
-  /// @throws io.binnacle.kernel.error.ApiException 400 for malformed options, 422 for invalid ones
+  /// @throws io.binnacle.apimachinery.error.ApiException 400 for malformed options, 422 for invalid
+  ///   ones
   static PodLogOptions of(Query query, String name) {
     Map<String, List<String>> kubeletQuery = new TreeMap<>();
     boolean follow = copyFlag(query, "follow", kubeletQuery);

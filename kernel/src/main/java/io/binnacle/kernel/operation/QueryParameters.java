@@ -1,8 +1,8 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.error.GoInteger;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.kernel.exchange.Query;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

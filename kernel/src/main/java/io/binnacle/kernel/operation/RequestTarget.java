@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.operation.WriteSteps.UpdateStrategy;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;

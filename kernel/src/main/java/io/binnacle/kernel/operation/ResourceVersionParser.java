@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.registry.ListVersion;
 import java.util.regex.Pattern;
 
@@ -53,7 +53,7 @@ final class ResourceVersionParser {
 
   /// The resourceVersion of an object; 0 when it has none.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 500 when it is malformed, as in upstream
+  /// @throws io.binnacle.apimachinery.error.ApiException 500 when it is malformed, as in upstream
   static long ofObject(String version) {
     if (version.isEmpty()) {
       return 0;

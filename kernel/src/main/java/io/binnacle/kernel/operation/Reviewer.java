@@ -9,6 +9,6 @@ public interface Reviewer {
   /// Returns the review with its status.
   ///
   /// @param request the request, with its user
-  /// @throws io.binnacle.kernel.error.ApiException when the review is invalid
+  /// @throws io.binnacle.apimachinery.error.ApiException when the review is invalid
   ObjectValue review(OperationRequest request, ObjectValue review);
 }

@@ -2,8 +2,8 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.apply.ScaleHandler;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.schema.StructSchema;

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.registry.ObjectVersion;
-import io.binnacle.kernel.selector.FieldSelector;
-import io.binnacle.kernel.selector.LabelSelector;
+import io.binnacle.apimachinery.selector.FieldSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.BoolValue;

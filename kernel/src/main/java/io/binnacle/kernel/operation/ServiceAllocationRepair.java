@@ -1,8 +1,8 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.YamlWriter;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;

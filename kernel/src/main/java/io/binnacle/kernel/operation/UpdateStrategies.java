@@ -3,7 +3,7 @@ package io.binnacle.kernel.operation;
 import static io.binnacle.kernel.value.ObjectValues.copyMember;
 
 import io.binnacle.kernel.apply.ManagedFields;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.operation.WriteSteps.UpdateStrategy;
 import io.binnacle.kernel.strategy.CertificateRequestConditions;
 import io.binnacle.kernel.strategy.Strategy;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.ProtobufWriter;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.operation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.OutputFormat.Shape;
 import io.binnacle.kernel.registry.WatchEvent;

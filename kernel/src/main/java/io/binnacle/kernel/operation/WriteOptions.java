@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.spi.model.GroupVersionKind;

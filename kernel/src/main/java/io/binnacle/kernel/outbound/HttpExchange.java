@@ -1,6 +1,6 @@
 package io.binnacle.kernel.outbound;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Header;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

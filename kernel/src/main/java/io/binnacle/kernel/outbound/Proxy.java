@@ -1,6 +1,6 @@
 package io.binnacle.kernel.outbound;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.patch;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.patch.JsonPatchException.Reason;
 import io.binnacle.kernel.schema.JsonTypeName;
 import io.binnacle.spi.value.ListValue;

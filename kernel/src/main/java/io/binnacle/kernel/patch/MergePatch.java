@@ -1,6 +1,6 @@
 package io.binnacle.kernel.patch;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.schema.JsonTypeName;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

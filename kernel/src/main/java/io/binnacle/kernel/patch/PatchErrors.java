@@ -1,6 +1,6 @@
 package io.binnacle.kernel.patch;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.model.Status;
 import java.util.Optional;
 

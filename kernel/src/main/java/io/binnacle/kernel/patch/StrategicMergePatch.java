@@ -1,7 +1,7 @@
 package io.binnacle.kernel.patch;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.schema.JsonTypeName;
 import io.binnacle.kernel.schema.Schema;
 import io.binnacle.kernel.schema.StructSchema;

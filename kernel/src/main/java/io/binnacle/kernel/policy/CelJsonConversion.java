@@ -13,7 +13,7 @@ import io.binnacle.kernel.cel.value.CelTimestamp;
 import io.binnacle.kernel.cel.value.CelUint;
 import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.cel.value.CreatedObject;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;

@@ -4,7 +4,7 @@ import io.binnacle.kernel.cel.step.Evaluation;
 import io.binnacle.kernel.cel.step.Variables;
 import io.binnacle.kernel.cel.value.CelError;
 import io.binnacle.kernel.cel.value.CelValue;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.authorization.Authorizer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.policy;
 
-import io.binnacle.kernel.selector.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.policy;
 
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.selector.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.policy;
 
 import io.binnacle.kernel.admission.KernelAdmissionContext;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;

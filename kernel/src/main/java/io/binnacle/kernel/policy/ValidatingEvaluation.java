@@ -6,7 +6,7 @@ import io.binnacle.kernel.cel.value.CelNull;
 import io.binnacle.kernel.cel.value.CelString;
 import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.codec.GoStrings;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.policy.ValidatingExpressions.Annotation;
 import io.binnacle.kernel.policy.ValidatingExpressions.Validation;
 import io.binnacle.kernel.policy.ValidatingResult.AuditAnnotation;

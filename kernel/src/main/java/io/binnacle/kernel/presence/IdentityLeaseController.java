@@ -1,7 +1,7 @@
 package io.binnacle.kernel.presence;
 
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
-import io.binnacle.kernel.error.ShutdownLogging;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;

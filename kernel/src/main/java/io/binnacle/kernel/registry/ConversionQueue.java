@@ -1,8 +1,8 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.registry.ResourceCache.Update;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;

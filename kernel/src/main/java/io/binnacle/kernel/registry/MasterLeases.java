@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /// Registers the running API servers in the store: each has a key with a store lease, under the
-/// prefix that kube-apiserver uses. Failures are [io.binnacle.kernel.error.ApiException]s. Confined
-/// to one thread.
+/// prefix that kube-apiserver uses. Failures are [io.binnacle.apimachinery.error.ApiException]s.
+/// Confined to one thread.
 public final class MasterLeases {
   private static final String PREFIX = StorageKeys.ROOT + "masterleases/";
 

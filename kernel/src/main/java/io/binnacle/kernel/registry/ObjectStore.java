@@ -3,8 +3,8 @@ package io.binnacle.kernel.registry;
 import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
 import io.binnacle.kernel.resource.ResourceDefinition;

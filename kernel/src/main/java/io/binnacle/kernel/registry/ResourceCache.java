@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;

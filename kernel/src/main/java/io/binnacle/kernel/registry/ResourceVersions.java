@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 
 /// The resourceVersions that [ObjectStore#get] accepts. Operations have already checked the
 /// resourceVersions that clients send, with upstream's errors.
@@ -15,7 +15,7 @@ public final class ResourceVersions {
 
   /// Parses any other resourceVersion: a revision, and no state before it may be read.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException 400 when the text is not a revision
+  /// @throws io.binnacle.apimachinery.error.ApiException 400 when the text is not a revision
   public static long parse(String text) {
     try {
       return Long.parseUnsignedLong(text);

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

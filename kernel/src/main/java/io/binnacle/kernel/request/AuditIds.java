@@ -1,7 +1,7 @@
 package io.binnacle.kernel.request;
 
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.name.RandomUuids;
+import io.binnacle.apimachinery.name.RandomUuids;
 import java.util.random.RandomGenerator;
 
 /// Chooses the audit ID of a request: that of its `Audit-Id` header, or a random UUID. Thread-safe

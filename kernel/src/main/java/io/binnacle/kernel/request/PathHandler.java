@@ -12,6 +12,6 @@ public interface PathHandler {
 
   /// The response; empty when the path belongs to another handler.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException when the request fails
+  /// @throws io.binnacle.apimachinery.error.ApiException when the request fails
   Optional<Response> answer(RawRequest request);
 }

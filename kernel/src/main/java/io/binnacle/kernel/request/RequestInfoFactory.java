@@ -1,12 +1,12 @@
 package io.binnacle.kernel.request;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.operation.CollectionOptions;
 import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.selector.FieldSelector;
-import io.binnacle.kernel.selector.SelectorReader;
+import io.binnacle.apimachinery.selector.FieldSelector;
+import io.binnacle.apimachinery.selector.SelectorReader;
 import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.schema;
 
+import io.binnacle.apimachinery.time.GoDuration;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;

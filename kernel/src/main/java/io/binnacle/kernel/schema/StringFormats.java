@@ -1,8 +1,8 @@
 package io.binnacle.kernel.schema;
 
-import io.binnacle.kernel.address.Cidr;
-import io.binnacle.kernel.address.GoUrl;
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.GoUrl;
+import io.binnacle.apimachinery.address.IpAddress;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Locale;

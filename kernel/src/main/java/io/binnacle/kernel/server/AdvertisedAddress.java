@@ -1,6 +1,6 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.IpAddress;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

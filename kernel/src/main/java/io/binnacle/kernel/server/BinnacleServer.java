@@ -3,7 +3,7 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.audit.AuditLog;
 import io.binnacle.kernel.controller.ControllerManager;
 import io.binnacle.kernel.encryption.Encryption;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.http.HttpSettings;

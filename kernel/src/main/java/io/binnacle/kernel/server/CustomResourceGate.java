@@ -1,7 +1,7 @@
 package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;

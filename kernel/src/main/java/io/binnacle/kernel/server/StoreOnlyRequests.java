@@ -2,8 +2,8 @@ package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.cluster.JoinHandler;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthEndpoint;

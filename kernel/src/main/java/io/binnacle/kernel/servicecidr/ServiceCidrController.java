@@ -3,7 +3,7 @@ package io.binnacle.kernel.servicecidr;
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.operation.OperationDispatcher;

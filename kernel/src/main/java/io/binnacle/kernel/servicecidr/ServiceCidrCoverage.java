@@ -1,7 +1,7 @@
 package io.binnacle.kernel.servicecidr;
 
-import io.binnacle.kernel.address.Cidr;
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.kernel.strategy.ServiceAllocations;
 import io.binnacle.kernel.strategy.ServiceCidrs;
 import io.binnacle.kernel.strategy.ServiceIpRange;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.strategy;
 
 import static java.util.Map.entry;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;

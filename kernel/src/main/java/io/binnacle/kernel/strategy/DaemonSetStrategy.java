@@ -1,6 +1,6 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.error.GoInteger;
+import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;

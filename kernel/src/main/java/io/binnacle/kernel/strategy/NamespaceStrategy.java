@@ -1,6 +1,6 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.model.UserInfo;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.address.IpAddress;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;

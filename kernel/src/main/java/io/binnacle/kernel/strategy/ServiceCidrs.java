@@ -1,6 +1,6 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.address.Cidr;
+import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.address.Cidr;
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.IpAddress;
 import java.math.BigInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.structural;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;

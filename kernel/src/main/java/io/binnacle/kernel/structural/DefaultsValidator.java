@@ -1,7 +1,7 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.codec.GoValues;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.structural.ObjectCoercer.Step;
 import io.binnacle.kernel.structural.OutermostDefaults.LocatedSchema;
 import io.binnacle.kernel.structural.SchemaCompiler.Purpose;

@@ -1,11 +1,11 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.codec.GoValues;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.error.FieldErrorList;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.structural.ValuePath.Notation;
 import io.binnacle.spi.value.ListValue;

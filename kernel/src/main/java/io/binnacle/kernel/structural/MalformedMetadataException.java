@@ -1,6 +1,6 @@
 package io.binnacle.kernel.structural;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 
 /// Thrown when the metadata of an embedded object has the wrong type.
 final class MalformedMetadataException extends Exception {

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.codec.GoValues;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.structural.ValuePath.Notation;

@@ -2,9 +2,9 @@ package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.apply.ScaleHandler;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.NumberValue;

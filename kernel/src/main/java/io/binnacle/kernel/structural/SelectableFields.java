@@ -1,7 +1,7 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.codec.GoValues;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -49,7 +49,7 @@ public final class SelectableFields {
 
   /// Checks that field selectors can use a field.
   ///
-  /// @throws io.binnacle.kernel.error.ApiException if they cannot
+  /// @throws io.binnacle.apimachinery.error.ApiException if they cannot
   public void checkSelectable(String name) {
     if (!name.equals(OBJECT_NAME)
         && !(namespaced && name.equals(OBJECT_NAMESPACE))

@@ -3,7 +3,7 @@ package io.binnacle.kernel.structural;
 import io.binnacle.kernel.apply.TypeDefs;
 import io.binnacle.kernel.apply.VersionConverter;
 import io.binnacle.kernel.codec.LargeStackThread;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.schema.NumberNormalizer;

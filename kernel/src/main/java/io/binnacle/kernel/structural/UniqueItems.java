@@ -1,8 +1,8 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.codec.GoValues;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.error.FieldErrorList;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.kernel.structural.ValuePath.Notation;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.structural;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.codec.LargeStackThread;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Objects;

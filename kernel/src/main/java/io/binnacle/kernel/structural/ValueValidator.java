@@ -2,7 +2,7 @@ package io.binnacle.kernel.structural;
 
 import io.binnacle.kernel.codec.GoFloat;
 import io.binnacle.kernel.codec.GoValues;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.regex.GoPattern;
 import io.binnacle.kernel.schema.StringFormats;
 import io.binnacle.kernel.structural.ValidationResult.Budget;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.table;
 
-import io.binnacle.kernel.selector.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

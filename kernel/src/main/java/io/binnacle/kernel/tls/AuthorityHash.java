@@ -1,6 +1,6 @@
 package io.binnacle.kernel.tls;
 
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.tls;
 
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.IpAddress;
 import java.net.Socket;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.token;
 
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.RandomUuids;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.kernel.token.TokenClaims.Binding;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.ObjectReader;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.trace;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.file.ConfigurationFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

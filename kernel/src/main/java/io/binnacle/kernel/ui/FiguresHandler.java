@@ -1,7 +1,7 @@
 package io.binnacle.kernel.ui;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.OutcomeCounts;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation;
 
-import io.binnacle.kernel.address.Cidr;
-import io.binnacle.kernel.address.IpAddress;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.error.FieldError;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.apps.AppsRules;
 import io.binnacle.kernel.validation.autoscaling.AutoscalerRules;
 import io.binnacle.kernel.validation.batch.BatchRules;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;

@@ -3,7 +3,7 @@ package io.binnacle.kernel.validation;
 import static io.binnacle.kernel.validation.MetadataUpdateRules.Check.AS_CHANGED;
 import static io.binnacle.kernel.validation.MetadataUpdateRules.Check.AS_NEW;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
 import io.binnacle.kernel.resource.ResourceDefinition;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation;
 
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.spi.model.Quantity;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation;
 
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
-import io.binnacle.kernel.selector.LabelSelector;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import java.util.List;
 
 /// Validates label selectors, and labels outside metadata: `ValidateLabelSelector`,

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.error.FieldErrorList;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

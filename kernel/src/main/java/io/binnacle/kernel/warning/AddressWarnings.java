@@ -1,7 +1,7 @@
 package io.binnacle.kernel.warning;
 
-import io.binnacle.kernel.address.Cidr;
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.warning;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.model.Quantity;
 import java.util.HashMap;

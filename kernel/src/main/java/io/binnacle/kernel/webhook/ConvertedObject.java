@@ -2,7 +2,7 @@ package io.binnacle.kernel.webhook;
 
 import io.binnacle.kernel.codec.GoValues;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.schema.JsonTypeName;
 import io.binnacle.spi.value.NullValue;

@@ -14,6 +14,6 @@ public interface CustomResourceConverter {
   /// @param objects the objects, such as those of a list; a webhook gets all of them in one call
   /// @param apiVersion the group and version to convert to, e.g. `example.com/v1`
   /// @return the converted objects in the same order
-  /// @throws io.binnacle.kernel.error.ApiException if an object cannot be converted
+  /// @throws io.binnacle.apimachinery.error.ApiException if an object cannot be converted
   List<ObjectValue> convert(List<ObjectValue> objects, String apiVersion, Deadline deadline);
 }

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.webhook;
 
-import io.binnacle.kernel.address.GoUrl;
+import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.file.PathParser;
 import io.binnacle.kernel.outbound.CertificateObserver;

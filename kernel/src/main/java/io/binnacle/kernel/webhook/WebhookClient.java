@@ -1,7 +1,7 @@
 package io.binnacle.kernel.webhook;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.crypto.CaBundleCheck;
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.outbound.CompleteResponse;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.webhook;
 
-import io.binnacle.kernel.address.GoUrl;
+import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.kernel.outbound.UrlPath;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.URLDecoder;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.webhook;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.webhook.ConvertedObject.ErrorPrefixes;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.Status;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.kernel.audit.AuditTrail;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.authorization.AccessRequest;

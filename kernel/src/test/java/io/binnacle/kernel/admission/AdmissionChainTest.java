@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.kernel.admission.AdmissionChain.OrderedPlugin;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.ApiErrors;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.apply;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.ObjectNormalizer;
 import io.binnacle.kernel.schema.SchemaFile;

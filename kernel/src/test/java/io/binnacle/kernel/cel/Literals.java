@@ -14,7 +14,7 @@ import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.cel.value.OpaqueValue;
 import io.binnacle.kernel.cel.value.PreservedValue;
 import io.binnacle.kernel.codec.GoStrings;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.binnacle.kernel.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;

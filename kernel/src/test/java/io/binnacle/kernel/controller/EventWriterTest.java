@@ -3,7 +3,7 @@ package io.binnacle.kernel.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.controller.EventRecorder.Occurrence;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;

@@ -3,7 +3,7 @@ package io.binnacle.kernel.customresource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;

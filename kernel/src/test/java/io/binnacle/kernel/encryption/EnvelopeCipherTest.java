@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;

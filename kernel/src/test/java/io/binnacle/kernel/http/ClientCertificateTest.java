@@ -3,7 +3,7 @@ package io.binnacle.kernel.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.access.AuthenticationChain;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.RequestNotes;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;

@@ -5,7 +5,7 @@ import static io.binnacle.kernel.http.ServedFixture.through;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.http.Http2Socket.Frame;

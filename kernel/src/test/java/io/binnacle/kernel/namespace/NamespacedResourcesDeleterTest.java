@@ -2,7 +2,7 @@ package io.binnacle.kernel.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;

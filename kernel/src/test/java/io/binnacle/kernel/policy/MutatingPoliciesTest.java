@@ -8,7 +8,7 @@ import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.admission.RequestScope;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;

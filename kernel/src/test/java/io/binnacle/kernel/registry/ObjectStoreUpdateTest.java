@@ -9,7 +9,7 @@ import static io.binnacle.kernel.registry.RegistryFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.time.ShortTimeout;
 import io.binnacle.spi.model.Status;

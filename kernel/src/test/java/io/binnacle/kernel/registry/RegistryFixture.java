@@ -2,7 +2,7 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageScrape;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;

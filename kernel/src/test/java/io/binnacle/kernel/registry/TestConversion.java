@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;

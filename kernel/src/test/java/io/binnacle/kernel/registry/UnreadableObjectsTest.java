@@ -15,7 +15,7 @@ import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
 import io.binnacle.kernel.encryption.StorageResources;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.EncryptionMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.metrics.StorageMetrics;

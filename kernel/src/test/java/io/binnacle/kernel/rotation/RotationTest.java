@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.encryption.SecretsKeyFile;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.tls.EtcdPki;
 import io.binnacle.kernel.tls.HandClock;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.audit.AuditOptions;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.crypto.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.server.Node.Answer;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;

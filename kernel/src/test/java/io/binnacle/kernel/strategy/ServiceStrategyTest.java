@@ -3,7 +3,7 @@ package io.binnacle.kernel.strategy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.address.IpAddress;
+import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.ObjectKey;

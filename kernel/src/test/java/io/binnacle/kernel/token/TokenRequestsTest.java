@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.kernel.tls.ServiceAccountKeys;
 import io.binnacle.spi.ObjectReader;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.validation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.defaults.BuiltInDefaults;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.ObjectNormalizer;

@@ -3,7 +3,7 @@ package io.binnacle.kernel.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.golden.RecordedAnswers;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.kernel.error.ApiException;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.tls.TestServerTls;
 import io.binnacle.kernel.webhook.TestWebhook.Handler;
 import io.binnacle.spi.storage.Deadline;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.cel.library;
 
-import io.binnacle.kernel.address.Cidr;
-import io.binnacle.kernel.address.IpAddress;
-import io.binnacle.kernel.address.NetipAddress;
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.address.NetipAddress;
 import io.binnacle.kernel.cel.library.Implementation.Binary;
 import io.binnacle.kernel.cel.library.Implementation.Unary;
 import io.binnacle.kernel.cel.value.CelBool;
@@ -10,7 +10,7 @@ import io.binnacle.kernel.cel.value.CelError;
 import io.binnacle.kernel.cel.value.CelInt;
 import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.cel.value.OpaqueValue;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.function.Predicate;

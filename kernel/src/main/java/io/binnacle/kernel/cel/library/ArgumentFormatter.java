@@ -18,7 +18,7 @@ import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.cel.value.Conversions;
 import io.binnacle.kernel.cel.value.TypeValue;
 import io.binnacle.kernel.codec.GoStrings;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.Bytes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.cel.library;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 
 /// Replaces the clauses of a format string, such as `%d`, by arguments, as the CEL function
 /// `format` does. It knows fewer clauses than Go. Pure.

@@ -1,13 +1,13 @@
 package io.binnacle.kernel.cel.library;
 
-import io.binnacle.kernel.address.GoUrl;
+import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.kernel.cel.library.Implementation.Binary;
 import io.binnacle.kernel.cel.library.Implementation.Unary;
 import io.binnacle.kernel.cel.library.Implementation.Variadic;
 import io.binnacle.kernel.cel.value.CelOptional;
 import io.binnacle.kernel.cel.value.CelValue;
 import io.binnacle.kernel.cel.value.OpaqueValue;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.schema.StringFormats;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.cel.library;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.cel.library;
 
-import io.binnacle.kernel.address.GoUrl;
+import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.kernel.cel.library.Implementation.Unary;
 import io.binnacle.kernel.cel.value.CelBool;
 import io.binnacle.kernel.cel.value.CelError;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.cel.value;
 
 import io.binnacle.kernel.codec.GoFloat;
-import io.binnacle.kernel.error.GoInteger;
-import io.binnacle.kernel.schema.GoDuration;
+import io.binnacle.apimachinery.error.GoInteger;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.schema.GoTime;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.spi.value.Bytes;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.apps;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.NullValue;

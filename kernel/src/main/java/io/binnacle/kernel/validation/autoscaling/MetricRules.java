@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.autoscaling;
 
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.ResourceRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.ArrayList;

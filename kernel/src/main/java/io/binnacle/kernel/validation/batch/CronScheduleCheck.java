@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.batch;
 
-import io.binnacle.kernel.schema.GoDuration;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.apimachinery.error.FieldError;
 import java.time.DateTimeException;
 import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.batch;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.SelectorRules;
 import io.binnacle.kernel.validation.ValidatedField;

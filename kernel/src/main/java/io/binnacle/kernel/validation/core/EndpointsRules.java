@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.core;
 
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.PortRules;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation.core;
 
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.GoStruct;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.ValidatedField;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.core;
 
-import io.binnacle.kernel.address.IpAddress;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;

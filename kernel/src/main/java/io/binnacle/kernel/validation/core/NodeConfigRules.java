@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.core;
 
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.GoStruct;
 import io.binnacle.kernel.validation.ValidatedField;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.core;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.JsonDiff;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.NodeSelectorRules;

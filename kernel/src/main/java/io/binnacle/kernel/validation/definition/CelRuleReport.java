@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.definition;
 
 import io.binnacle.kernel.cel.SchemaTypes;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.math.BigDecimal;

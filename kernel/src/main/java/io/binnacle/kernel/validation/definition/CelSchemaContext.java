@@ -6,7 +6,7 @@ import io.binnacle.kernel.cel.Program;
 import io.binnacle.kernel.cel.SchemaTypes;
 import io.binnacle.kernel.cel.value.EscapedName;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.definition.RuleCompilations.Variables;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;

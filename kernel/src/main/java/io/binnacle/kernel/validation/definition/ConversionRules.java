@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.definition;
 
-import io.binnacle.kernel.crypto.CaBundleCheck;
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.kernel.validation.registration.ReviewVersionRules;
 import io.binnacle.kernel.validation.registration.WebhookClientRules;

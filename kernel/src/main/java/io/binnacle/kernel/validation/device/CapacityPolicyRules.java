@@ -2,7 +2,7 @@ package io.binnacle.kernel.validation.device;
 
 import static io.binnacle.kernel.validation.device.DeviceRules.quantity;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.model.Quantity;
 import java.math.RoundingMode;

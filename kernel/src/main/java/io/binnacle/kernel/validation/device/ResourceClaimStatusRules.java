@@ -1,9 +1,9 @@
 package io.binnacle.kernel.validation.device;
 
-import io.binnacle.kernel.address.Cidr;
+import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.ConditionRules;
 import io.binnacle.kernel.validation.NodeSelectorRules;
 import io.binnacle.kernel.validation.ValidatedField;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation.network;
 
-import io.binnacle.kernel.address.IpAddress;
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.KindRules;

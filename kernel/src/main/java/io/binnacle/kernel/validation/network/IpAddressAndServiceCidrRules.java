@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.network;
 
-import io.binnacle.kernel.address.Cidr;
+import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.GoStruct;

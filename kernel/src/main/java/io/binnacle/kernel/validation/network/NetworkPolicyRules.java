@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.network;
 
-import io.binnacle.kernel.address.Cidr;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.KindRules;

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation.pod;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.metadata.ObjectNameRule;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.Formats;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.HashMap;

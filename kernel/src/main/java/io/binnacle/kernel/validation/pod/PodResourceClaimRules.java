@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.pod;
 
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.pod;
 
-import io.binnacle.kernel.selector.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.validation.pod;
 
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.pod;
 
-import io.binnacle.kernel.error.FieldError;
-import io.binnacle.kernel.name.NameRules;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.SelectorRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.validation.registration;
 
-import io.binnacle.kernel.crypto.IssuedCertificateCheck;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.crypto.IssuedCertificateCheck;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.ValidatedField;
 import java.util.Base64;
 import java.util.HashSet;

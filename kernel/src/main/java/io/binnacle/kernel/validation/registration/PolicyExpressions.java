@@ -6,7 +6,7 @@ import io.binnacle.kernel.cel.DeclaredType;
 import io.binnacle.kernel.cel.PolicyVariableTypes;
 import io.binnacle.kernel.cel.Program;
 import io.binnacle.kernel.cel.ScalarTypes;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.Value;
 import java.util.List;

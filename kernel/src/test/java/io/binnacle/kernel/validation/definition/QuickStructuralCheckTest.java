@@ -3,7 +3,7 @@ package io.binnacle.kernel.validation.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.error.FieldError;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.validation.BuiltInRules;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,5 +1,0 @@
-/// IP addresses and networks as Kubernetes reads and writes them. Pure.
-@NullMarked
-package io.binnacle.kernel.address;
-
-import org.jspecify.annotations.NullMarked;

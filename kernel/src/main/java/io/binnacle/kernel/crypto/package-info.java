@@ -1,5 +1,0 @@
-/// Validation of the certificates, keys and signing requests in objects that clients store; hashes.
-@NullMarked
-package io.binnacle.kernel.crypto;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// IP addresses and networks as Kubernetes reads and writes them. Pure.
+@NullMarked
+package io.binnacle.apimachinery.address;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Durations in Go's syntax. Pure.
+@NullMarked
+package io.binnacle.apimachinery.time;
+
+import org.jspecify.annotations.NullMarked;
