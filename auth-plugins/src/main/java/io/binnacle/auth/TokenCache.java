@@ -1,5 +1,6 @@
 package io.binnacle.auth;
 
+import io.binnacle.apimachinery.crypto.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;

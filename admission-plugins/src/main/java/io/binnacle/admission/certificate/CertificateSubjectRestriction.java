@@ -1,7 +1,7 @@
 package io.binnacle.admission.certificate;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.admission.CertificateRequestSubject;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
@@ -9,6 +9,7 @@ import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
+import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,13 +31,14 @@ final class CertificateSubjectRestriction implements ValidatingAdmission {
     if (!signingRequest.text("spec", "signerName").equals(Optional.of(CLIENT_SIGNER))) {
       return Verdict.allowed();
     }
-    Optional<List<String>> groups =
-        CertificateRequestSubject.organizations(signingRequest.text("spec", "request").orElse(""));
-    if (groups.isEmpty()) {
+    List<String> groups;
+    try {
+      groups = CertificateRequest.of(signingRequest).subject().organizations();
+    } catch (CertificateParsingException e) {
       return new Verdict.Denied(
-          AdmissionErrors.forbidden(request, "failed to parse CSR: its subject cannot be read"));
+          AdmissionErrors.forbidden(request, "failed to parse CSR: " + e.getMessage()));
     }
-    return groups.get().contains(UserInfo.MASTERS)
+    return groups.contains(UserInfo.MASTERS)
         ? new Verdict.Denied(
             AdmissionErrors.forbidden(
                 request,

@@ -1,6 +1,6 @@
 package io.binnacle.admission.node;
 
-import io.binnacle.admission.CertificateRequestSubject;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -11,7 +11,7 @@ import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.List;
+import java.security.cert.CertificateParsingException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -130,13 +130,14 @@ final class NodeRestriction implements ValidatingAdmission {
         || !NODE_SIGNERS.contains(object.text("spec", "signerName").orElse(""))) {
       return;
     }
-    Optional<List<String>> names =
-        CertificateRequestSubject.commonNames(object.text("spec", "request").orElse(""));
-    if (names.isEmpty()) {
-      throw Refusal.of(request, "unable to parse csr: its subject cannot be read");
+    String commonName;
+    try {
+      commonName = CertificateRequest.of(object).subject().commonName();
+    } catch (CertificateParsingException e) {
+      throw Refusal.of(request, "unable to parse csr: " + e.getMessage());
     }
     String expected = USER_PREFIX + node;
-    if (names.get().isEmpty() || !names.get().stream().allMatch(expected::equals)) {
+    if (!commonName.equals(expected)) {
       throw Refusal.of(request, "can only create a node CSR with CN=" + expected);
     }
   }

@@ -1,5 +1,6 @@
 package io.binnacle.admission.webhook;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -80,8 +81,8 @@ record Webhook(
             .map(rule -> WebhookRule.of((ObjectValue) rule))
             .toList(),
         webhook.text("matchPolicy").orElse("").equals("Equivalent"),
-        LabelSelector.of(webhook.object("namespaceSelector").orElse(ObjectValue.empty())),
-        LabelSelector.of(webhook.object("objectSelector").orElse(ObjectValue.empty())),
+        selector(webhook, "namespaceSelector"),
+        selector(webhook, "objectSelector"),
         webhook.items("matchConditions").isEmpty()
             ? Optional.empty()
             : Optional.of(new LazyMatchConditions(() -> compiler.apply(webhook))),
@@ -93,5 +94,14 @@ record Webhook(
             .filter(TextValue.class::isInstance)
             .map(version -> ((TextValue) version).text())
             .toList());
+  }
+
+  /// A selector that cannot be understood must not exempt every request from the webhook.
+  static LabelSelector selector(ObjectValue webhook, String field) {
+    LabelSelector selector = LabelSelector.of(webhook.object(field).orElse(ObjectValue.empty()));
+    if (selector.selectsNothing()) {
+      throw new IllegalArgumentException(field + " has an invalid label selector operator");
+    }
+    return selector;
   }
 }

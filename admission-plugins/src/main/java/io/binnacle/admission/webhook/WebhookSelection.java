@@ -2,6 +2,7 @@ package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.admission.webhook.WebhookIndex.Match;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;

@@ -183,7 +183,7 @@ class CertificateAdmissionTest {
       assertThat(refusal(plugin, Requests.create(REQUESTS, asking(CLIENTS, text))))
           .contains("failed to parse CSR");
     }
-    assertThat(refusal(plugin, Requests.create(REQUESTS, asking(CLIENTS, pem("dev") + masters))))
+    assertThat(refusal(plugin, Requests.create(REQUESTS, asking(CLIENTS, masters + pem("dev")))))
         .contains("is not allowed");
     assertThat(
             refusal(

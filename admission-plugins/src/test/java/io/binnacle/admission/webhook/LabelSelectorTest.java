@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.admission.Notation;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +40,10 @@ class LabelSelectorTest {
   void anUnknownOperatorIsRefused() {
     assertThatThrownBy(
             () ->
-                LabelSelector.of(Notation.object("{matchExpressions: [{key: a, operator: Near}]}")))
-        .hasMessage("\"Near\" is not a valid label selector operator");
+                Webhook.selector(
+                    Notation.object(
+                        "{objectSelector: {matchExpressions: [{key: a, operator: Near}]}}"),
+                    "objectSelector"))
+        .hasMessage("objectSelector has an invalid label selector operator");
   }
 }

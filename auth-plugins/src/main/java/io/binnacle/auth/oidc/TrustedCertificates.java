@@ -1,14 +1,11 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.crypto.Certificates;
 import io.binnacle.spi.SpiException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.util.Collection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,16 +21,9 @@ final class TrustedCertificates {
   /// @throws SpiException when the text has no certificate
   static SSLSocketFactory of(String pem) throws SpiException {
     try {
-      Collection<? extends Certificate> certificates =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(
-                  new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1)));
-      if (certificates.isEmpty()) {
-        throw SpiException.misconfigured(NO_CERTIFICATE);
-      }
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
-      for (Certificate certificate : certificates) {
+      for (Certificate certificate : Certificates.parse(pem)) {
         store.setCertificateEntry("authority-" + store.size(), certificate);
       }
       TrustManagerFactory trust =

@@ -1,5 +1,6 @@
 package io.binnacle.auth.requestheader;
 
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -20,9 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,7 +96,7 @@ final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Chec
           .log("ignoring headers that name a user, since the client is not a front proxy");
       return AuthenticationResult.noOpinion();
     }
-    String proxy = commonName(certificate);
+    String proxy = DistinguishedName.subjectOf(certificate).commonName();
     if (!configuration.allowedNames().isEmpty() && !configuration.allowedNames().contains(proxy)) {
       return new AuthenticationResult.Rejected(
           "x509: subject with cn=" + proxy + " is not in the allowed list");
@@ -152,21 +150,6 @@ final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Chec
       return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException notEscaped) {
       return key;
-    }
-  }
-
-  /// Returns the last common name of the subject, which is the one that counts in Go.
-  private static String commonName(X509Certificate certificate) {
-    String name = "";
-    try {
-      for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-        if (part.getType().equalsIgnoreCase("CN")) {
-          name = String.valueOf(part.getValue());
-        }
-      }
-      return name;
-    } catch (InvalidNameException e) {
-      return "";
     }
   }
 }

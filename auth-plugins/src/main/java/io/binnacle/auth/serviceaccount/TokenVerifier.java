@@ -6,7 +6,7 @@ import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.binnacle.auth.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
 import java.security.PublicKey;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.SelectorText;
 import io.binnacle.controllers.pod.PodsByLabel;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -12,7 +12,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -46,18 +45,20 @@ final class AutoscaledPods {
           "the HPA target's scale is missing a selector");
       throw recordFailure(autoscaler, "SelectorRequired", "selector is required", client);
     }
-    Optional<ObjectValue> labelSelector = SelectorText.parse(selector);
-    if (labelSelector.isEmpty()) {
+    LabelSelector podSelector;
+    try {
+      podSelector = LabelSelector.parse(selector);
+    } catch (ApiException e) {
       String message =
-          "couldn't convert selector into a corresponding internal selector object: " + selector;
+          "couldn't convert selector into a corresponding internal selector object: "
+              + e.status().message();
       status.setCondition("ScalingActive", /* isTrue= */ false, "InvalidSelector", message);
       throw recordFailure(autoscaler, "InvalidSelector", message, client);
     }
     ObjectKey key = ObjectMeta.key(autoscaler);
-    LabelSelector podSelector = LabelSelector.of(labelSelector);
     selectors.put(key, podSelector);
-    ObjectValue labels = labelSelector.get().object("matchLabels").orElse(ObjectValue.empty());
-    List<ObjectValue> found = pods.select(key.namespace(), labels, podSelector);
+    List<ObjectValue> found =
+        pods.select(key.namespace(), podSelector.requiredLabels(), podSelector);
     List<ObjectKey> autoscalers =
         selectors.entrySet().stream()
             .filter(other -> other.getKey().namespace().equals(key.namespace()))

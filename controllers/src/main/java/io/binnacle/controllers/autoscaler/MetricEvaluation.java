@@ -1,7 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.controllers.autoscaler.ReplicaCalculation.Proposal;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.GoDuration;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.SpiException;
@@ -41,7 +41,8 @@ record MetricsApis(ControllerClient client, String namespace) {
                       ObjectMeta.name(pod),
                       new PodMetric(
                           time(pod),
-                          GoDuration.parse(pod.text("window").orElse("")).orElse(DEFAULT_WINDOW),
+                          GoDuration.parseNonNegative(pod.text("window").orElse(""))
+                              .orElse(DEFAULT_WINDOW),
                           milli)));
     }
     return metrics;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.certificate.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -56,7 +56,7 @@ final class CertificateApprovingController implements Controller {
     if (content.isEmpty()) {
       return new Result.Done();
     }
-    if (request.text("spec", "username").equals(Optional.of(content.get().commonName()))
+    if (request.text("spec", "username").equals(Optional.of(content.get().subject().commonName()))
         && isAllowed(request, "selfnodeclient", client)) {
       approve(request, "self kubelet client certificate", client);
     } else if (isAllowed(request, "nodeclient", client)) {

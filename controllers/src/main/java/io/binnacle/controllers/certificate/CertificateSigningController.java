@@ -1,6 +1,6 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.certificate.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.certificate.crypto.SigningAuthority;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.spi.ErrorKind;

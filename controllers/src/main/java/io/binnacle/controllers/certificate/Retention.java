@@ -1,13 +1,12 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.apimachinery.crypto.Certificates;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
-import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -52,11 +51,11 @@ final class Retention {
   private static Optional<Instant> certificateEnd(ObjectValue request) {
     try {
       byte[] pem = Base64.getDecoder().decode(request.text("status", "certificate").orElse(""));
-      return CertificateFactory.getInstance("X.509")
-                  .generateCertificate(new ByteArrayInputStream(pem))
-              instanceof X509Certificate certificate
-          ? Optional.of(certificate.getNotAfter().toInstant())
-          : Optional.empty();
+      return Optional.of(
+          Certificates.parse(new String(pem, StandardCharsets.ISO_8859_1))
+              .getFirst()
+              .getNotAfter()
+              .toInstant());
     } catch (CertificateException | IllegalArgumentException malformed) {
       return Optional.empty();
     }

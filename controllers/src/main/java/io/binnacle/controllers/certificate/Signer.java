@@ -1,10 +1,12 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.certificate.crypto.CertificateRequest;
-import io.binnacle.controllers.certificate.crypto.NameKind;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.SubjectAltName;
+import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The signers whose certificates kube-controller-manager signs, with their rules.
@@ -41,37 +43,57 @@ enum Signer {
     return switch (this) {
       case KUBELET_SERVING -> kubeletServingError(request, usages);
       case KUBELET_CLIENT -> kubeletClientError(request, usages);
-      case API_SERVER_CLIENT -> clientUsageError(usages);
-      case LEGACY_UNKNOWN -> Optional.empty();
+      case API_SERVER_CLIENT -> clientUsageError(usages).or(() -> mastersError(request));
+      case LEGACY_UNKNOWN -> mastersError(request);
     };
   }
 
   private static Optional<String> kubeletServingError(
       CertificateRequest request, Set<String> usages) {
-    if (!request.organizations().equals(NODES)) {
+    if (!request.subject().organizations().equals(NODES)) {
       return Optional.of("subject organization is not system:nodes");
     }
-    Set<NameKind> names = request.nameKinds();
-    if (!names.contains(NameKind.DNS) && !names.contains(NameKind.IP)) {
+    Set<SubjectAltName.Kind> names = nameKinds(request);
+    if (!names.contains(SubjectAltName.Kind.DNS) && !names.contains(SubjectAltName.Kind.IP)) {
       return Optional.of("DNS or IP subjectAltName is required");
     }
-    return forbiddenName(names, NameKind.EMAIL, NameKind.URI)
+    return forbiddenName(names, SubjectAltName.Kind.EMAIL, SubjectAltName.Kind.URI)
         .or(() -> nodeUsageError(usages, SERVER))
         .or(() -> nodeNameError(request));
   }
 
   private static Optional<String> kubeletClientError(
       CertificateRequest request, Set<String> usages) {
-    if (!request.organizations().equals(NODES)) {
+    if (!request.subject().organizations().equals(NODES)) {
       return Optional.of("subject organization is not system:nodes");
     }
     return forbiddenName(
-            request.nameKinds(), NameKind.DNS, NameKind.EMAIL, NameKind.IP, NameKind.URI)
+            nameKinds(request),
+            SubjectAltName.Kind.DNS,
+            SubjectAltName.Kind.EMAIL,
+            SubjectAltName.Kind.IP,
+            SubjectAltName.Kind.URI)
         .or(() -> nodeNameError(request))
         .or(() -> nodeUsageError(usages, CLIENT));
   }
 
-  private static Optional<String> forbiddenName(Set<NameKind> names, NameKind... forbidden) {
+  /// Upstream leaves this to the admission plugin CertificateSubjectRestriction. Such a certificate
+  /// bypasses authorization and cannot be revoked, and admission never saw imported requests.
+  private Optional<String> mastersError(CertificateRequest request) {
+    return request.subject().organizations().contains(UserInfo.MASTERS)
+        ? Optional.of(
+            "use of " + signerName + " signer with " + UserInfo.MASTERS + " group is not allowed")
+        : Optional.empty();
+  }
+
+  private static Set<SubjectAltName.Kind> nameKinds(CertificateRequest request) {
+    return request.alternativeNames().stream()
+        .map(SubjectAltName::kind)
+        .collect(Collectors.toSet());
+  }
+
+  private static Optional<String> forbiddenName(
+      Set<SubjectAltName.Kind> names, SubjectAltName.Kind... forbidden) {
     return Stream.of(forbidden)
         .filter(names::contains)
         .findFirst()
@@ -79,7 +101,7 @@ enum Signer {
   }
 
   private static Optional<String> nodeNameError(CertificateRequest request) {
-    return request.commonName().startsWith("system:node:")
+    return request.subject().commonName().startsWith("system:node:")
         ? Optional.empty()
         : Optional.of("subject common name does not begin with system:node:");
   }

@@ -1,14 +1,14 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.certificate.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,9 +43,8 @@ final class SigningRequests {
   /// Returns the certificate request; empty if it is malformed.
   static Optional<CertificateRequest> parse(ObjectValue request) {
     try {
-      return CertificateRequest.parse(
-          Base64.getDecoder().decode(request.text("spec", "request").orElse("")));
-    } catch (IllegalArgumentException malformed) {
+      return Optional.of(CertificateRequest.of(request));
+    } catch (CertificateParsingException malformed) {
       return Optional.empty();
     }
   }

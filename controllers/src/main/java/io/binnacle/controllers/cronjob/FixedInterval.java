@@ -1,6 +1,6 @@
 package io.binnacle.controllers.cronjob;
 
-import io.binnacle.controllers.meta.GoDuration;
+import io.binnacle.apimachinery.time.GoDuration;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,13 +14,11 @@ record FixedInterval(Duration interval) implements Schedule {
   static final String PREFIX = "@every ";
 
   static FixedInterval parse(String text) throws ParseException {
-    boolean isNegative = text.startsWith("-", PREFIX.length());
-    Duration interval =
-        GoDuration.parse(text.substring(PREFIX.length() + (isNegative ? 1 : 0)))
-            .orElseThrow(
-                () -> new ParseException("failed to parse duration " + text, PREFIX.length()));
-    return new FixedInterval(
-        Duration.ofSeconds(isNegative ? 1 : Math.max(1, interval.toSeconds())));
+    if (!(GoDuration.parse(text.substring(PREFIX.length()))
+        instanceof GoDuration.Valid(Duration interval))) {
+      throw new ParseException("failed to parse duration " + text, PREFIX.length());
+    }
+    return new FixedInterval(Duration.ofSeconds(Math.max(1, interval.toSeconds())));
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.PodControl;

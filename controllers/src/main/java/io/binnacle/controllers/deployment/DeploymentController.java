@@ -2,7 +2,7 @@ package io.binnacle.controllers.deployment;
 
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;

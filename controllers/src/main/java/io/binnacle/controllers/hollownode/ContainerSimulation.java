@@ -2,9 +2,9 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.GoDuration;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

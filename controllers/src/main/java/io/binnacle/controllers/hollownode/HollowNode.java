@@ -3,7 +3,7 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.GoDuration;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.Quantity;
@@ -80,7 +80,7 @@ record PodRules(ObjectValue pod) {
   }
 
   private static boolean isDuration(String value) {
-    return GoDuration.parse(value).isPresent();
+    return GoDuration.parseNonNegative(value).isPresent();
   }
 
   /// Returns what is wrong with the annotations. Rules with wrong values do not apply.
@@ -110,7 +110,9 @@ record PodRules(ObjectValue pod) {
   }
 
   Duration startDelay() {
-    return find(Rule.START_DELAY, "", Role.MAIN).flatMap(GoDuration::parse).orElse(Duration.ZERO);
+    return find(Rule.START_DELAY, "", Role.MAIN)
+        .flatMap(GoDuration::parseNonNegative)
+        .orElse(Duration.ZERO);
   }
 
   ContainerRules of(String container, Role role) {
@@ -118,14 +120,14 @@ record PodRules(ObjectValue pod) {
         find(Rule.WAITING_REASON, container, role),
         find(Rule.READY_DELAY, container, role)
             .or(() -> Optional.of("0"))
-            .flatMap(GoDuration::parse),
+            .flatMap(GoDuration::parseNonNegative),
         find(Rule.DURATION, container, role)
-            .map(GoDuration::parse)
+            .map(GoDuration::parseNonNegative)
             .orElseGet(() -> defaultDuration(role)),
         find(Rule.EXIT_CODE, container, role).map(Integer::parseInt).orElse(0),
         find(Rule.FAILURE_PROBABILITY, container, role).map(Double::parseDouble),
         find(Rule.TERMINATION_DELAY, container, role)
-            .flatMap(GoDuration::parse)
+            .flatMap(GoDuration::parseNonNegative)
             .orElse(Duration.ZERO));
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.meta;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

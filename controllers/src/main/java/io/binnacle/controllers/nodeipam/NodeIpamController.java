@@ -71,7 +71,7 @@ final class NodeIpamController implements Controller {
 
   private void mark(ObjectValue node, boolean isUsed) {
     for (String text : ranges(node)) {
-      Optional<Cidr> range = Cidr.parse(text);
+      Optional<Subnet> range = Subnet.parse(text);
       boolean isInPool = false;
       for (SubnetPool pool : pools) {
         isInPool |= range.filter(cidr -> pool.mark(cidr, isUsed)).isPresent();
@@ -100,10 +100,10 @@ final class NodeIpamController implements Controller {
     return new Result.Done();
   }
 
-  private List<Cidr> take(ObjectValue node, ControllerClient client) throws SpiException {
-    List<Cidr> taken = new ArrayList<>();
+  private List<Subnet> take(ObjectValue node, ControllerClient client) throws SpiException {
+    List<Subnet> taken = new ArrayList<>();
     for (SubnetPool pool : pools) {
-      Optional<Cidr> range = pool.take();
+      Optional<Subnet> range = pool.take();
       if (range.isEmpty()) {
         giveBack(taken);
         record(node, "CIDRNotAvailable", client);
@@ -115,15 +115,15 @@ final class NodeIpamController implements Controller {
     return taken;
   }
 
-  private void giveBack(List<Cidr> ranges) {
+  private void giveBack(List<Subnet> ranges) {
     for (int i = 0; i < ranges.size(); i++) {
       pools.get(i).mark(ranges.get(i), /* isUsed= */ false);
     }
   }
 
-  private void assign(ObjectValue node, List<Cidr> ranges, ControllerClient client)
+  private void assign(ObjectValue node, List<Subnet> ranges, ControllerClient client)
       throws SpiException {
-    List<Value> texts = FieldValues.listOf(ranges.stream().map(Cidr::toString).toList());
+    List<Value> texts = FieldValues.listOf(ranges.stream().map(Subnet::toString).toList());
     ObjectValue spec =
         ObjectValue.builder()
             .put("podCIDR", texts.getFirst())

@@ -35,12 +35,12 @@ record NodeIpamSettings(
     }
   }
 
-  private static List<Cidr> parse(String ranges) {
-    List<Cidr> parsed = new ArrayList<>();
+  private static List<Subnet> parse(String ranges) {
+    List<Subnet> parsed = new ArrayList<>();
     for (String range : ranges.split(",", -1)) {
       if (!range.isBlank()) {
         parsed.add(
-            Cidr.parse(range.strip())
+            Subnet.parse(range.strip())
                 .orElseThrow(
                     () -> new IllegalArgumentException("\"" + range + "\" is not a CIDR")));
       }
@@ -49,7 +49,10 @@ record NodeIpamSettings(
   }
 
   private static void check(
-      List<Cidr> networks, Optional<Integer> size, Optional<Integer> ipv4, Optional<Integer> ipv6) {
+      List<Subnet> networks,
+      Optional<Integer> size,
+      Optional<Integer> ipv4,
+      Optional<Integer> ipv6) {
     if (networks.isEmpty()) {
       throw new IllegalArgumentException("cluster-cidr is required with allocate-node-cidrs");
     }
@@ -63,7 +66,7 @@ record NodeIpamSettings(
           "node-cidr-mask-size is only for clusters with one network and cannot be used with"
               + " node-cidr-mask-size-ipv4 and node-cidr-mask-size-ipv6");
     }
-    for (Cidr network : networks) {
+    for (Subnet network : networks) {
       int prefix = prefix(network, size, ipv4, ipv6);
       if (prefix < network.prefix()
           || prefix > network.bits()
@@ -81,16 +84,16 @@ record NodeIpamSettings(
   }
 
   private static int prefix(
-      Cidr network, Optional<Integer> size, Optional<Integer> ipv4, Optional<Integer> ipv6) {
+      Subnet network, Optional<Integer> size, Optional<Integer> ipv4, Optional<Integer> ipv6) {
     return size.or(() -> network.isIpv6() ? ipv6 : ipv4)
         .orElse(network.isIpv6() ? DEFAULT_IPV6 : DEFAULT_IPV4);
   }
 
   /// Returns the free ranges of each network.
   List<SubnetPool> pools() {
-    List<Cidr> services = parse(serviceClusterIpRange);
+    List<Subnet> services = parse(serviceClusterIpRange);
     List<SubnetPool> pools = new ArrayList<>();
-    for (Cidr network : parse(clusterCidr)) {
+    for (Subnet network : parse(clusterCidr)) {
       SubnetPool pool =
           new SubnetPool(
               network,

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// The subnets of equal size into which the pod network is divided, and which of them are used.
 /// Thread-safe.
 final class SubnetPool {
-  private final Cidr network;
+  private final Subnet network;
   private final int prefix;
   private final int size;
   private final ReentrantLock lock = new ReentrantLock();
@@ -18,14 +18,14 @@ final class SubnetPool {
   private int next;
 
   /// @param prefix the length of the prefix of the subnets; at least that of the network
-  SubnetPool(Cidr network, int prefix) {
+  SubnetPool(Subnet network, int prefix) {
     this.network = network;
     this.prefix = prefix;
     this.size = 1 << (prefix - network.prefix());
   }
 
   /// Takes a free subnet; empty if there is none.
-  Optional<Cidr> take() {
+  Optional<Subnet> take() {
     lock.lock();
     try {
       int index = used.nextClearBit(next);
@@ -38,7 +38,7 @@ final class SubnetPool {
       used.set(index);
       next = index + 1;
       BigInteger offset = BigInteger.valueOf(index).shiftLeft(network.bits() - prefix);
-      return Optional.of(new Cidr(network.first().add(offset), prefix, network.bits()));
+      return Optional.of(new Subnet(network.first().add(offset), prefix, network.bits()));
     } finally {
       lock.unlock();
     }
@@ -47,7 +47,7 @@ final class SubnetPool {
   /// Marks all subnets that overlap a range as used or free.
   ///
   /// @return false if none does
-  boolean mark(Cidr range, boolean isUsed) {
+  boolean mark(Subnet range, boolean isUsed) {
     if (!network.overlaps(range)) {
       return false;
     }

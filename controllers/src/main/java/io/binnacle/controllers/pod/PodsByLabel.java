@@ -1,6 +1,6 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;

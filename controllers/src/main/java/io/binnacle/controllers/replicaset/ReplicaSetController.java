@@ -3,7 +3,7 @@ package io.binnacle.controllers.replicaset;
 import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.controllers.meta.ControllerRefManager;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodControl;

@@ -2,7 +2,7 @@ package io.binnacle.controllers.replicaset;
 
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;

@@ -4,7 +4,7 @@ import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ControllerRefManager;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.PluginContext;

@@ -2,7 +2,7 @@ package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.Sha256;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

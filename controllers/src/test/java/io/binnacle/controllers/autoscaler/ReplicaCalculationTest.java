@@ -2,7 +2,7 @@ package io.binnacle.controllers.autoscaler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.GoDuration;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.spi.SpiException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,6 +68,6 @@ class ReplicaCalculationTest {
   @ParameterizedTest
   @CsvSource({"1m30s, PT1M30S", "14.98s, PT14.98S", "0s, PT0S", "1h, PT1H", "250ms, PT0.25S"})
   void readsTheDurationsOfMetrics(String text, String duration) {
-    assertThat(GoDuration.parse(text)).hasToString("Optional[" + duration + "]");
+    assertThat(GoDuration.parseNonNegative(text)).hasToString("Optional[" + duration + "]");
   }
 }

@@ -9,6 +9,7 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CertificateControllersTest {
   private static final String CLIENT = "kubernetes.io/kube-apiserver-client";
@@ -112,6 +115,27 @@ class CertificateControllersTest {
             Duration.between(
                 certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()))
         .isEqualTo(Duration.ofMinutes(65));
+  }
+
+  /// Bouncy Castle finds the first block of each text; Go, and so `kubectl describe`, the second.
+  @ParameterizedTest
+  @CsvSource({"0, 'note\r', NEW CERTIFICATE REQUEST", "1, '\r', CERTIFICATE REQUEST"})
+  void theSignerSignsWhatTheApproverSees(int number, String prefix, String type) throws Exception {
+    String hidden = text(TestRequest.of("O=hidden,CN=jane", List.of()));
+    String shown = text(TestRequest.of("O=interns,CN=jane", List.of()));
+    String both = prefix + hidden.replace("CERTIFICATE REQUEST", type) + shown;
+    String name = "two-blocks-" + number;
+    create(name, CLIENT, both.getBytes(StandardCharsets.US_ASCII), "client auth");
+
+    approve(name);
+
+    eventually("it is signed", () -> SigningRequests.isSigned(get(name)));
+    assertThat(certificateOf(name).getSubjectX500Principal().getName())
+        .isEqualTo("CN=jane,O=interns");
+  }
+
+  private static String text(byte[] pem) {
+    return new String(pem, StandardCharsets.US_ASCII);
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.binnacle.controllers.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.controllers.certificate.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
@@ -43,6 +43,8 @@ class SignerTest {
           API_SERVER_CLIENT | CN=anybody              | DNS=a | client auth | -
           API_SERVER_CLIENT | CN=anybody              | | digital signature | missing required usage for client certificate: client auth
           API_SERVER_CLIENT | CN=anybody              | | client auth,server auth | invalid usage for client certificate: server auth
+          API_SERVER_CLIENT | O=a,O=system:masters,CN=jane | | client auth | use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed
+          LEGACY_UNKNOWN    | O=system:masters,CN=jane | | client auth | use of kubernetes.io/legacy-unknown signer with system:masters group is not allowed
           LEGACY_UNKNOWN    | CN=anybody              | | server auth | -
           """)
   void signersHaveRules(Signer signer, String subject, String names, String usages, String error)
@@ -51,9 +53,7 @@ class SignerTest {
         TestRequest.of(
             subject.equals("NODE") ? NODE : subject,
             names == null ? List.of() : List.of(names.split(" ", -1)));
-    assertThat(
-            signer.error(
-                CertificateRequest.parse(request).orElseThrow(), Set.of(usages.split(",", -1))))
+    assertThat(signer.error(CertificateRequest.parse(request), Set.of(usages.split(",", -1))))
         .isEqualTo(Optional.ofNullable(error));
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.controllers.meta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Informer;

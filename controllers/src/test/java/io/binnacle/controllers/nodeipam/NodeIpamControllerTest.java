@@ -41,7 +41,7 @@ class NodeIpamControllerTest {
           fd00:1::/56    | ""             |     | fd00:1::/64
           """)
   void theFirstFreeRangeIsTaken(String network, String services, Integer size, String first) {
-    assertThat(settings(network, services, size).pools().getFirst().take().map(Cidr::toString))
+    assertThat(settings(network, services, size).pools().getFirst().take().map(Subnet::toString))
         .isEqualTo(Optional.ofNullable(first));
   }
 
@@ -51,11 +51,11 @@ class NodeIpamControllerTest {
     for (int i = 0; i < 3; i++) {
       assertThat(pool.take()).isPresent();
     }
-    assertThat(pool.mark(Cidr.parse("10.0.1.0/24").orElseThrow(), false)).isTrue();
-    assertThat(pool.take().map(Cidr::toString)).contains("10.0.3.0/24");
-    assertThat(pool.take().map(Cidr::toString)).contains("10.0.1.0/24");
+    assertThat(pool.mark(Subnet.parse("10.0.1.0/24").orElseThrow(), false)).isTrue();
+    assertThat(pool.take().map(Subnet::toString)).contains("10.0.3.0/24");
+    assertThat(pool.take().map(Subnet::toString)).contains("10.0.1.0/24");
     assertThat(pool.take()).isEmpty();
-    assertThat(pool.mark(Cidr.parse("10.1.0.0/24").orElseThrow(), false)).isFalse();
+    assertThat(pool.mark(Subnet.parse("10.1.0.0/24").orElseThrow(), false)).isFalse();
   }
 
   @ParameterizedTest

@@ -5,15 +5,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.jimfs.Jimfs;
-import io.binnacle.admission.CertificateRequestSubject;
-import io.binnacle.controllers.certificate.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.ConfigurationFile;
 import io.binnacle.kernel.access.AuthorizationConfiguration;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.apimachinery.crypto.CaBundleCheck;
-import io.binnacle.apimachinery.crypto.CertificateRequestCheck;
 import io.binnacle.apimachinery.crypto.IssuedCertificateCheck;
 import io.binnacle.apimachinery.crypto.KeyPairCheck;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
@@ -33,6 +31,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
@@ -172,14 +171,17 @@ final class FileParsers {
   }
 
   private static Object privateKey(byte[] input) throws Throwable {
-    return call("kernel.tls.PemFile.privateKey", PemFile.read(file(input)));
+    return PemFile.read(file(input)).privateKey();
   }
 
   private static Object certificateRequest(byte[] input) {
-    CertificateRequestSubject.organizations(Base64.getEncoder().encodeToString(input));
-    CertificateRequestCheck.error(input);
-    return CertificateRequest.parse(input)
-        .map(parsed -> List.of(parsed.commonName(), parsed.organizations(), parsed.nameKinds()));
+    try {
+      CertificateRequest request = CertificateRequest.parse(input);
+      return List.of(
+          request.subject().commonName(), request.alternativeNames(), request.signatureError());
+    } catch (CertificateParsingException malformed) {
+      return false;
+    }
   }
 
   /// What plugins need to read their files.

@@ -8,7 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.binnacle.controllers.meta.SelectorText;
 import io.binnacle.distribution.join.JoinTarget;
 import io.binnacle.etcd.auth.AuthState;
 import io.binnacle.apimachinery.address.Cidr;
@@ -68,7 +67,6 @@ final class TextParsers {
     return List.of(
         Parser.ofText("label-selector", TextParsers::labelSelector),
         Parser.ofText("field-selector", TextParsers::fieldSelector),
-        Parser.ofText("controller-selector", SelectorText::parse),
         Parser.ofText("node-labels", text -> call("admission.nodeselector.NodeLabels.parse", text)),
         Parser.ofText("field-path", text -> SchemaFieldPath.parse(text, schema)),
         Parser.ofText("regular-expression", text -> GoPattern.compile(text).findAll("abc", 2)));
@@ -118,7 +116,6 @@ final class TextParsers {
   }
 
   private static Object duration(String text) {
-    Optional<Duration> ofControllers = io.binnacle.controllers.meta.GoDuration.parse(text);
     GoDuration parsed = GoDuration.parse(text);
     if (!(parsed instanceof GoDuration.Valid(Duration duration))) {
       return false;
@@ -126,7 +123,7 @@ final class TextParsers {
     if (text.startsWith("-")) {
       return parsed;
     }
-    same(Optional.of(duration), () -> ofControllers);
+    same(Optional.of(duration), () -> ConfigDuration.parse(text));
     return same(parsed, () -> GoDuration.parse(GoDuration.format(duration)));
   }
 
@@ -167,7 +164,7 @@ final class TextParsers {
   }
 
   private static Object cidr(String text) throws Throwable {
-    call("controllers.nodeipam.Cidr.parse", text);
+    call("controllers.nodeipam.Subnet.parse", text);
     call("controllers.hollownode.AddressRange.parse", text);
     Cidr.parse(text).ifPresent(cidr -> same(true, () -> Cidr.parse("" + cidr).isPresent()));
     return NetipAddress.parsePrefix(text);

@@ -89,7 +89,6 @@ manifests:
 
 label-selector: ["a=1,b.c/d!=e,f in (g, h,),!i,j notin (k),l>1,m<2,n==", "a, a in (1,1)"]
 field-selector: ['metadata.name=a\,b\=c\\,spec.nodeName!=,,a==b']
-controller-selector: ["a=1,b!=e,f in (g, h),!i,j notin (k),l"]
 node-labels: ["a=1, b.c/d = e"]
 field-path: [".a['b.c'].x.d", ".a['b.c']['\\'\\n']"]
 regular-expression: ['^(?i:a|[b-d\pL[:alpha:]]{1,3}?)(?P<n>\Qx\E\x{41})*\b$', "(a{2}){3}", '[^\d]\101']

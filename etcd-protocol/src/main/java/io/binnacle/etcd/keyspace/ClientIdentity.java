@@ -1,12 +1,9 @@
 package io.binnacle.etcd.keyspace;
 
-import java.util.ArrayList;
-import java.util.List;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
 
 /// Who sends a request.
 ///
@@ -21,20 +18,12 @@ public record ClientIdentity(
 
   /// Returns the client of a connection, whose certificate TLS has verified.
   public static ClientIdentity of(SSLSession session) throws SSLPeerUnverifiedException {
-    String commonName = "";
-    List<String> organizations = new ArrayList<>();
-    try {
-      for (Rdn name : new LdapName(session.getPeerPrincipal().getName()).getRdns()) {
-        if (name.getType().equals("CN")) {
-          commonName = name.getValue().toString();
-        } else if (name.getType().equals("O")) {
-          organizations.add(name.getValue().toString());
-        }
-      }
-    } catch (InvalidNameException e) {
-      throw new SSLPeerUnverifiedException("the certificate's subject is malformed: " + e);
+    if (!(session.getPeerPrincipal() instanceof X500Principal principal)) {
+      throw new SSLPeerUnverifiedException("the client has no X.509 certificate");
     }
-    return new ClientIdentity(commonName, ObjectAccess.ofOrganizations(organizations), "", 0);
+    DistinguishedName subject = DistinguishedName.of(principal);
+    return new ClientIdentity(
+        subject.commonName(), ObjectAccess.ofOrganizations(subject.organizations()), "", 0);
   }
 
   /// @param credential a token, which may follow `Bearer `

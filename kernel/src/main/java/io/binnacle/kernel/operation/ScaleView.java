@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.apply.ScaleHandler;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -13,13 +14,9 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Converts a workload to an `autoscaling/v1 Scale` and back. Pure.
 ///
@@ -102,42 +99,9 @@ record ScaleView(GroupVersionKind kind, StructSchema schema, GroupVersionResourc
   /// The selector as text: `a=b,c in (d,e)`, sorted by key.
   private static String selector(ObjectValue stored) {
     ObjectValue selector = stored.object("spec", "selector").orElse(ObjectValue.empty());
-    boolean structured = selector.has("matchLabels") || selector.has("matchExpressions");
-    ObjectValue labels =
-        structured ? selector.object("matchLabels").orElse(ObjectValue.empty()) : selector;
-    List<Requirement> requirements = new ArrayList<>();
-    for (int i = 0; i < labels.size(); i++) {
-      if (labels.valueAt(i) instanceof TextValue value) {
-        requirements.add(new Requirement(labels.nameAt(i), labels.nameAt(i) + "=" + value.text()));
-      }
-    }
-    for (Value value : selector.items("matchExpressions")) {
-      if (value instanceof ObjectValue expression) {
-        requirement(expression).ifPresent(requirements::add);
-      }
-    }
-    return requirements.stream()
-        .sorted(Comparator.comparing(Requirement::key))
-        .map(Requirement::text)
-        .collect(Collectors.joining(","));
-  }
-
-  private record Requirement(String key, String text) {}
-
-  private static Optional<Requirement> requirement(ObjectValue expression) {
-    String key = expression.text("key").orElse("");
-    String values =
-        expression.items("values").stream()
-            .filter(TextValue.class::isInstance)
-            .map(v -> ((TextValue) v).text())
-            .sorted()
-            .collect(Collectors.joining(",", "(", ")"));
-    return switch (expression.text("operator").orElse("")) {
-      case "In" -> Optional.of(new Requirement(key, key + " in " + values));
-      case "NotIn" -> Optional.of(new Requirement(key, key + " notin " + values));
-      case "Exists" -> Optional.of(new Requirement(key, key));
-      case "DoesNotExist" -> Optional.of(new Requirement(key, "!" + key));
-      default -> Optional.empty();
-    };
+    // A ReplicationController has a plain map, in which these can be the keys of labels.
+    boolean structured =
+        selector.object("matchLabels").isPresent() || !selector.items("matchExpressions").isEmpty();
+    return (structured ? LabelSelector.of(selector) : LabelSelector.ofLabels(selector)).toString();
   }
 }

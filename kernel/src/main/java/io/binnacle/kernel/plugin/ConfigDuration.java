@@ -1,12 +1,14 @@
 package io.binnacle.kernel.plugin;
 
+import io.binnacle.apimachinery.time.GoDuration;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses the durations of configuration files: `500ms`, `10s`, `1h30m` or `PT10S`.
+/// Parses the durations of flags and configuration files: Go's syntax (`0`, `1.5s`, `1h30m`), and
+/// also days (`7d`) and ISO 8601 (`PT10S`).
 public final class ConfigDuration {
   private static final Pattern PART = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
   private static final Pattern WHOLE = Pattern.compile("(\\d{1,12}(ms|s|m|h|d)){1,10}");
@@ -16,6 +18,10 @@ public final class ConfigDuration {
   /// The duration; empty when the text is not one.
   public static Optional<Duration> parse(String text) {
     String stripped = text.strip();
+    return GoDuration.parseNonNegative(stripped).or(() -> parseOtherSyntax(stripped));
+  }
+
+  private static Optional<Duration> parseOtherSyntax(String stripped) {
     if (WHOLE.matcher(stripped).matches()) {
       Duration sum = Duration.ZERO;
       Matcher part = PART.matcher(stripped);

@@ -1,13 +1,11 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.Certificates;
 import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
@@ -32,11 +30,7 @@ public final class AuthorityHash {
   /// @param authority the CA certificate as PEM
   public static String of(String authority) throws SpiException {
     try {
-      return of(
-          (X509Certificate)
-              CertificateFactory.getInstance("X.509")
-                  .generateCertificate(
-                      new ByteArrayInputStream(authority.getBytes(StandardCharsets.US_ASCII))));
+      return of(Pem.parseCertificate(authority));
     } catch (GeneralSecurityException e) {
       throw failed(e);
     }
@@ -46,7 +40,7 @@ public final class AuthorityHash {
   /// it is not PEM.
   public static List<String> ofAll(String authorities) {
     try {
-      return ofAll(ClientTls.certificates(authorities));
+      return ofAll(Certificates.parse(authorities));
     } catch (GeneralSecurityException notPem) {
       return List.of();
     }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.KeyDecoder;
 import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -18,10 +19,7 @@ record AuthorityReplacement(String name, X509Certificate old, CertificateAndKey 
     return new AuthorityReplacement(
         name,
         Pem.parseCertificate(json.text("old").orElse("")),
-        new CertificateAndKey(
-            successor,
-            Pem.parsePrivateKey(
-                json.text("newKey").orElse(""), successor.getPublicKey().getAlgorithm())));
+        new CertificateAndKey(successor, KeyDecoder.privateKey(json.text("newKey").orElse(""))));
   }
 
   ObjectValue toJson() throws SpiException {

@@ -4,17 +4,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.bouncycastle.asn1.ASN1String;
-import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
-import org.bouncycastle.asn1.x500.RDN;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /// Checks and lists the host names and IP addresses for which a certificate is valid.
 final class CertificateNames {
@@ -44,21 +38,6 @@ final class CertificateNames {
     } catch (IOException e) {
       return name;
     }
-  }
-
-  /// Returns the organizations (`O`) in the subject of a certificate.
-  static List<String> organizations(X509Certificate certificate) {
-    List<String> organizations = new ArrayList<>();
-    for (RDN part :
-        X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()).getRDNs()) {
-      for (AttributeTypeAndValue attribute : part.getTypesAndValues()) {
-        if (attribute.getType().equals(BCStyle.O)
-            && attribute.getValue() instanceof ASN1String text) {
-          organizations.add(text.getString());
-        }
-      }
-    }
-    return organizations;
   }
 
   /// Returns the host names for which a certificate is valid, in lower case, without addresses.

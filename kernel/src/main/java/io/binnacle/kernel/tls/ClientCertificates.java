@@ -1,5 +1,6 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
@@ -58,7 +59,9 @@ public final class ClientCertificates {
 
     /// Returns the organizations (`O`) of the client certificate, which are the user's groups.
     public List<String> organizations() {
-      return chain.isEmpty() ? List.of() : CertificateNames.organizations(chain.getFirst());
+      return chain.isEmpty()
+          ? List.of()
+          : DistinguishedName.subjectOf(chain.getFirst()).organizations();
     }
   }
 

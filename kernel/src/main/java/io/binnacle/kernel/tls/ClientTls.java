@@ -1,19 +1,15 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.Certificates;
+import io.binnacle.apimachinery.crypto.KeyDecoder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -22,10 +18,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /// Creates TLS contexts for clients from CA certificates, a client certificate and its key, as in a
 /// kubeconfig.
@@ -92,10 +84,7 @@ public final class ClientTls {
 
   private static KeyStore authorities(String pem)
       throws GeneralSecurityException, IOException, SpiException {
-    List<Certificate> authorities = List.copyOf(certificates(pem));
-    if (authorities.isEmpty()) {
-      throw new IOException("it holds no certificate");
-    }
+    List<X509Certificate> authorities = Certificates.parse(pem);
     return InMemoryKeyStores.create(
         store -> {
           for (int i = 0; i < authorities.size(); i++) {
@@ -106,12 +95,10 @@ public final class ClientTls {
 
   static KeyManager[] keyManagers(Credentials credentials) throws SpiException {
     try {
-      Certificate[] chain = certificates(credentials.certificate()).toArray(Certificate[]::new);
-      if (chain.length == 0) {
-        throw new IOException("there is no certificate");
-      }
-      PrivateKey key = privateKey(credentials.key());
-      if (!new CertificateAndKey((X509Certificate) chain[0], key).keyMatches()) {
+      X509Certificate[] chain =
+          Certificates.parse(credentials.certificate()).toArray(X509Certificate[]::new);
+      PrivateKey key = KeyDecoder.privateKey(credentials.key());
+      if (!new CertificateAndKey(chain[0], key).keyMatches()) {
         throw new IOException("the key is not that of the certificate");
       }
       KeyStore keyStore =
@@ -123,28 +110,6 @@ public final class ClientTls {
       return factory.getKeyManagers();
     } catch (GeneralSecurityException | IOException e) {
       throw unreadable("client certificate or key", e);
-    }
-  }
-
-  static Collection<? extends Certificate> certificates(String pem)
-      throws GeneralSecurityException {
-    return CertificateFactory.getInstance("X.509")
-        .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-  }
-
-  /// Reads PKCS #8 and OpenSSL's older formats, which other tools write to kubeconfigs.
-  private static PrivateKey privateKey(String pem) throws IOException {
-    try (PEMParser parser = new PEMParser(new StringReader(pem))) {
-      JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
-      for (Object found = parser.readObject(); found != null; found = parser.readObject()) {
-        if (found instanceof PrivateKeyInfo key) {
-          return converter.getPrivateKey(key);
-        }
-        if (found instanceof PEMKeyPair pair) {
-          return converter.getPrivateKey(pair.getPrivateKeyInfo());
-        }
-      }
-      throw new IOException("it holds no private key");
     }
   }
 

@@ -34,9 +34,7 @@ record KeyPairFiles(Path certificate, Path key) {
   }
 
   CertificateAndKey read() throws SpiException {
-    X509Certificate found = Pem.readCertificate(certificate);
-    return new CertificateAndKey(
-        found, Pem.readPrivateKey(key, found.getPublicKey().getAlgorithm()));
+    return new CertificateAndKey(Pem.readCertificate(certificate), PemFile.read(key).privateKey());
   }
 
   /// Reads both files. Fails if certificate and key do not match.

@@ -1,17 +1,14 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.style.BCStyle;
-import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /// The client certificate that the server presents to kubelets. Its CA also signs the certificates
 /// of API clients, and a Node object contains the address of its kubelet: a client that can write
@@ -45,10 +42,6 @@ final class KubeletClientCertificate {
   /// Returns whether a certificate can be presented to kubelets: it must not be that of an
   /// administrator.
   static boolean isUsable(X509Certificate certificate) {
-    X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
-    return Arrays.stream(subject.getRDNs(BCStyle.O))
-        .flatMap(part -> Arrays.stream(part.getTypesAndValues()))
-        .noneMatch(
-            attribute -> IETFUtils.valueToString(attribute.getValue()).equals(UserInfo.MASTERS));
+    return !DistinguishedName.subjectOf(certificate).organizations().contains(UserInfo.MASTERS);
   }
 }

@@ -1,19 +1,16 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.x500.RDN;
-import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
-import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /// Checks that a certificate is that of a member of the cluster.
 ///
@@ -86,12 +83,13 @@ record PeerCertificateCheck(List<X509Certificate> authorities, Clock clock) {
 
   /// Returns whether the subject's only organization is that of peers.
   static boolean isPeer(X509Certificate certificate) {
-    return values(certificate, BCStyle.O).equals(List.of(ORGANIZATION));
+    return DistinguishedName.subjectOf(certificate).organizations().equals(List.of(ORGANIZATION));
   }
 
   /// Returns the member's name; empty if there is none or more than one.
   static Optional<String> memberName(X509Certificate certificate) {
-    List<String> names = values(certificate, BCStyle.CN);
+    List<String> names =
+        DistinguishedName.subjectOf(certificate).values(DistinguishedName.COMMON_NAME);
     return names.size() == 1 && !names.getFirst().isEmpty()
         ? Optional.of(names.getFirst())
         : Optional.empty();
@@ -100,15 +98,7 @@ record PeerCertificateCheck(List<X509Certificate> authorities, Clock clock) {
   /// Returns the id of the member in the store; empty in certificates of earlier releases, which
   /// have none.
   static Optional<String> memberId(X509Certificate certificate) {
-    List<String> ids = values(certificate, MEMBER_ID);
+    List<String> ids = DistinguishedName.subjectOf(certificate).values(MEMBER_ID.getId());
     return ids.isEmpty() ? Optional.empty() : Optional.of(String.join(",", ids));
-  }
-
-  private static List<String> values(X509Certificate certificate, ASN1ObjectIdentifier type) {
-    X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
-    RDN[] parts = subject.getRDNs(type);
-    return Arrays.stream(parts)
-        .map(part -> IETFUtils.valueToString(part.getFirst().getValue()))
-        .toList();
   }
 }

@@ -1,12 +1,13 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.Certificates;
+import io.binnacle.apimachinery.crypto.PemBlock;
 import io.binnacle.kernel.file.DurableDirectory;
 import io.binnacle.kernel.file.DurableFile;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.kernel.file.TextDecoder;
 import io.binnacle.spi.SpiException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,14 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Object;
@@ -31,12 +27,10 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /// Encodes certificates and keys as PEM, and reads and writes them as files.
 final class Pem {
-  private static final int LINE = 64;
-
   private Pem() {}
 
   static String certificate(X509Certificate certificate) throws GeneralSecurityException {
-    return block("CERTIFICATE", certificate.getEncoded());
+    return PemBlock.encode("CERTIFICATE", certificate.getEncoded());
   }
 
   /// Returns the private key in PKCS #8. An elliptic-curve key includes its public key, as OpenSSL
@@ -44,15 +38,15 @@ final class Pem {
   /// otherwise.
   static String privateKey(KeyPair pair) {
     return isElliptic(pair)
-        ? block("PRIVATE KEY", der(withPublicKey(pair)))
-        : block("PRIVATE KEY", pair.getPrivate().getEncoded());
+        ? PemBlock.encode("PRIVATE KEY", der(withPublicKey(pair)))
+        : PemBlock.encode("PRIVATE KEY", pair.getPrivate().getEncoded());
   }
 
   /// Returns the private key for a kubeconfig file. An elliptic-curve key is in SEC 1, as Go writes
   /// it: fabric8's client assumes that every key in PKCS #8 is an RSA key.
   static String clientKey(KeyPair pair) {
     return isElliptic(pair)
-        ? block("EC PRIVATE KEY", withPublicKey(pair).getPrivateKey().getOctets())
+        ? PemBlock.encode("EC PRIVATE KEY", withPublicKey(pair).getPrivateKey().getOctets())
         : privateKey(pair);
   }
 
@@ -86,49 +80,17 @@ final class Pem {
   }
 
   static String publicKey(PublicKey key) {
-    return block("PUBLIC KEY", key.getEncoded());
+    return PemBlock.encode("PUBLIC KEY", key.getEncoded());
   }
 
-  private static String block(String type, byte[] der) {
-    String body = Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(der);
-    return "-----BEGIN " + type + "-----\n" + body + "\n-----END " + type + "-----\n";
-  }
-
+  /// Returns the first certificate of a file.
   static X509Certificate readCertificate(Path file) throws SpiException {
-    try {
-      return parseCertificate(text(file));
-    } catch (IOException | GeneralSecurityException e) {
-      throw unreadable(file, "certificate", e);
-    }
+    return PemFile.read(file).certificates().getFirst();
   }
 
+  /// Returns the first certificate of a text.
   static X509Certificate parseCertificate(String text) throws GeneralSecurityException {
-    return (X509Certificate)
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)));
-  }
-
-  /// Reads what [#privateKey] returns.
-  static PrivateKey parsePrivateKey(String text, String algorithm) throws GeneralSecurityException {
-    try {
-      return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der(text)));
-    } catch (IllegalArgumentException e) {
-      throw new GeneralSecurityException(e.getMessage(), e);
-    }
-  }
-
-  static PrivateKey readPrivateKey(Path file, String algorithm) throws SpiException {
-    try {
-      return parsePrivateKey(text(file), algorithm);
-    } catch (IOException | GeneralSecurityException e) {
-      throw unreadable(file, "private key", e);
-    }
-  }
-
-  private static byte[] der(String text) {
-    String base64 = text.replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
-    return Base64.getDecoder().decode(base64);
+    return Certificates.parse(text).getFirst();
   }
 
   /// Reads a file as ISO 8859-1: text outside the PEM blocks, such as subject names, may be in any
@@ -137,12 +99,9 @@ final class Pem {
     return TextDecoder.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
   }
 
-  private static SpiException unreadable(Path file, String what, Exception cause) {
-    String reason =
-        cause instanceof IOException failure
-            ? FileErrors.reason(failure)
-            : String.valueOf(cause.getMessage());
-    return SpiException.misconfigured(file + ": the " + what + " cannot be read (" + reason + ")");
+  private static SpiException unreadable(Path file, IOException cause) {
+    return SpiException.misconfigured(
+        file + ": the file cannot be read (" + FileErrors.reason(cause) + ")");
   }
 
   /// Returns the text of a file.
@@ -150,7 +109,7 @@ final class Pem {
     try {
       return text(file);
     } catch (IOException e) {
-      throw unreadable(file, "file", e);
+      throw unreadable(file, e);
     }
   }
 
@@ -161,7 +120,7 @@ final class Pem {
     } catch (NoSuchFileException missing) {
       return Optional.empty();
     } catch (IOException e) {
-      throw unreadable(file, "file", e);
+      throw unreadable(file, e);
     }
   }
 

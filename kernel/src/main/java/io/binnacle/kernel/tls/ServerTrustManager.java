@@ -1,6 +1,7 @@
 package io.binnacle.kernel.tls;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import java.net.Socket;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
@@ -16,9 +17,6 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.x500.RDN;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /// Verifies servers as the Java runtime does, but like Go accepts neither a host in the Common Name
 /// nor a signature with SHA-1. Errors about these, and about a certificate that is not for the
@@ -101,7 +99,7 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
                 + " "
                 + algorithm.get()
                 + "\" while trying to verify candidate authority certificate \""
-                + commonName(issuer.get())
+                + DistinguishedName.subjectOf(issuer.get()).commonName()
                 + "\")");
       }
       certificate = issuer.get();
@@ -109,14 +107,8 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  private static String commonName(X509Certificate certificate) {
-    X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
-    RDN[] names = subject.getRDNs(BCStyle.CN);
-    return names.length == 0 ? "" : names[names.length - 1].getFirst().getValue().toString();
-  }
-
   private static boolean isCommonName(String host, X509Certificate certificate) {
-    String name = commonName(certificate);
+    String name = DistinguishedName.subjectOf(certificate).commonName();
     return name.equalsIgnoreCase(host) || name.equalsIgnoreCase(host.replaceFirst("^[^.]+", "*"));
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.tls;
 
+import io.binnacle.apimachinery.crypto.KeyDecoder;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

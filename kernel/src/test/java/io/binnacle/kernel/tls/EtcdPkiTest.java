@@ -3,6 +3,7 @@ package io.binnacle.kernel.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +133,7 @@ class EtcdPkiTest {
 
     EtcdPki.writeClient(pki, "ann", List.of("one", "two"), day, data, clock);
 
-    assertThat(CertificateNames.organizations(certificate(data, "ann")))
+    assertThat(DistinguishedName.subjectOf(certificate(data, "ann")).organizations())
         .containsExactly("one", "two");
     assertThatThrownBy(
             () -> EtcdPki.writeClient(pki, "ca", List.of(), day, pki.resolve("etcd"), clock))

@@ -3,6 +3,7 @@ package io.binnacle.kernel.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.apimachinery.crypto.PemBundle;
 import io.binnacle.spi.SpiException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ class PemFileTest {
     rsaKey = Pem.privateKey(rsa);
   }
 
-  private PemFile read(String text, Charset encoding) throws Exception {
+  private PemBundle read(String text, Charset encoding) throws Exception {
     return PemFile.read(Files.write(directory.resolve("f.pem"), text.getBytes(encoding)));
   }
 

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PkiTest {
@@ -243,15 +242,9 @@ class PkiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "ca.key,private key",
-    "apiserver.key,private key",
-    "admin.key,private key",
-    "ca.crt,certificate",
-    "apiserver.crt,certificate",
-    "admin.crt,certificate",
-  })
-  void aDamagedFileIsNamedOnOneLine(String name, String what) throws Exception {
+  @ValueSource(
+      strings = {"ca.key", "apiserver.key", "admin.key", "ca.crt", "apiserver.crt", "admin.crt"})
+  void aDamagedFileIsNamedOnOneLine(String name) throws Exception {
     open();
     Path file = directory.resolve(name);
     String sound = Files.readString(file);
@@ -260,7 +253,8 @@ class PkiTest {
       SpiException failure = catchThrowableOfType(SpiException.class, this::open);
       assertThat(failure).as(damaged).isNotNull();
       assertThat(failure.getMessage())
-          .startsWith(file + ": the " + what + " cannot be read (")
+          .startsWith(file + ":")
+          .containsAnyOf("contains no", "-----\" is missing")
           .doesNotContain("\n");
       assertThat(Files.readString(file)).as("left as it was").isEqualTo(damaged);
     }
@@ -274,7 +268,7 @@ class PkiTest {
     open();
     Files.delete(directory.resolve(name));
     assertThat(catchThrowableOfType(SpiException.class, this::open).getMessage())
-        .startsWith(directory.resolve(name) + ": the private key cannot be read (");
+        .startsWith(directory.resolve(name) + ": cannot be read: ");
   }
 
   /// A stop between the two writes of a renewal leaves the new key beside the old certificate.

@@ -1,10 +1,14 @@
 package io.binnacle.controllers.certificate.crypto;
 
-import io.binnacle.controllers.meta.crypto.PrivateKeyFile;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.Certificates;
+import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.apimachinery.crypto.PemBlock;
+import io.binnacle.apimachinery.crypto.SubjectAltName;
+import io.binnacle.controllers.meta.PemFiles;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -12,7 +16,11 @@ import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
+import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -25,7 +33,7 @@ import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.CertException;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
@@ -47,12 +55,13 @@ public final class SigningAuthority {
   ///
   /// @throws SpiException when they lack a certificate or a private key
   public static SigningAuthority read(Path certificateFile, Path keyFile) throws SpiException {
-    for (Object item : PrivateKeyFile.objects(certificateFile)) {
-      if (item instanceof X509CertificateHolder certificate) {
-        return new SigningAuthority(certificate, PrivateKeyFile.read(keyFile));
-      }
+    try {
+      return new SigningAuthority(
+          new JcaX509CertificateHolder(PemFiles.read(certificateFile).certificates().getFirst()),
+          PemFiles.read(keyFile).privateKey());
+    } catch (CertificateException e) {
+      throw SpiException.misconfigured(certificateFile + ": " + e.getMessage());
     }
-    throw SpiException.misconfigured(certificateFile + ": it contains no certificate");
   }
 
   /// Returns when the authority's own certificate expires.
@@ -78,31 +87,34 @@ public final class SigningAuthority {
     }
     byte[] serialNumber = new byte[SERIAL_NUMBER_BYTES];
     random.nextBytes(serialNumber);
+    X500Name subject = Subject.forCertificate(request.subject());
     X509v3CertificateBuilder builder =
         new X509v3CertificateBuilder(
             certificate.getSubject(),
             new BigInteger(1, serialNumber),
             Date.from(begin),
             Date.from(end),
-            request.subject().forCertificate(),
-            request.request().getSubjectPublicKeyInfo());
+            subject,
+            request.publicKey());
     try {
-      addExtensions(builder, request, CertificateUsages.of(usages));
+      addExtensions(builder, CertificateUsages.of(usages));
+      addAlternativeNames(builder, request.alternativeNames(), subject);
       X509CertificateHolder signed =
           builder.build(new JcaContentSignerBuilder(signatureAlgorithm()).build(key));
       if (!signed.isSignatureValid(new JcaContentVerifierProviderBuilder().build(certificate))) {
         throw SpiException.misconfigured(
             "the private key of the signing authority does not belong to its certificate");
       }
-      return pem(signed);
+      String pem = PemBlock.encode(PemBlock.CERTIFICATE, signed.getEncoded());
+      checkSubject(pem, request.subject());
+      return pem;
     } catch (IOException | OperatorCreationException | CertificateException | CertException e) {
       throw new SpiException(
           ErrorKind.INTERNAL, "CERTIFICATE", "cannot sign a certificate: " + e.getMessage(), e);
     }
   }
 
-  private void addExtensions(
-      X509v3CertificateBuilder builder, CertificateRequest request, CertificateUsages usages)
+  private void addExtensions(X509v3CertificateBuilder builder, CertificateUsages usages)
       throws IOException {
     if (usages.keyUsage() != 0) {
       builder.addExtension(Extension.keyUsage, true, new KeyUsage(usages.keyUsage()));
@@ -124,11 +136,34 @@ public final class SigningAuthority {
           false,
           new AuthorityKeyIdentifier(authority.getKeyIdentifier()));
     }
-    if (!request.alternativeNames().isEmpty()) {
+  }
+
+  private static void addAlternativeNames(
+      X509v3CertificateBuilder builder, List<SubjectAltName> names, X500Name subject)
+      throws IOException {
+    if (!names.isEmpty()) {
       builder.addExtension(
           Extension.subjectAlternativeName,
-          request.subject().forCertificate().getRDNs().length == 0,
-          new GeneralNames(request.alternativeNames().toArray(GeneralName[]::new)));
+          subject.getRDNs().length == 0,
+          new GeneralNames(
+              names.stream().map(SigningAuthority::encode).toArray(GeneralName[]::new)));
+    }
+  }
+
+  private static GeneralName encode(SubjectAltName name) {
+    return name.kind() == SubjectAltName.Kind.IP
+        ? new GeneralName(name.kind().tag(), new DEROctetString(name.value().toArray()))
+        : new GeneralName(name.kind().tag(), name.value().utf8());
+  }
+
+  /// Reads the certificate as the API server will, and requires the identity that was approved.
+  private static void checkSubject(String certificate, DistinguishedName approved)
+      throws CertificateException {
+    DistinguishedName issued =
+        DistinguishedName.subjectOf(Certificates.parse(certificate).getFirst());
+    if (!issued.commonName().equals(approved.commonName())
+        || !Set.copyOf(issued.organizations()).equals(Set.copyOf(approved.organizations()))) {
+      throw new CertificateException("its subject would differ from that of the request");
     }
   }
 
@@ -136,15 +171,8 @@ public final class SigningAuthority {
     return switch (key.getAlgorithm()) {
       case "RSA" -> "SHA256withRSA";
       case "EC", "ECDSA" -> "SHA256withECDSA";
+      case "EdDSA" -> "Ed25519";
       default -> key.getAlgorithm();
     };
-  }
-
-  private static String pem(X509CertificateHolder certificate) throws IOException {
-    StringWriter text = new StringWriter();
-    try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
-      writer.writeObject(certificate);
-    }
-    return text.toString().replace(System.lineSeparator(), "\n");
   }
 }

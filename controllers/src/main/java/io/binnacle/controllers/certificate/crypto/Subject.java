@@ -1,17 +1,10 @@
 package io.binnacle.controllers.certificate.crypto;
 
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.bouncycastle.asn1.ASN1BMPString;
 import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.ASN1IA5String;
-import org.bouncycastle.asn1.ASN1NumericString;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.ASN1PrintableString;
-import org.bouncycastle.asn1.ASN1String;
-import org.bouncycastle.asn1.ASN1T61String;
-import org.bouncycastle.asn1.ASN1UTF8String;
 import org.bouncycastle.asn1.DERPrintableString;
 import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
@@ -19,10 +12,8 @@ import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/// The subject of a certificate request, read as Go does.
-///
-/// @param requested the subject as the request has it
-record Subject(X500Name requested) {
+/// Encodes the subject of an issued certificate, as Go does.
+final class Subject {
   private static final List<ASN1ObjectIdentifier> REPEATABLE =
       List.of(
           BCStyle.C,
@@ -37,42 +28,17 @@ record Subject(X500Name requested) {
   private static final List<ASN1ObjectIdentifier> SINGLE =
       List.of(BCStyle.CN, BCStyle.SERIALNUMBER);
 
-  /// Returns the values of an attribute that are texts.
-  List<String> texts(ASN1ObjectIdentifier type) {
-    return Stream.of(requested.getRDNs())
-        .map(RDN::getTypesAndValues)
-        .flatMap(Stream::of)
-        .filter(attribute -> attribute.getType().equals(type))
-        .map(AttributeTypeAndValue::getValue)
-        .filter(Subject::isText)
-        .map(value -> ((ASN1String) value).getString())
-        .toList();
-  }
-
-  private static boolean isText(ASN1Encodable value) {
-    return value instanceof ASN1UTF8String
-        || value instanceof ASN1PrintableString
-        || value instanceof ASN1IA5String
-        || value instanceof ASN1T61String
-        || value instanceof ASN1BMPString
-        || value instanceof ASN1NumericString;
-  }
-
-  /// Returns the last value of an attribute; empty if there is none.
-  String last(ASN1ObjectIdentifier type) {
-    List<String> texts = texts(type);
-    return texts.isEmpty() ? "" : texts.getLast();
-  }
+  private Subject() {}
 
   /// Returns the subject for the certificate. Omits attributes that Go does not know, such as the
   /// UID of a user, since no controller has verified them.
-  X500Name forCertificate() {
+  static X500Name forCertificate(DistinguishedName requested) {
     List<RDN> parts = new ArrayList<>();
     for (ASN1ObjectIdentifier type : REPEATABLE) {
-      addPart(type, texts(type), parts);
+      addPart(type, requested.values(type.getId()), parts);
     }
     for (ASN1ObjectIdentifier type : SINGLE) {
-      String value = last(type);
+      String value = requested.last(type.getId());
       addPart(type, value.isEmpty() ? List.of() : List.of(value), parts);
     }
     return new X500Name(parts.toArray(RDN[]::new));

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.hollownode.tls;
 
+import io.binnacle.apimachinery.crypto.Certificates;
+import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.spi.model.UserInfo;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
@@ -16,10 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /// Authenticates clients by their certificates.
@@ -45,11 +41,8 @@ public record ClientCertificateAuthenticator(String bundle) {
       }
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
       Set<TrustAnchor> anchors =
-          factory
-              .generateCertificates(
-                  new ByteArrayInputStream(bundle.getBytes(StandardCharsets.US_ASCII)))
-              .stream()
-              .map(authority -> new TrustAnchor((X509Certificate) authority, null))
+          Certificates.parse(bundle).stream()
+              .map(authority -> new TrustAnchor(authority, null))
               .collect(Collectors.toSet());
       PKIXParameters parameters = new PKIXParameters(anchors);
       parameters.setRevocationEnabled(false);
@@ -57,8 +50,8 @@ public record ClientCertificateAuthenticator(String bundle) {
       var _ =
           CertPathValidator.getInstance("PKIX")
               .validate(factory.generateCertPath(upToTrusted(chain, anchors)), parameters);
-      return userOf(new LdapName(client.getSubjectX500Principal().getName()));
-    } catch (GeneralSecurityException | NamingException invalid) {
+      return userOf(DistinguishedName.subjectOf(client));
+    } catch (GeneralSecurityException invalid) {
       return Optional.empty();
     }
   }
@@ -79,23 +72,11 @@ public record ClientCertificateAuthenticator(String bundle) {
     return chain;
   }
 
-  private static Optional<UserInfo> userOf(LdapName subject) throws NamingException {
-    List<String> names = values(subject, "CN"); // The last one counts, as in the API server.
-    List<String> groups = values(subject, "O");
+  private static Optional<UserInfo> userOf(DistinguishedName subject) {
+    List<String> groups = new ArrayList<>(subject.organizations());
     groups.add(UserInfo.ALL_AUTHENTICATED);
-    return names.isEmpty() || names.getLast().isEmpty()
+    return subject.commonName().isEmpty()
         ? Optional.empty()
-        : Optional.of(UserInfo.of(names.getLast(), groups.toArray(String[]::new)));
-  }
-
-  private static List<String> values(LdapName subject, String type) throws NamingException {
-    List<String> values = new ArrayList<>();
-    for (Rdn part : subject.getRdns()) {
-      Attribute attribute = part.toAttributes().get(type);
-      for (int i = 0; attribute != null && i < attribute.size(); i++) {
-        values.add(String.valueOf(attribute.get(i)));
-      }
-    }
-    return values;
+        : Optional.of(UserInfo.of(subject.commonName(), groups.toArray(String[]::new)));
   }
 }

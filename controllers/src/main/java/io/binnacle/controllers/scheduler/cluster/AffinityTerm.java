@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.cluster;
 
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
@@ -72,8 +72,7 @@ public record AffinityTerm(
   ///
   /// @param allNamespaces the informer of the namespaces
   public PodSelector podSelector(Informer allNamespaces) {
-    boolean selectsAll =
-        namespaceSelector.isEmpty() && namespaceSelector.matches(ObjectValue.empty());
+    boolean selectsAll = namespaceSelector.selectsEverything();
     Set<String> names = new HashSet<>(namespaces);
     if (!namespaceSelector.isEmpty()) {
       allNamespaces.list("").stream()

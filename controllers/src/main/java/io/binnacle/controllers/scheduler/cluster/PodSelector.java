@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.controllers.meta.LabelSelector;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,7 +39,6 @@ public record PodSelector(
   }
 
   private static String text(LabelSelector selector) {
-    boolean selectsNothing = selector.isEmpty() && !selector.matches(ObjectValue.empty());
-    return selectsNothing ? "nothing" : "(" + selector + ")";
+    return selector.selectsNothing() ? "nothing" : "(" + selector + ")";
   }
 }

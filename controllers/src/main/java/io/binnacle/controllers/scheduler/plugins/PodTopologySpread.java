@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
@@ -95,9 +95,7 @@ record SpreadConstraint(
   /// Returns the numbers of selected pods by nodes. The result is empty for selectors without
   /// requirements.
   Map<String, Integer> podsByNode(Cluster cluster) {
-    boolean isEmpty =
-        pods.labels().stream()
-            .allMatch(selector -> selector.isEmpty() && selector.matches(ObjectValue.empty()));
+    boolean isEmpty = pods.labels().stream().allMatch(LabelSelector::selectsEverything);
     return isEmpty ? Map.of() : cluster.podsByNode(List.of(pods), /* includesTerminating= */ false);
   }
 }

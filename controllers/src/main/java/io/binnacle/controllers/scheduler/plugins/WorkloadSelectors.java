@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.preemption;
 
 import io.binnacle.controllers.meta.FieldValues;
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.value.ObjectValue;

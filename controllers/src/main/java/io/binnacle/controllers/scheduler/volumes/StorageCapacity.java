@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.LabelSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;

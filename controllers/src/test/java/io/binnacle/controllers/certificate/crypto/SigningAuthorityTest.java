@@ -3,6 +3,7 @@ package io.binnacle.controllers.certificate.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.spi.SpiException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ class SigningAuthorityTest {
     String certificate =
         SigningAuthority.read(file("ca.crt"), file("ca.key"))
             .sign(
-                CertificateRequest.parse(TestRequest.of(subject, List.of())).orElseThrow(),
+                CertificateRequest.parse(TestRequest.of(subject, List.of())),
                 List.of("client auth"),
                 NOW,
                 NOW.plusSeconds(3600),

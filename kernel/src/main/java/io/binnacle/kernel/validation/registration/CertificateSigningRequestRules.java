@@ -1,15 +1,16 @@
 package io.binnacle.kernel.validation.registration;
 
-import io.binnacle.apimachinery.crypto.CertificateRequestCheck;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.kernel.validation.registration.CertificateSigningRequestStatusRules.Subresource;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.Base64;
+import java.security.cert.CertificateParsingException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Validates CertificateSigningRequests and their updates, as
@@ -47,7 +48,7 @@ final class CertificateSigningRequestRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
     ValidatedField request = spec.field("request");
-    CertificateRequestCheck.error(Base64.getMimeDecoder().decode(request.text()))
+    requestError(object.object())
         .ifPresent(
             error ->
                 request.reportInvalid(
@@ -81,6 +82,14 @@ final class CertificateSigningRequestRules implements KindRules {
         new CertificateSigningRequestStatusRules(ValidatedField.ignoringErrors(old));
     rules.check(object);
     rules.checkChanges(object, subresource);
+  }
+
+  private static Optional<String> requestError(ObjectValue signingRequest) {
+    try {
+      return CertificateRequest.of(signingRequest).signatureError();
+    } catch (CertificateParsingException malformed) {
+      return Optional.of(String.valueOf(malformed.getMessage()));
+    }
   }
 
   private static void checkUsages(ValidatedField usages) {

@@ -17,11 +17,10 @@ public final class CaBundleCheck {
   public static Optional<String> error(String bundle) {
     byte[] bytes = Base64.getMimeDecoder().decode(bundle);
     List<PemBlock> blocks = PemBlock.read(bytes);
-    List<PemBlock> certificates =
-        blocks.stream().filter(block -> block.type().equals("CERTIFICATE")).toList();
+    List<PemBlock> certificates = blocks.stream().filter(PemBlock::isCertificate).toList();
     Optional<String> firstError = Optional.empty();
     for (PemBlock certificate : certificates) {
-      Optional<String> error = certificate.certificateError();
+      Optional<String> error = Certificates.error(certificate);
       if (error.isEmpty()) {
         return Optional.empty();
       }
@@ -43,8 +42,8 @@ public final class CaBundleCheck {
   /// @param bundle the certificates as PEM, encoded in base64
   public static String parsableCertificates(String bundle) {
     return PemBlock.read(Base64.getMimeDecoder().decode(bundle)).stream()
-        .filter(block -> block.type().equals("CERTIFICATE") && block.certificateError().isEmpty())
-        .map(PemBlock::text)
-        .collect(Collectors.joining("\n"));
+        .filter(block -> block.isCertificate() && Certificates.error(block).isEmpty())
+        .map(block -> PemBlock.encode(block.type(), block.content().unsafeArray()))
+        .collect(Collectors.joining());
   }
 }

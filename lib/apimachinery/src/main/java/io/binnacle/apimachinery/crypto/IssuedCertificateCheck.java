@@ -19,7 +19,10 @@ public final class IssuedCertificateCheck {
         return Optional.of(
             "only CERTIFICATE PEM blocks are allowed, found \"" + block.type() + "\"");
       }
-      Optional<String> error = block.certificateError();
+      if (block.hasHeaders()) {
+        return Optional.of("no PEM headers are permitted");
+      }
+      Optional<String> error = Certificates.error(block);
       if (error.isPresent()) {
         return error;
       }

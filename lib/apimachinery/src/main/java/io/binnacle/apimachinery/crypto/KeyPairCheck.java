@@ -1,25 +1,12 @@
 package io.binnacle.apimachinery.crypto;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.ASN1Sequence;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /// Checks that a PEM-encoded certificate and private key belong together, with the messages of Go's
 /// `tls.X509KeyPair`. Pure.
@@ -38,27 +25,23 @@ public final class KeyPairCheck {
       return Optional.of("tls: " + noCertificateMessage(types(certificates)));
     }
     List<PemBlock> keys = PemBlock.read(key);
-    Optional<PemBlock> keyBlock = keys.stream().filter(b -> isKey(b.type())).findFirst();
+    Optional<PemBlock> keyBlock = keys.stream().filter(PemBlock::isPrivateKey).findFirst();
     if (keyBlock.isEmpty()) {
       return Optional.of("tls: " + noKeyMessage(types(keys)));
     }
     PublicKey publicKey;
     try {
-      publicKey = publicKey(leaf.get());
+      publicKey = Certificates.decode(leaf.get()).getPublicKey();
     } catch (GeneralSecurityException malformed) {
       return Optional.of("x509: malformed certificate");
     }
     PrivateKey privateKey;
     try {
-      privateKey = privateKey(keyBlock.get());
-    } catch (IOException | RuntimeException unreadable) {
+      privateKey = KeyDecoder.privateKey(keyBlock.get());
+    } catch (GeneralSecurityException unreadable) {
       return Optional.of("tls: failed to parse private key");
     }
     return mismatch(publicKey, privateKey);
-  }
-
-  private static boolean isKey(String type) {
-    return type.equals(PRIVATE_KEY) || type.endsWith(" " + PRIVATE_KEY);
   }
 
   private static List<String> types(List<PemBlock> blocks) {
@@ -90,39 +73,6 @@ public final class KeyPairCheck {
         + " skipping PEM blocks of the following types: ["
         + String.join(" ", skippedTypes)
         + "]";
-  }
-
-  private static PublicKey publicKey(PemBlock block) throws GeneralSecurityException {
-    byte[] text = block.text().getBytes(StandardCharsets.ISO_8859_1);
-    X509Certificate certificate =
-        (X509Certificate)
-            CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(text));
-    return certificate.getPublicKey();
-  }
-
-  private static PrivateKey privateKey(PemBlock block) throws IOException {
-    try (PEMParser parser = new PEMParser(new StringReader(block.text()))) {
-      return switch (parser.readObject()) {
-        case PEMKeyPair pair ->
-            new JcaPEMKeyConverter().getPrivateKey(withoutOptionalParts(pair.getPrivateKeyInfo()));
-        case PrivateKeyInfo info -> new JcaPEMKeyConverter().getPrivateKey(info);
-        default -> throw new IOException("neither PKCS #1, PKCS #8 nor SEC 1");
-      };
-    }
-  }
-
-  /// Removes the optional curve and public key from a SEC 1 key, since the JDK rejects keys that
-  /// have them.
-  private static PrivateKeyInfo withoutOptionalParts(PrivateKeyInfo info) throws IOException {
-    if (!info.getPrivateKeyAlgorithm().getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)) {
-      return info;
-    }
-    ASN1Sequence sec1 = ASN1Sequence.getInstance(info.parsePrivateKey());
-    int length = ASN1OctetString.getInstance(sec1.getObjectAt(1)).getOctets().length;
-    ECPrivateKey key = ECPrivateKey.getInstance(sec1);
-    return new PrivateKeyInfo(
-        info.getPrivateKeyAlgorithm(), new ECPrivateKey(length * Byte.SIZE, key.getKey()));
   }
 
   /// Signs a sample with the private key and returns an error if the public key does not verify it.

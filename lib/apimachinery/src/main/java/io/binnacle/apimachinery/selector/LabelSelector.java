@@ -14,10 +14,18 @@ import java.util.stream.Collectors;
 /// A label selector: selects objects by their labels. Immutable and thread-safe.
 public final class LabelSelector {
   private static final LabelSelector EVERYTHING = new LabelSelector(List.of());
+  private static final LabelSelector NOTHING =
+      new LabelSelector(List.of(), /* selectsNothing= */ true);
 
   private final List<LabelRequirement> requirements;
+  private final boolean selectsNothing;
 
   private LabelSelector(List<LabelRequirement> requirements) {
+    this(requirements, /* selectsNothing= */ false);
+  }
+
+  private LabelSelector(List<LabelRequirement> requirements, boolean selectsNothing) {
+    this.selectsNothing = selectsNothing;
     this.requirements =
         requirements.stream().sorted(Comparator.comparing(LabelRequirement::key)).toList();
   }
@@ -33,33 +41,37 @@ public final class LabelSelector {
     return text.isEmpty() ? EVERYTHING : new LabelSelector(new LabelSelectorParser(text).parse());
   }
 
-  /// Converts a `metav1.LabelSelector`. Invalid expressions are ignored, since validation comes
-  /// first.
+  /// Converts a `metav1.LabelSelector`. An empty one selects everything, and one with an unknown
+  /// operator selects nothing.
   public static LabelSelector of(ObjectValue selector) {
     List<LabelRequirement> requirements = new ArrayList<>();
     ObjectValue labels = selector.object("matchLabels").orElse(ObjectValue.empty());
     for (int i = 0; i < labels.size(); i++) {
-      if (labels.valueAt(i) instanceof TextValue value) {
-        requirements.add(
-            new LabelRequirement(labels.nameAt(i), Operator.EQUALS, List.of(value.text())));
-      }
+      String value = labels.valueAt(i) instanceof TextValue text ? text.text() : "";
+      requirements.add(new LabelRequirement(labels.nameAt(i), Operator.EQUALS, List.of(value)));
     }
     for (Value item : selector.items("matchExpressions")) {
-      if (item instanceof ObjectValue expression) {
-        operator(expression)
-            .map(
-                operator ->
-                    new LabelRequirement(
-                        expression.text("key").orElse(""), operator, values(expression)))
-            .ifPresent(requirements::add);
+      if (!(item instanceof ObjectValue expression) || operator(expression).isEmpty()) {
+        return NOTHING;
       }
+      requirements.add(
+          new LabelRequirement(
+              expression.text("key").orElse(""),
+              operator(expression).orElseThrow(),
+              values(expression)));
     }
     return new LabelSelector(requirements);
   }
 
-  /// Returns a selector for objects that have all these labels.
+  /// Converts an optional `metav1.LabelSelector`. An absent one selects nothing.
+  public static LabelSelector of(Optional<ObjectValue> selector) {
+    return selector.isPresent() ? of(selector.get()) : NOTHING;
+  }
+
+  /// Converts the plain map of labels that Services and ReplicationControllers have. An empty map
+  /// selects nothing.
   public static LabelSelector ofLabels(ObjectValue labels) {
-    return of(ObjectValue.of("matchLabels", labels));
+    return labels.isEmpty() ? NOTHING : of(ObjectValue.of("matchLabels", labels));
   }
 
   private static Optional<Operator> operator(ObjectValue expression) {
@@ -79,14 +91,39 @@ public final class LabelSelector {
         .toList();
   }
 
-  /// Returns whether it selects every object.
+  /// Returns whether it has no requirements, so that it selects either everything or nothing.
   public boolean isEmpty() {
     return requirements.isEmpty();
+  }
+
+  public boolean selectsEverything() {
+    return isEmpty() && !selectsNothing;
+  }
+
+  public boolean selectsNothing() {
+    return selectsNothing;
+  }
+
+  /// Returns the labels that every selected object has, for lookups in an index.
+  public ObjectValue requiredLabels() {
+    ObjectValue.Builder labels = ObjectValue.builder();
+    for (LabelRequirement requirement : requirements) {
+      if (requirement.operator() == Operator.EQUALS
+          || requirement.operator() == Operator.DOUBLE_EQUALS) {
+        labels.put(requirement.key(), requirement.values().getFirst());
+      }
+    }
+    return labels.build();
   }
 
   /// Returns the requirements, sorted by key.
   public List<LabelRequirement> requirements() {
     return requirements;
+  }
+
+  /// Returns whether the labels in an object's `metadata` meet every requirement.
+  public boolean selects(ObjectValue object) {
+    return matches(object.object("metadata", "labels").orElse(ObjectValue.empty()));
   }
 
   /// Returns whether labels meet every requirement.
@@ -96,12 +133,14 @@ public final class LabelSelector {
         return false;
       }
     }
-    return true;
+    return !selectsNothing;
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof LabelSelector that && that.requirements.equals(requirements);
+    return other instanceof LabelSelector that
+        && that.requirements.equals(requirements)
+        && that.selectsNothing == selectsNothing;
   }
 
   @Override

@@ -62,6 +62,13 @@ public sealed interface GoDuration {
     return new Valid(Duration.ofNanos(text.startsWith("-") ? -whole : whole));
   }
 
+  /// Parses a duration that must not be negative; empty if it is, or if the text is malformed.
+  static Optional<Duration> parseNonNegative(String text) {
+    return parse(text) instanceof Valid(Duration duration) && !duration.isNegative()
+        ? Optional.of(duration)
+        : Optional.empty();
+  }
+
   /// Returns a number without the digits that cannot matter, since a `BigDecimal` costs the square
   /// of its length. Empty if it has no digits, or more before the point than a duration.
   private static Optional<BigDecimal> amount(String text, int start, int point, int end) {

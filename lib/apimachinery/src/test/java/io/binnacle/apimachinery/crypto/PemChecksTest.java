@@ -1,6 +1,7 @@
 package io.binnacle.apimachinery.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.StringWriter;
 import java.math.BigInteger;
@@ -119,11 +120,12 @@ class PemChecksTest {
     byte[] request =
         pem(new JcaPKCS10CertificationRequestBuilder(NAME, keys.getPublic()).build(signer(keys)));
 
-    assertThat(CertificateRequestCheck.error(request)).isEmpty();
-    assertThat(CertificateRequestCheck.error(certificate(keys)))
-        .contains("PEM block type must be CERTIFICATE REQUEST");
-    assertThat(CertificateRequestCheck.error(new byte[0]))
-        .contains("PEM block type must be CERTIFICATE REQUEST");
-    assertThat(CertificateRequestCheck.error(block("CERTIFICATE REQUEST"))).isPresent();
+    assertThat(CertificateRequest.parse(request).hasValidSignature()).isTrue();
+    assertThatThrownBy(() -> CertificateRequest.parse(certificate(keys)))
+        .hasMessage("PEM block type must be CERTIFICATE REQUEST");
+    assertThatThrownBy(() -> CertificateRequest.parse(new byte[0]))
+        .hasMessage("PEM block type must be CERTIFICATE REQUEST");
+    assertThatThrownBy(() -> CertificateRequest.parse(block("CERTIFICATE REQUEST")))
+        .hasMessageStartingWith("asn1: ");
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.time;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,9 @@ class GoDurationTest {
     "-1s, PT-1S",
     "+.5h, PT30M",
     "1.s, PT1S",
+    "14.98s, PT14.98S",
+    "1m0.000000007s, PT1M0.000000007S",
+    "1234567890ns, PT1.23456789S",
     "250µs, PT0.00025S",
     "2562047h47m16s, PT2562047H47M16S",
   })
@@ -71,5 +75,17 @@ class GoDurationTest {
     assertThat(GoDuration.parse(digits + "s")).isInstanceOf(GoDuration.Malformed.class);
     assertThat(GoDuration.parse("0." + digits + "s"))
         .isEqualTo(new GoDuration.Valid(Duration.ofNanos(555_555_555)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, PT0S", "1.5h, PT1H30M", "-1s, ", "5, ", "3000000h, "})
+  void parseNonNegativeRejectsNegativeAndMalformedDurations(String text, Duration duration) {
+    assertThat(GoDuration.parseNonNegative(text)).isEqualTo(Optional.ofNullable(duration));
+  }
+
+  @Test
+  void longTextsDoNotOverflowTheStack() {
+    assertThat(GoDuration.parseNonNegative("1s".repeat(100_000)))
+        .contains(Duration.ofSeconds(100_000));
   }
 }

@@ -1,4 +1,4 @@
-package io.binnacle.kernel.tls;
+package io.binnacle.apimachinery.crypto;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -25,24 +25,35 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
 /// Decodes keys in the formats of OpenSSL and Go: PKCS #8, PKCS #1 and SEC 1.
-final class KeyDecoder {
+///
+/// Bouncy Castle throws unchecked exceptions for malformed ASN.1; these methods do not.
+public final class KeyDecoder {
   private static final AlgorithmIdentifier RSA =
       new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
 
   private KeyDecoder() {}
 
-  /// @param type the type of the PEM block, which tells the format
-  static PrivateKey privateKey(String type, byte[] der) throws GeneralSecurityException {
+  /// Returns the first private key of a PEM text.
+  public static PrivateKey privateKey(String pem) throws GeneralSecurityException {
+    return privateKey(
+        PemBlock.read(pem).stream()
+            .filter(PemBlock::isPrivateKey)
+            .findFirst()
+            .orElseThrow(() -> new InvalidKeyException("it holds no private key")));
+  }
+
+  static PrivateKey privateKey(PemBlock block) throws GeneralSecurityException {
+    byte[] der = block.content().unsafeArray();
     try {
       PrivateKeyInfo info =
-          switch (type) {
+          switch (block.type()) {
             case "RSA PRIVATE KEY" -> new PrivateKeyInfo(RSA, RSAPrivateKey.getInstance(der));
             case "EC PRIVATE KEY" -> fromSec1(ECPrivateKey.getInstance(der));
             default -> PrivateKeyInfo.getInstance(der);
           };
       return KeyFactory.getInstance(keyFactory(info.getPrivateKeyAlgorithm()))
           .generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       throw new InvalidKeyException(e.getMessage(), e);
     }
   }
@@ -64,8 +75,11 @@ final class KeyDecoder {
     return id.equals(X9ObjectIdentifiers.id_ecPublicKey) ? "EC" : id.getId();
   }
 
-  /// @param type the type of the PEM block, which tells the format
-  static PublicKey publicKey(String type, byte[] der) throws GeneralSecurityException {
+  static PublicKey publicKey(PemBlock block) throws GeneralSecurityException {
+    return publicKey(block.type(), block.content().unsafeArray());
+  }
+
+  private static PublicKey publicKey(String type, byte[] der) throws GeneralSecurityException {
     try {
       SubjectPublicKeyInfo info =
           type.equals("RSA PUBLIC KEY")
@@ -73,13 +87,13 @@ final class KeyDecoder {
               : SubjectPublicKeyInfo.getInstance(der);
       return KeyFactory.getInstance(keyFactory(info.getAlgorithm()))
           .generatePublic(new X509EncodedKeySpec(info.getEncoded()));
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       throw new InvalidKeyException(e.getMessage(), e);
     }
   }
 
   /// Calculates the public key that belongs to an RSA or ECDSA key.
-  static PublicKey publicKeyOf(PrivateKey key) throws GeneralSecurityException {
+  public static PublicKey publicKeyOf(PrivateKey key) throws GeneralSecurityException {
     if (key instanceof RSAPrivateCrtKey rsa) {
       return KeyFactory.getInstance("RSA")
           .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));

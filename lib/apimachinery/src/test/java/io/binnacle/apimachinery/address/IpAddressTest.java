@@ -1,11 +1,12 @@
-package io.binnacle.controllers.meta;
+package io.binnacle.apimachinery.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class IpTextTest {
+class IpAddressTest {
   @ParameterizedTest
   @CsvSource({
     "192.0.2.1,                192.0.2.1",
@@ -16,10 +17,11 @@ class IpTextTest {
     "1:0:2:3:4:5:6:7,          1:0:2:3:4:5:6:7",
     "::,                       ::",
     "::1,                      ::1",
-    "::ffff:1.2.3.4,           ::ffff:1.2.3.4",
-    "not:an:address,           not:an:address",
+    "::ffff:1.2.3.4,           1.2.3.4",
+    "not:an:address,",
   })
   void isCanonical(String address, String canonical) {
-    assertThat(IpText.canonical(address)).isEqualTo(canonical);
+    assertThat(IpAddress.parse(address).map(IpAddress::toString))
+        .isEqualTo(Optional.ofNullable(canonical));
   }
 }
