@@ -6,6 +6,7 @@ import io.binnacle.kernel.access.AuthorizationConfiguration;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.server.NodeAuthorizationOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -23,6 +24,7 @@ final class AuthorizerSettings {
   private static final String ABAC = "abac";
   private static final String ALWAYS_ALLOW = "always-allow";
   private static final String NODE = "node";
+  static final String NODE_RESTRICTION = "node-restriction";
   private static final String WEBHOOK = "webhook";
 
   /// The flags of a webhook, with the keys of the plugin's section.
@@ -138,6 +140,22 @@ final class AuthorizerSettings {
       // The server reports it when it reads the file.
       return false;
     }
+  }
+
+  /// Returns what depends on the cluster's default, which applies only if the configuration does
+  /// not specify the authorizers. A cluster that is created without the Node authorizer does not
+  /// get that default, so that nodes that join do not differ from the first one.
+  static NodeAuthorizationOptions nodeAuthorization(
+      Configuration configuration, boolean isClusterNode) {
+    Setting mode = Setting.AUTHORIZATION_MODE;
+    if (configuration.isSet(mode) || configuration.isSet(Setting.AUTHORIZATION_CONFIG)) {
+      return new NodeAuthorizationOptions(
+          isClusterNode && usesNodeAuthorizer(configuration), Optional.empty(), List.of());
+    }
+    return new NodeAuthorizationOptions(
+        isClusterNode,
+        Optional.of(choice(configuration, NODE, mode)),
+        EnabledExtensions.unlessSpecified(configuration, NODE_RESTRICTION, mode));
   }
 
   /// Whether `AlwaysAllow` is among the modes.

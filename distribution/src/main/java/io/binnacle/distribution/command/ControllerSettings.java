@@ -175,16 +175,8 @@ final class ControllerSettings {
   /// default: pods then need their tokens.
   private List<ExtensionChoice> admissionByDefault() {
     return runsByDefault(SERVICE_ACCOUNTS)
-            && !EnabledExtensions.names(configuration, Setting.ENABLE_ADMISSION_PLUGINS)
-                .contains(SERVICE_ACCOUNT_ADMISSION)
-            && !EnabledExtensions.names(configuration, Setting.DISABLE_ADMISSION_PLUGINS)
-                .contains(SERVICE_ACCOUNT_ADMISSION)
-        ? List.of(
-            EnabledExtensions.choice(
-                configuration,
-                ExtensionPoint.ADMISSION,
-                SERVICE_ACCOUNT_ADMISSION,
-                Setting.CONTROLLERS))
+        ? EnabledExtensions.unlessSpecified(
+            configuration, SERVICE_ACCOUNT_ADMISSION, Setting.CONTROLLERS)
         : List.of();
   }
 

@@ -136,7 +136,7 @@ record EnabledExtensions(
       names.add("service-account");
     }
     if (AuthorizerSettings.usesNodeAuthorizer(configuration)) {
-      names.add("node-restriction");
+      names.add(AuthorizerSettings.NODE_RESTRICTION);
     }
     for (String enabled : names(configuration, Setting.ENABLE_ADMISSION_PLUGINS)) {
       if (!names.contains(enabled)) {
@@ -161,6 +161,16 @@ record EnabledExtensions(
                   Setting.ENABLE_ADMISSION_PLUGINS)));
     }
     return choices;
+  }
+
+  /// Returns an admission plugin that a setting implies; none if the configuration already enables
+  /// or disables it.
+  static List<ExtensionChoice> unlessSpecified(
+      Configuration configuration, String plugin, Setting impliedBy) {
+    return names(configuration, Setting.ENABLE_ADMISSION_PLUGINS).contains(plugin)
+            || names(configuration, Setting.DISABLE_ADMISSION_PLUGINS).contains(plugin)
+        ? List.of()
+        : List.of(choice(configuration, ExtensionPoint.ADMISSION, plugin, impliedBy));
   }
 
   /// Returns the plugins' names in a list that may have Kubernetes' names.

@@ -46,6 +46,7 @@ final class ServerSettings {
         EncryptionSettings.of(configuration),
         AuditSettings.of(configuration),
         configuration.path(Setting.TRACING_CONFIG_FILE),
-        EtcdSettings.of(configuration));
+        EtcdSettings.of(configuration),
+        AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()));
   }
 }

@@ -108,7 +108,7 @@ public enum Setting {
       "RBAC",
       "MODES",
       "authorizers in order: Node, RBAC, ABAC, Webhook, AlwaysAllow, AlwaysDeny or a plugin's"
-          + " name"),
+          + " name; a cluster created by server --init defaults to Node,RBAC"),
   AUTHORIZATION_CONFIG(
       Kind.PATH, "", "FILE", "an AuthorizationConfiguration instead of --authorization-mode"),
   AUTHORIZATION_POLICY_FILE(

@@ -8,7 +8,7 @@ import io.binnacle.kernel.encryption.ValueEncryption;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.migration.UpstreamDecoder.BuiltInObject;
 import io.binnacle.kernel.operation.AllocationObjects;
-import io.binnacle.kernel.registry.ControllerDefaults;
+import io.binnacle.kernel.registry.ClusterDefault;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.strategy.Allocation;
 import io.binnacle.spi.SpiException;
@@ -126,7 +126,7 @@ public final class ObjectImport {
       }
     }
     addMissingAllocations(revision);
-    Entry controllers = ControllerDefaults.entry(revision);
+    Entry controllers = ClusterDefault.CONTROLLERS.entry(revision);
     converted.put(controllers.key(), controllers);
     return new Result(
         List.copyOf(converted.values()),

@@ -4,14 +4,12 @@ import io.binnacle.kernel.access.AuthorizationConfiguration;
 import io.binnacle.kernel.access.AuthorizationConfiguration.Entry;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.metrics.AuthorizationMetrics;
-import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,25 +55,31 @@ final class ConfiguredAuthorizers {
   ///
   /// @return a supplier of the current authorizers, which change with the file if there is one
   static Supplier<List<Authorizer>> start(
-      ServerOptions options, Extensions extensions, FileWatcher files, Metrics metrics, Clock clock)
+      ServerOptions options, Extensions extensions, FileWatcher files, AuthorizationMetrics metrics)
       throws SpiException {
-    AuthorizationMetrics authorization =
-        new AuthorizationMetrics(
-            metrics.kubernetesMeters(), clock, new ServerNames(options).serverId());
     AuthorizerSource source = choice -> extensions.start(ExtensionPoint.AUTHORIZATION, choice);
     if (options.authorizationFile().isPresent()) {
       Path file = options.authorizationFile().get();
       ConfiguredAuthorizers configured =
-          new ConfiguredAuthorizers(file, options.authorizers(), source, authorization);
+          new ConfiguredAuthorizers(file, options.authorizers(), source, metrics);
       return files.watch(List.of(file), configured::load);
     }
     List<Authorizer> authorizers = new ArrayList<>();
     for (ExtensionChoice choice : options.authorizers()) {
-      String type = AuthorizationConfiguration.typeOf(choice.name());
-      authorizers.add(
-          authorization.withCounters(type, type.toLowerCase(Locale.ROOT), source.start(choice)));
+      authorizers.add(startMode(choice, extensions, metrics));
     }
     return () -> authorizers;
+  }
+
+  /// Starts one authorizer of `--authorization-mode`.
+  static Authorizer startMode(
+      ExtensionChoice choice, Extensions extensions, AuthorizationMetrics metrics)
+      throws SpiException {
+    String type = AuthorizationConfiguration.typeOf(choice.name());
+    return metrics.withCounters(
+        type,
+        type.toLowerCase(Locale.ROOT),
+        extensions.start(ExtensionPoint.AUTHORIZATION, choice));
   }
 
   /// Reads the file and returns its authorizers in their order. Those of the last valid file remain

@@ -204,13 +204,18 @@ final class Extensions implements AutoCloseable {
   /// @param authorization the authorizer for the plugins
   /// @param runsDefaultControllers whether this server runs the default controllers; only then are
   ///   the admission plugins called that belong to them
+  /// @param authorizesNodesByDefault the same for [NodeAuthorization]
   List<AdmissionChain.OrderedPlugin> startAdmission(
-      Authorizer authorization, BooleanSupplier runsDefaultControllers) throws SpiException {
+      Authorizer authorization,
+      BooleanSupplier runsDefaultControllers,
+      BooleanSupplier authorizesNodesByDefault)
+      throws SpiException {
     setAuthorizer(authorization);
     List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
     addAdmission(orderedPlugins, options.admission(), () -> true);
     addAdmission(
         orderedPlugins, options.controllers().admissionByDefault(), runsDefaultControllers);
+    addAdmission(orderedPlugins, options.nodeAuthorization().admission(), authorizesNodesByDefault);
     return orderedPlugins;
   }
 

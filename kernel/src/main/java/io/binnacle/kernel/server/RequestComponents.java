@@ -19,6 +19,7 @@ record RequestComponents(
     RequestLimits limits,
     AuthenticationChain authentication,
     AuthorizationChain authorization,
+    NodeAuthorization nodeAuthorization,
     AdmissionChain admission,
     ApiAggregator aggregation) {
   /// Handles one of the server's own requests.

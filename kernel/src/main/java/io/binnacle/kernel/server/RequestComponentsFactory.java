@@ -12,6 +12,7 @@ import io.binnacle.kernel.discovery.OpenApiHandler;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthReporter;
 import io.binnacle.kernel.health.LogHealthCheck;
+import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import io.binnacle.kernel.operation.StatusRendering;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -107,18 +108,16 @@ final class RequestComponentsFactory {
             server
                 .extensions()
                 .start(ExtensionPoint.AUTHENTICATION, server.options().authenticators()));
+    NodeAuthorization nodes = startAuthorizers();
     AuthorizationChain authorization =
         new AuthorizationChain(
-            ConfiguredAuthorizers.start(
-                server.options(),
-                server.extensions(),
-                server.fileWatcher(),
-                server.metrics(),
-                server.clock()),
+            nodes::authorizers,
             List.of(new StartupHealthAuthorizer(server.lifecycle()::hasStarted)));
     AdmissionChain admission =
         new AdmissionChain(
-            server.extensions().startAdmission(authorization, storage::runsDefaultControllers),
+            server
+                .extensions()
+                .startAdmission(authorization, storage::runsDefaultControllers, nodes::isEnabled),
             new AdmissionObjectConverter(
                 server.catalog(), server.objects()::get, server.objects()::getCached),
             server.metrics().admission());
@@ -157,7 +156,26 @@ final class RequestComponentsFactory {
                 server.random()),
             server.time());
     return new RequestComponents(
-        keys, ranges, pipeline, limits, authentication, authorization, admission, aggregation);
+        keys,
+        ranges,
+        pipeline,
+        limits,
+        authentication,
+        authorization,
+        nodes,
+        admission,
+        aggregation);
+  }
+
+  private NodeAuthorization startAuthorizers() throws SpiException {
+    AuthorizationMetrics metrics =
+        new AuthorizationMetrics(
+            server.metrics().kubernetesMeters(), server.clock(), server.names().serverId());
+    return new NodeAuthorization(
+        server.options(),
+        ConfiguredAuthorizers.start(
+            server.options(), server.extensions(), server.fileWatcher(), metrics),
+        choice -> ConfiguredAuthorizers.startMode(choice, server.extensions(), metrics));
   }
 
   private List<PathHandler> ownPaths(ApiAggregator aggregation) {

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 /// @param audit the options of the audit log
 /// @param tracingFile the file with a `TracingConfiguration`; empty if nothing is traced
 /// @param etcd the options of the endpoint for etcd's clients; empty if it is off
+/// @param nodeAuthorization the extensions that depend on the cluster's default
 public record ServerOptions(
     Path dataDirectory,
     boolean ephemeral,
@@ -65,7 +66,8 @@ public record ServerOptions(
     EncryptionOptions encryption,
     AuditOptions audit,
     Optional<Path> tracingFile,
-    Optional<EtcdEndpointOptions> etcd) {
+    Optional<EtcdEndpointOptions> etcd,
+    NodeAuthorizationOptions nodeAuthorization) {
   public ServerOptions {
     certificateNames = List.copyOf(certificateNames);
     authenticators = List.copyOf(authenticators);
@@ -118,7 +120,8 @@ public record ServerOptions(
         encryption,
         AuditOptions.NONE,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        NodeAuthorizationOptions.NONE);
   }
 
   /// Returns the ranges of the cluster IPs of Services, the primary one first.

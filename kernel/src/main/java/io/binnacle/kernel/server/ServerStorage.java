@@ -23,7 +23,7 @@ import io.binnacle.kernel.operation.ResourceDispatcherFactory;
 import io.binnacle.kernel.outbound.OutboundClient;
 import io.binnacle.kernel.outbound.Proxy;
 import io.binnacle.kernel.registry.CachedObjectReader;
-import io.binnacle.kernel.registry.ControllerDefaults;
+import io.binnacle.kernel.registry.ClusterDefault;
 import io.binnacle.kernel.registry.MasterLeases;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceSnapshot;
@@ -140,7 +140,9 @@ final class ServerStorage implements AutoCloseable {
     }
     if (!dependencies.options().ephemeral()) {
       runsDefaultControllers =
-          StoreRetries.whileUnavailable(() -> ControllerDefaults.areOn(storage.store()));
+          StoreRetries.whileUnavailable(
+              () -> ClusterDefault.CONTROLLERS.enableIfNew(storage.store()));
+      components.nodeAuthorization().followCluster(storage.store());
     }
     ObjectStore store = startObjectStore(current.storageForObjects(dependencies.encryption()));
     servedDefinitions = serveDefinitions(store);

@@ -108,7 +108,8 @@ public final class NodesPlugin implements Plugin {
         encryption,
         audit,
         Optional.empty(),
-        etcd);
+        etcd,
+        NodeAuthorizationOptions.NONE);
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {
