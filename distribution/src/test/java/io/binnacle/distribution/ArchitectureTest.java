@@ -23,6 +23,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.SpiException;
+import java.security.cert.CertificateFactory;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ class ArchitectureTest {
     "io.binnacle.kernel.value..",
     "io.binnacle.apimachinery.name..",
     "io.binnacle.apimachinery.time..",
+    "io.binnacle.apimachinery.token..",
     "io.binnacle.kernel.metadata..",
     "io.binnacle.apimachinery.address..",
     "io.binnacle.kernel.yaml..",
@@ -400,6 +402,22 @@ class ArchitectureTest {
           .because("certificates are made in one place");
 
   @ArchTest
+  static final ArchRule certificatesHaveOneParser =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.binnacle.apimachinery.crypto..")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                  "org.bouncycastle.openssl..",
+                  "org.bouncycastle.pkcs..",
+                  "org.bouncycastle.util.io.pem..",
+                  "javax.naming.ldap.."))
+          .orShould()
+          .accessTargetWhere(parsesCertificates())
+          .because("two parsers of PEM, CSRs or subjects can disagree about who somebody is");
+
+  @ArchTest
   static final ArchRule servicesAreLoadedByThePluginPackage =
       noClasses()
           .that()
@@ -571,6 +589,14 @@ class ArchitectureTest {
               || (owner.isEquivalentTo(System.class) && target.equals("nanoTime"))
               || (owner.isEquivalentTo(System.class) && target.equals("identityHashCode"));
         });
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> parsesCertificates() {
+    return describe(
+        "parse certificates",
+        access ->
+            access.getTargetOwner().isEquivalentTo(CertificateFactory.class)
+                && access.getTarget().getName().startsWith("generateCertificate"));
   }
 
   private static DescribedPredicate<JavaAccess<?>> startsThreads() {

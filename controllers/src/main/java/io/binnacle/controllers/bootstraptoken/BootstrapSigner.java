@@ -1,5 +1,6 @@
 package io.binnacle.controllers.bootstraptoken;
 
+import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -31,7 +32,7 @@ final class BootstrapSigner implements Controller {
 
   BootstrapSigner(PluginContext context) {
     this.configMaps = context.informer(CONFIG_MAPS);
-    this.secrets = context.informer(BootstrapToken.SECRETS);
+    this.secrets = context.informer(BootstrapTokenSecret.SECRETS);
     this.clock = context.clock();
   }
 
@@ -43,8 +44,8 @@ final class BootstrapSigner implements Controller {
             object ->
                 ObjectMeta.key(object).equals(CLUSTER_INFO) ? List.of(CLUSTER_INFO) : List.of()),
         new Trigger(
-            BootstrapToken.SECRETS,
-            secret -> BootstrapToken.of(secret).map(_ -> CLUSTER_INFO).stream().toList()));
+            BootstrapTokenSecret.SECRETS,
+            secret -> BootstrapTokenSecret.of(secret).map(_ -> CLUSTER_INFO).stream().toList()));
   }
 
   @Override
@@ -55,14 +56,14 @@ final class BootstrapSigner implements Controller {
       return new Result.Done();
     }
     Instant now = clock.instant();
-    List<BootstrapToken> tokens =
+    List<BootstrapTokenSecret> tokens =
         secrets.list("kube-system").stream()
-            .flatMap(secret -> BootstrapToken.of(secret).stream())
+            .flatMap(secret -> BootstrapTokenSecret.of(secret).stream())
             .filter(token -> token.isForSigning(now))
             .toList();
     ObjectValue before = found.get().object("data").orElse(ObjectValue.empty());
     ObjectValue data = withoutSignatures(before);
-    for (BootstrapToken token : tokens) {
+    for (BootstrapTokenSecret token : tokens) {
       data =
           data.with(
               SIGNATURE_PREFIX + token.id(),

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.bootstraptoken;
 
+import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
@@ -27,7 +28,7 @@ final class TokenCleaner implements Controller {
   private final Clock clock;
 
   TokenCleaner(PluginContext context) {
-    this.secrets = context.informer(BootstrapToken.SECRETS);
+    this.secrets = context.informer(BootstrapTokenSecret.SECRETS);
     this.clock = context.clock();
   }
 
@@ -35,15 +36,16 @@ final class TokenCleaner implements Controller {
   public List<Trigger> triggers() {
     return List.of(
         new Trigger(
-            BootstrapToken.SECRETS,
+            BootstrapTokenSecret.SECRETS,
             secret ->
-                BootstrapToken.of(secret).map(_ -> ObjectMeta.key(secret)).stream().toList()));
+                BootstrapTokenSecret.of(secret).map(_ -> ObjectMeta.key(secret)).stream()
+                    .toList()));
   }
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
-    Optional<BootstrapToken> token = secrets.get(key).flatMap(BootstrapToken::of);
-    Optional<Instant> end = token.flatMap(BootstrapToken::expiration);
+    Optional<BootstrapTokenSecret> token = secrets.get(key).flatMap(BootstrapTokenSecret::of);
+    Optional<Instant> end = token.flatMap(BootstrapTokenSecret::expiration);
     if (token.isEmpty() || end.isEmpty()) {
       return new Result.Done();
     }
@@ -53,7 +55,7 @@ final class TokenCleaner implements Controller {
     }
     try {
       client.delete(
-          BootstrapToken.SECRETS,
+          BootstrapTokenSecret.SECRETS,
           key,
           ObjectValue.of(
               "preconditions",

@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.controller.Patch;
@@ -75,8 +76,8 @@ class BootstrapTokenTest {
   })
   void onlyValidTokensSign(
       String name, String id, String secret, String usage, String expiration, boolean signs) {
-    BootstrapToken token =
-        new BootstrapToken(
+    BootstrapTokenSecret token =
+        new BootstrapTokenSecret(
             TestCluster.parse(
                 secretOf(name, id, secret, usage, Optional.ofNullable(expiration).orElse(""))));
     assertThat(token.isForSigning(NOW)).isEqualTo(signs);
@@ -106,7 +107,7 @@ class BootstrapTokenTest {
   private static boolean exists(String token) {
     ObjectKey key = new ObjectKey("kube-system", "bootstrap-token-" + token);
     return TestCluster.call(
-        () -> cluster.client().fetch(BootstrapToken.SECRETS, key, "").isPresent());
+        () -> cluster.client().fetch(BootstrapTokenSecret.SECRETS, key, "").isPresent());
   }
 
   @Test
@@ -122,7 +123,8 @@ class BootstrapTokenTest {
     assertThat(clusterInfo().text("other")).contains("kept");
 
     var _ =
-        cluster.create(BootstrapToken.SECRETS, secretOf("abcdef", "abcdef", "secret", "true", ""));
+        cluster.create(
+            BootstrapTokenSecret.SECRETS, secretOf("abcdef", "abcdef", "secret", "true", ""));
     eventually("it is signed", () -> clusterInfo().has("jws-kubeconfig-abcdef"));
     Optional<String> first = clusterInfo().text("jws-kubeconfig-abcdef");
 
@@ -144,10 +146,11 @@ class BootstrapTokenTest {
   void expiredTokensAreDeleted() {
     String soon = Instant.now().plusMillis(600).toString();
     var _ =
-        cluster.create(BootstrapToken.SECRETS, secretOf("forever", "lasts0", "secret", "true", ""));
+        cluster.create(
+            BootstrapTokenSecret.SECRETS, secretOf("forever", "lasts0", "secret", "true", ""));
     var _ =
         cluster.create(
-            BootstrapToken.SECRETS, secretOf("expire", "expire", "secret", "true", soon));
+            BootstrapTokenSecret.SECRETS, secretOf("expire", "expire", "secret", "true", soon));
     eventually("the token is deleted", () -> !exists("expire"));
     assertThat(Instant.now()).isAfter(Instant.parse(soon));
     remains("the other one stays", () -> exists("forever"));

@@ -1,6 +1,8 @@
 package io.binnacle.kernel.cluster;
 
 import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.token.BootstrapToken;
+import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -8,8 +10,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// A token with which one node can join the cluster: a Kubernetes bootstrap token, `ID.SECRET`.
 ///
@@ -22,13 +22,12 @@ public record JoinToken(String id, String secret) {
   /// The key in the Secret that marks a bootstrap token as one for joining nodes.
   static final String USAGE = "usage-bootstrap-binnacle-member";
 
-  static final String NAMESPACE = "kube-system";
-  static final String TYPE = "bootstrap.kubernetes.io/token";
+  static final String NAMESPACE = BootstrapTokenSecret.NAMESPACE;
+  static final String TYPE = BootstrapTokenSecret.TYPE;
   static final String ID = "token-id";
   static final String HASH = "token-secret-sha256";
   static final String EXPIRATION = "expiration";
 
-  private static final Pattern FORM = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
   private static final String CHARACTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
   private static final int ID_LENGTH = 6;
   private static final int SECRET_LENGTH = 16;
@@ -48,10 +47,7 @@ public record JoinToken(String id, String secret) {
 
   /// @return empty for a malformed token
   static Optional<JoinToken> parse(String text) {
-    Matcher parts = FORM.matcher(text);
-    return parts.matches()
-        ? Optional.of(new JoinToken(parts.group(1), parts.group(2)))
-        : Optional.empty();
+    return BootstrapToken.parse(text).map(token -> new JoinToken(token.id(), token.secret()));
   }
 
   /// Returns the whole token, `ID.SECRET`.
@@ -81,7 +77,7 @@ public record JoinToken(String id, String secret) {
   }
 
   String secretName() {
-    return "bootstrap-token-" + id;
+    return BootstrapTokenSecret.keyOf(id).name();
   }
 
   /// Returns whether a hash is the SHA-256 of the secret part.

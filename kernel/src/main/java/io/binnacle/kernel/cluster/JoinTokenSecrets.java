@@ -1,6 +1,6 @@
 package io.binnacle.kernel.cluster;
 
-import io.binnacle.kernel.schema.Base64Text;
+import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -9,8 +9,6 @@ import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Clock;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -123,18 +121,8 @@ final class JoinTokenSecrets {
         .toList();
   }
 
-  /// As upstream, a token without an expiration never expires, and one with a malformed expiration
-  /// has expired.
   boolean hasExpired(ObjectValue secret) {
-    String expiration = value(secret, JoinToken.EXPIRATION);
-    if (expiration.isEmpty()) {
-      return false;
-    }
-    try {
-      return !OffsetDateTime.parse(expiration).toInstant().isAfter(clock.instant());
-    } catch (DateTimeException unreadable) {
-      return true;
-    }
+    return new BootstrapTokenSecret(secret).hasExpired(clock.instant());
   }
 
   static Value encodeBase64(String text) {
@@ -142,11 +130,6 @@ final class JoinTokenSecrets {
   }
 
   static String value(ObjectValue secret, String key) {
-    try {
-      return new String(
-          Base64Text.bytes(secret.text("data", key).orElse("")), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException notBase64) {
-      return "";
-    }
+    return new BootstrapTokenSecret(secret).data(key);
   }
 }

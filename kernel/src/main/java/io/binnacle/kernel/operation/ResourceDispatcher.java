@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.catalog.KindSchemas;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -214,14 +215,10 @@ final class ResourceDispatcher implements OperationDispatcher {
 
   /// Refuses names that cannot be a path segment.
   private static void checkName(String name) {
-    String error =
-        switch (name) {
-          case ".", ".." -> "may not be '" + name + "'";
-          default -> name.indexOf('%') >= 0 ? "may not contain '%'" : "";
-        };
-    if (!error.isEmpty()) {
+    List<String> errors = NameRules.pathSegment(name);
+    if (!errors.isEmpty()) {
       throw ApiErrors.badRequest(
-          "Name parameter invalid: " + FieldError.quote(name) + ": " + error);
+          "Name parameter invalid: " + FieldError.quote(name) + ": " + String.join(";", errors));
     }
   }
 
