@@ -96,7 +96,7 @@ public final class GoPattern {
 
   /// Returns whether the pattern matches any part of a text.
   public boolean matches(String text) {
-    return new Search(program, text).hasMatch();
+    return new PikeVm(program, text).hasMatch();
   }
 
   /// Returns the parts of a text that match, from left to right, as `FindAllString`. An empty match
@@ -105,7 +105,7 @@ public final class GoPattern {
   /// @param limit the maximum number of parts; negative for all
   public List<String> findAll(String text, long limit) {
     List<String> found = new ArrayList<>();
-    Search search = new Search(program, text);
+    PikeVm search = new PikeVm(program, text);
     int from = 0;
     int previousEnd = -1;
     while ((limit < 0 || found.size() < limit) && from <= text.length() && search.find(from)) {

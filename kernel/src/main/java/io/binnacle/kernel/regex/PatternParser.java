@@ -1,6 +1,6 @@
 package io.binnacle.kernel.regex;
 
-import static io.binnacle.kernel.regex.Expression.UNBOUNDED;
+import static io.binnacle.kernel.regex.RegexNode.UNBOUNDED;
 
 import io.binnacle.kernel.regex.GoPattern.Malformed;
 import java.util.ArrayDeque;
@@ -34,7 +34,7 @@ final class PatternParser {
 
   private static final int NONE = -1;
 
-  private final PatternText text;
+  private final PatternScanner text;
   private final List<CharClass> classes = new ArrayList<>();
   private final Deque<Group> enclosing = new ArrayDeque<>();
   private Group group = new Group(false, 0);
@@ -49,10 +49,10 @@ final class PatternParser {
   private static final class Group {
     final boolean captures;
     final int outerFlags;
-    final List<Expression> alternatives = new ArrayList<>();
+    final List<RegexNode> alternatives = new ArrayList<>();
 
     /// The items of the current alternative.
-    final List<Expression> items = new ArrayList<>();
+    final List<RegexNode> items = new ArrayList<>();
 
     Group(boolean captures, int outerFlags) {
       this.captures = captures;
@@ -61,7 +61,7 @@ final class PatternParser {
   }
 
   private PatternParser(String pattern) {
-    this.text = new PatternText(pattern);
+    this.text = new PatternScanner(pattern);
   }
 
   static Program compile(String pattern) throws Malformed {
@@ -72,11 +72,11 @@ final class PatternParser {
     return new Program(parser.parse(), parser.classes);
   }
 
-  private Expression parse() throws Malformed {
+  private RegexNode parse() throws Malformed {
     while (text.hasMore()) {
       readItem();
     }
-    Expression root = endAlternation();
+    RegexNode root = endAlternation();
     if (!enclosing.isEmpty()) {
       throw text.error("missing closing )");
     }
@@ -97,9 +97,9 @@ final class PatternParser {
         case '(' -> openGroup(start);
         case ')' -> closeGroup();
         case '|' -> endAlternative();
-        case '^' -> add(has(MULTILINE) ? Op.BEGIN_LINE : Op.BEGIN_TEXT);
-        case '$' -> add(has(MULTILINE) ? Op.END_LINE : Op.END_TEXT);
-        case '.' -> add(has(DOT_MATCHES_NEWLINE) ? Op.ANY : Op.ANY_BUT_NEWLINE);
+        case '^' -> add(has(MULTILINE) ? Opcode.BEGIN_LINE : Opcode.BEGIN_TEXT);
+        case '$' -> add(has(MULTILINE) ? Opcode.END_LINE : Opcode.END_TEXT);
+        case '.' -> add(has(DOT_MATCHES_NEWLINE) ? Opcode.ANY : Opcode.ANY_BUT_NEWLINE);
         case '*' -> repeat(0, UNBOUNDED, start);
         case '+' -> repeat(1, UNBOUNDED, start);
         case '?' -> repeat(0, 1, start);
@@ -112,10 +112,10 @@ final class PatternParser {
 
   private void readEscape(int start) throws Malformed {
     switch (text.read()) {
-      case 'A' -> add(Op.BEGIN_TEXT);
-      case 'z' -> add(Op.END_TEXT);
-      case 'b' -> add(Op.WORD_BOUNDARY);
-      case 'B' -> add(Op.NO_WORD_BOUNDARY);
+      case 'A' -> add(Opcode.BEGIN_TEXT);
+      case 'z' -> add(Opcode.END_TEXT);
+      case 'b' -> add(Opcode.WORD_BOUNDARY);
+      case 'B' -> add(Opcode.NO_WORD_BOUNDARY);
       case 'Q' -> {
         while (text.hasMore() && !text.skip("\\E")) {
           addLiteral(text.read());
@@ -132,19 +132,19 @@ final class PatternParser {
     return (flags & flag) != 0;
   }
 
-  private void add(Op op) {
-    group.items.add(Expression.leaf(op, 0));
+  private void add(Opcode op) {
+    group.items.add(RegexNode.leaf(op, 0));
   }
 
   private void addLiteral(int c) {
     group.items.add(
         has(IGNORE_CASE)
-            ? Expression.leaf(Op.FOLDED_CHAR, CaseFolding.fold(c))
-            : Expression.leaf(Op.CHAR, c));
+            ? RegexNode.leaf(Opcode.FOLDED_CHAR, CaseFolding.fold(c))
+            : RegexNode.leaf(Opcode.CHAR, c));
   }
 
   private void addClass(CharClass charClass) {
-    group.items.add(Expression.leaf(Op.CLASS, classes.size()));
+    group.items.add(RegexNode.leaf(Opcode.CLASS, classes.size()));
     classes.add(charClass);
   }
 
@@ -183,7 +183,7 @@ final class PatternParser {
     if (group.items.isEmpty()) {
       throw text.error("missing argument to repetition operator", start);
     }
-    Expression repeated = withinLimits(group.items.removeLast().repeated(min, max, greedy));
+    RegexNode repeated = withinLimits(group.items.removeLast().repeated(min, max, greedy));
     if (repeated.repeats() > MAX_REPEATS) {
       throw text.error(INVALID_REPEAT_COUNT, start);
     }
@@ -240,27 +240,27 @@ final class PatternParser {
   }
 
   private void closeGroup() throws Malformed {
-    Expression body = endAlternation();
+    RegexNode body = endAlternation();
     if (enclosing.isEmpty()) {
       throw text.error("unexpected )");
     }
-    Expression closed = group.captures ? withinLimits(body.captured()) : body;
+    RegexNode closed = group.captures ? withinLimits(body.captured()) : body;
     flags = group.outerFlags;
     group = enclosing.pop();
     group.items.add(closed);
   }
 
   private void endAlternative() throws Malformed {
-    group.alternatives.add(withinLimits(Expression.sequence(group.items)));
+    group.alternatives.add(withinLimits(RegexNode.sequence(group.items)));
     group.items.clear();
   }
 
-  private Expression endAlternation() throws Malformed {
+  private RegexNode endAlternation() throws Malformed {
     endAlternative();
-    return withinLimits(Expression.alternation(group.alternatives));
+    return withinLimits(RegexNode.alternation(group.alternatives));
   }
 
-  private Expression withinLimits(Expression expression) throws Malformed {
+  private RegexNode withinLimits(RegexNode expression) throws Malformed {
     if (expression.size() > MAX_INSTRUCTIONS) {
       throw text.error(TOO_LARGE);
     }

@@ -1,10 +1,10 @@
 package io.binnacle.kernel.regex;
 
-import io.binnacle.kernel.regex.Expression.Alternation;
-import io.binnacle.kernel.regex.Expression.Capture;
-import io.binnacle.kernel.regex.Expression.Leaf;
-import io.binnacle.kernel.regex.Expression.Repeat;
-import io.binnacle.kernel.regex.Expression.Sequence;
+import io.binnacle.kernel.regex.RegexNode.Alternation;
+import io.binnacle.kernel.regex.RegexNode.Capture;
+import io.binnacle.kernel.regex.RegexNode.Leaf;
+import io.binnacle.kernel.regex.RegexNode.Repeat;
+import io.binnacle.kernel.regex.RegexNode.Sequence;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
 /// The size of each expression is known in advance, so each one is written directly to its own
 /// range of addresses. Addresses that Go would use to record captures stay unused.
 final class Program {
-  private static final Op[] OPS = Op.values();
+  private static final Opcode[] OPS = Opcode.values();
   private static final int OP_BITS = 4;
 
   /// The operand and the operation of each instruction, packed because there can be millions.
@@ -24,14 +24,14 @@ final class Program {
   private final List<CharClass> classes;
 
   /// An expression to write at an address, and the address at which to continue after it.
-  private record Placement(Expression expression, int address, int exit) {}
+  private record Placement(RegexNode expression, int address, int exit) {}
 
-  Program(Expression root, List<CharClass> classes) {
+  Program(RegexNode root, List<CharClass> classes) {
     int match = (int) root.size();
     this.code = new int[match + 1];
     this.next = new int[match + 1];
     this.classes = List.copyOf(classes);
-    write(match, Op.MATCH, 0, match);
+    write(match, Opcode.MATCH, 0, match);
     Deque<Placement> pending = new ArrayDeque<>();
     pending.push(new Placement(root, 0, match));
     while (!pending.isEmpty()) {
@@ -44,7 +44,7 @@ final class Program {
     return code.length;
   }
 
-  Op op(int address) {
+  Opcode op(int address) {
     return OPS[code[address] & ((1 << OP_BITS) - 1)];
   }
 
@@ -68,21 +68,21 @@ final class Program {
     };
   }
 
-  private void place(Expression expression, int address, int exit, Deque<Placement> pending) {
+  private void place(RegexNode expression, int address, int exit, Deque<Placement> pending) {
     switch (expression.shape()) {
-      case Leaf(Op op, int operand) -> write(address, op, operand, exit);
-      case Capture(Expression body) -> schedule(body, address, exit, pending);
-      case Sequence(List<Expression> items) -> placeSequence(items, address, exit, pending);
-      case Alternation(List<Expression> items) -> placeAlternation(items, address, exit, pending);
-      case Repeat repeat when repeat.max() == Expression.UNBOUNDED ->
+      case Leaf(Opcode op, int operand) -> write(address, op, operand, exit);
+      case Capture(RegexNode body) -> schedule(body, address, exit, pending);
+      case Sequence(List<RegexNode> items) -> placeSequence(items, address, exit, pending);
+      case Alternation(List<RegexNode> items) -> placeAlternation(items, address, exit, pending);
+      case Repeat repeat when repeat.max() == RegexNode.UNBOUNDED ->
           placeLoop(repeat, address, exit, pending);
       case Repeat repeat -> placeCounted(repeat, address, exit, pending);
     }
   }
 
   /// Most expressions are leaves, which are written immediately to save the allocation.
-  private void schedule(Expression expression, int address, int exit, Deque<Placement> pending) {
-    if (expression.shape() instanceof Leaf(Op op, int operand)) {
+  private void schedule(RegexNode expression, int address, int exit, Deque<Placement> pending) {
+    if (expression.shape() instanceof Leaf(Opcode op, int operand)) {
       write(address, op, operand, exit);
     } else {
       pending.push(new Placement(expression, address, exit));
@@ -90,7 +90,7 @@ final class Program {
   }
 
   private void placeSequence(
-      List<Expression> items, int address, int exit, Deque<Placement> pending) {
+      List<RegexNode> items, int address, int exit, Deque<Placement> pending) {
     for (int i = 0; i < items.size(); i++) {
       int end = address + (int) items.get(i).size();
       schedule(items.get(i), address, i == items.size() - 1 ? exit : end, pending);
@@ -99,7 +99,7 @@ final class Program {
   }
 
   private void placeAlternation(
-      List<Expression> items, int address, int exit, Deque<Placement> pending) {
+      List<RegexNode> items, int address, int exit, Deque<Placement> pending) {
     for (int i = 0; i < items.size() - 1; i++) {
       int end = address + 1 + (int) items.get(i).size();
       split(address, address + 1, end, true);
@@ -125,7 +125,7 @@ final class Program {
   /// Writes `x{3,}` as `xxx+`. Like Go, writes `x*` as `(x+)?` only if `x` can be empty; the form
   /// determines which match has priority.
   private void placeLoop(Repeat repeat, int address, int exit, Deque<Placement> pending) {
-    Expression body = repeat.body();
+    RegexNode body = repeat.body();
     int size = (int) body.size();
     if (repeat.min() == 0) {
       split(address, address + 1, exit, repeat.greedy());
@@ -143,11 +143,11 @@ final class Program {
   }
 
   private void split(int address, int body, int exit, boolean preferBody) {
-    write(address, Op.SPLIT, preferBody ? exit : body, preferBody ? body : exit);
+    write(address, Opcode.SPLIT, preferBody ? exit : body, preferBody ? body : exit);
   }
 
   @SuppressWarnings("EnumOrdinal") // The packed form never leaves this class.
-  private void write(int address, Op op, int operand, int following) {
+  private void write(int address, Opcode op, int operand, int following) {
     code[address] = (operand << OP_BITS) | op.ordinal();
     next[address] = following;
   }

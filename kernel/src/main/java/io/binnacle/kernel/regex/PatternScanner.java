@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 /// A position in a pattern, and the parts of the syntax that do not nest: escapes and character
 /// classes. Every forward search either consumes the text that it scanned or ends in an error, so
 /// reading takes linear time. Confined to one thread.
-final class PatternText {
+final class PatternScanner {
   private static final int END = -1;
   private static final String INVALID_RANGE = "invalid character class range";
   private static final String INVALID_ESCAPE = "invalid escape sequence";
@@ -19,7 +19,7 @@ final class PatternText {
 
   private int position;
 
-  PatternText(String pattern) {
+  PatternScanner(String pattern) {
     this.pattern = pattern;
     this.lastPosixClose = pattern.lastIndexOf(":]");
   }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /// Runs a program on a text by advancing all possible paths together (a Pike VM). A search visits
 /// each instruction at most once per code point. Confined to one thread.
-final class Search {
+final class PikeVm {
   private final Program program;
   private final String text;
 
@@ -33,7 +33,7 @@ final class Search {
     }
   }
 
-  Search(Program program, String text) {
+  PikeVm(Program program, String text) {
     this.program = program;
     this.text = text;
     this.visited = new int[program.size()];
@@ -85,10 +85,10 @@ final class Search {
 
   /// Skips text at which the first instruction would fail. Returns -1 if no match can start.
   private int firstPossibleStart(int position) {
-    if (program.op(0) == Op.BEGIN_TEXT) {
+    if (program.op(0) == Opcode.BEGIN_TEXT) {
       return position == 0 ? 0 : -1;
     }
-    return program.op(0) == Op.CHAR && program.operand(0) < Character.MIN_SURROGATE
+    return program.op(0) == Opcode.CHAR && program.operand(0) < Character.MIN_SURROGATE
         ? text.indexOf(program.operand(0), position)
         : position;
   }
@@ -102,7 +102,7 @@ final class Search {
     for (int i = 0; i < paths.size && !matched; i += 2) {
       int address = paths.values[i];
       int matchStart = paths.values[i + 1];
-      if (program.op(address) == Op.MATCH) {
+      if (program.op(address) == Opcode.MATCH) {
         start = matchStart;
         end = position;
         matched = true;
@@ -130,10 +130,10 @@ final class Search {
       int address = branches.values[--branches.size];
       while (visited[address] != step) {
         visited[address] = step;
-        Op op = program.op(address);
-        if (op == Op.SPLIT) {
+        Opcode op = program.op(address);
+        if (op == Opcode.SPLIT) {
           branches.add(program.operand(address));
-        } else if (op == Op.MATCH || op.consumes()) {
+        } else if (op == Opcode.MATCH || op.consumes()) {
           into.add(address);
           into.add(matchStart);
           break;
@@ -145,7 +145,7 @@ final class Search {
     }
   }
 
-  private boolean holds(Op assertion, int position) {
+  private boolean holds(Opcode assertion, int position) {
     return switch (assertion) {
       case BEGIN_TEXT -> position == 0;
       case END_TEXT -> position == text.length();

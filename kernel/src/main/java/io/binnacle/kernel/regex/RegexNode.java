@@ -9,76 +9,76 @@ import java.util.List;
 /// @param height the nesting depth, without the levels that Go's parser may merge
 /// @param repeats the largest product of nested repeat counts
 /// @param nullable whether the expression can match the empty string
-record Expression(Shape shape, long size, int height, int repeats, boolean nullable) {
+record RegexNode(Shape shape, long size, int height, int repeats, boolean nullable) {
   static final int UNBOUNDED = -1;
 
   sealed interface Shape {}
 
-  record Leaf(Op op, int operand) implements Shape {}
+  record Leaf(Opcode op, int operand) implements Shape {}
 
-  record Capture(Expression body) implements Shape {}
+  record Capture(RegexNode body) implements Shape {}
 
-  record Sequence(List<Expression> items) implements Shape {}
+  record Sequence(List<RegexNode> items) implements Shape {}
 
-  record Alternation(List<Expression> items) implements Shape {}
+  record Alternation(List<RegexNode> items) implements Shape {}
 
-  record Repeat(Expression body, int min, int max, boolean greedy) implements Shape {}
+  record Repeat(RegexNode body, int min, int max, boolean greedy) implements Shape {}
 
-  static Expression leaf(Op op, int operand) {
-    return new Expression(new Leaf(op, operand), 1, 1, 1, !op.consumes());
+  static RegexNode leaf(Opcode op, int operand) {
+    return new RegexNode(new Leaf(op, operand), 1, 1, 1, !op.consumes());
   }
 
-  static Expression sequence(List<Expression> items) {
+  static RegexNode sequence(List<RegexNode> items) {
     return switch (items.size()) {
-      case 0 -> leaf(Op.EMPTY, 0);
+      case 0 -> leaf(Opcode.EMPTY, 0);
       case 1 -> items.getFirst();
       default ->
           combine(
               new Sequence(List.copyOf(items)),
               items,
               0,
-              items.stream().allMatch(Expression::nullable));
+              items.stream().allMatch(RegexNode::nullable));
     };
   }
 
-  static Expression alternation(List<Expression> items) {
+  static RegexNode alternation(List<RegexNode> items) {
     return items.size() == 1
         ? items.getFirst()
         : combine(
             new Alternation(List.copyOf(items)),
             items,
             items.size() - 1,
-            items.stream().anyMatch(Expression::nullable));
+            items.stream().anyMatch(RegexNode::nullable));
   }
 
-  private static Expression combine(
-      Shape shape, List<Expression> items, int splits, boolean nullable) {
+  private static RegexNode combine(
+      Shape shape, List<RegexNode> items, int splits, boolean nullable) {
     long size = splits;
     int height = 1;
     int repeats = 1;
-    for (Expression item : items) {
+    for (RegexNode item : items) {
       boolean mayMerge = item.shape instanceof Leaf || item.shape.getClass() == shape.getClass();
       size += item.size;
       height = Math.max(height, mayMerge ? item.height : item.height + 1);
       repeats = Math.max(repeats, item.repeats);
     }
-    return new Expression(shape, size, height, repeats, nullable);
+    return new RegexNode(shape, size, height, repeats, nullable);
   }
 
-  Expression captured() {
-    return new Expression(new Capture(this), size + 2, height + 1, repeats, nullable);
+  RegexNode captured() {
+    return new RegexNode(new Capture(this), size + 2, height + 1, repeats, nullable);
   }
 
-  Expression repeated(int min, int max, boolean greedy) {
+  RegexNode repeated(int min, int max, boolean greedy) {
     if (max == 0) {
-      return new Expression(new Leaf(Op.EMPTY, 0), 1, height + 1, 1, true);
+      return new RegexNode(new Leaf(Opcode.EMPTY, 0), 1, height + 1, 1, true);
     }
     if (min == 1 && max == 1) {
-      return new Expression(shape, size, height + 1, repeats, nullable);
+      return new RegexNode(shape, size, height + 1, repeats, nullable);
     }
     int copies = Math.max(1, Math.max(min, max));
     int splits = max != UNBOUNDED ? max - min : min == 0 ? 2 : 1;
-    return new Expression(
+    return new RegexNode(
         new Repeat(this, min, max, greedy),
         copies * size + splits,
         height + 1,

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.regex;
 
 /// The operation of an instruction in a [Program].
-enum Op {
+enum Opcode {
   /// Consumes the code point in the operand.
   CHAR,
   /// Consumes a code point that folds to the operand.
