@@ -2,9 +2,9 @@ package io.binnacle.kernel.registry;
 
 import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -301,6 +301,10 @@ public final class ObjectStore implements AutoCloseable {
   ///   acceptable one
   public Optional<ObjectVersion> get(
       ResourceDefinition resource, ObjectKey key, String resourceVersion, Deadline deadline) {
+    if (key.name().indexOf('/') >= 0) {
+      // Storage keys join namespace and name with a slash, so this name could match another object.
+      return Optional.empty();
+    }
     ListVersion version =
         switch (resourceVersion) {
           case ResourceVersions.NEWEST -> new ListVersion.Latest();
