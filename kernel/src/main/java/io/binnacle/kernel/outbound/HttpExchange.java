@@ -20,6 +20,10 @@ import java.util.regex.Pattern;
 /// Sends an HTTP/1.1 request over a connection and reads the headers of the response.
 final class HttpExchange {
   private static final int MAX_HEADER_BYTES = 1 << 20;
+
+  /// A short header takes about 30 times as much heap as it takes on the wire.
+  private static final int MAX_HEADERS = 1_000;
+
   private static final int CHUNK = 32 << 10;
   private static final Pattern STATUS_CODE = Pattern.compile("[1-5]\\d\\d");
   private static final Pattern CONTENT_LENGTH = Pattern.compile("\\d{1,18}");
@@ -213,6 +217,9 @@ final class HttpExchange {
   private static List<Header> readHeaders(LineReader reader) throws IOException {
     List<Header> headers = new ArrayList<>();
     for (String line = reader.readLine(); !line.isEmpty(); line = reader.readLine()) {
+      if (headers.size() == MAX_HEADERS) {
+        throw new ProtocolException("the response has more than " + MAX_HEADERS + " headers");
+      }
       int colon = line.indexOf(':');
       if (colon <= 0 || !line.chars().allMatch(HttpExchange::isAllowedInHeader)) {
         throw new ProtocolException("malformed MIME header line: " + line);

@@ -1,10 +1,12 @@
 package io.binnacle.kernel.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,6 +73,28 @@ class HttpExchangeTest {
               "POST", "/", List.of(), new EndingBody(hungUp), OutboundRequest.UNKNOWN_LENGTH);
 
       assertThat(HttpExchange.send(request, connection).status()).isEqualTo(413);
+    }
+  }
+
+  /// Each header costs far more heap than the three bytes that a backend needs to send it.
+  @Test
+  void rejectsAResponseWithTooManyHeaders() throws Exception {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket backend = new ServerSocket(0, 1, loopback);
+        OutboundConnection connection =
+            OutboundConnection.open(
+                new InetSocketAddress(loopback.getHostAddress(), backend.getLocalPort()),
+                Optional.empty(),
+                Duration.ofSeconds(10),
+                _ -> {});
+        Socket accepted = backend.accept()) {
+      String response = "HTTP/1.1 200 OK\n" + "a:\n".repeat(1_001) + "\n";
+      accepted.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
+      RequestMessage request =
+          new RequestMessage("GET", "/", List.of(), InputStream.nullInputStream(), 0);
+
+      assertThatThrownBy(() -> HttpExchange.send(request, connection))
+          .hasMessage("the response has more than 1000 headers");
     }
   }
 }
