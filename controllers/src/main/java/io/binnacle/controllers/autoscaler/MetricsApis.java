@@ -1,7 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.SpiException;
@@ -24,6 +24,8 @@ record MetricsApis(ControllerClient client, String namespace) {
       new GroupVersionResource("metrics.k8s.io", "v1beta1", "pods");
   private static final String CUSTOM = "custom.metrics.k8s.io";
   private static final String CUSTOM_VERSION = "v1beta2";
+  private static final GroupVersionResource NAMESPACE_METRICS =
+      new GroupVersionResource(CUSTOM, CUSTOM_VERSION, "metrics");
   private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(1);
 
   /// Returns how much of a resource each pod uses, by the names of the pods.
@@ -94,7 +96,7 @@ record MetricsApis(ControllerClient client, String namespace) {
     try {
       values =
           isNamespace
-              ? client.fetch(described, new ObjectKey("", namespace), "metrics/" + metric)
+              ? client.fetch(NAMESPACE_METRICS, new ObjectKey(namespace, metric), "")
               : client.fetch(described, new ObjectKey(namespace, name), metric);
     } catch (ApiFailure e) {
       throw MetricFailure.ofApi("custom", described, e);

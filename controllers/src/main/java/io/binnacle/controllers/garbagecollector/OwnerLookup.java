@@ -4,6 +4,7 @@ import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -12,6 +13,7 @@ import java.util.Optional;
 /// Determines whether the owners of an object exist. If an owner is not in the graph, the API
 /// server is asked.
 record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
+  private static final int BAD_REQUEST = 400;
 
   OwnerState stateOf(GraphNode dependent, OwnerReference reference, ControllerClient client)
       throws SpiException {
@@ -35,7 +37,21 @@ record OwnerLookup(OwnerGraph graph, ServedKinds kinds, AbsentOwners absent) {
       if (kind.isEmpty()) {
         return OwnerState.UNKNOWN;
       }
-      Optional<ObjectValue> found = client.fetch(kind.get().resource(), key, "");
+      Optional<ObjectValue> found;
+      try {
+        found = client.fetch(kind.get().resource(), key, "");
+      } catch (ApiFailure e) {
+        if (e.status().code() != BAD_REQUEST) {
+          throw e;
+        }
+        // The name cannot be looked up. That does not prove that the owner with this UID is gone.
+        client.recordEvent(
+            dependent.toReference(),
+            EventType.WARNING,
+            "OwnerRefInvalidName",
+            "cannot look up the owner, so this object is not garbage collected: " + e.getMessage());
+        return OwnerState.UNKNOWN;
+      }
       // The API server also answers that nothing was found if it no longer serves the version of
       // the kind.
       if (found.filter(owner -> ObjectMeta.uid(owner).equals(reference.uid())).isPresent()

@@ -8,6 +8,7 @@ enum OwnerState {
   /// It exists and waits for the deletion of its dependents.
   DELETES_DEPENDENTS,
   ABSENT,
-  /// The server does not serve its kind, or objects of its kind cannot own the dependent.
+  /// The server does not serve its kind, objects of its kind cannot own the dependent, or its name
+  /// is invalid.
   UNKNOWN
 }

@@ -222,6 +222,30 @@ class GarbageCollectorTest {
   }
 
   @Test
+  void keepsObjectsWhoseOwnerHasAnInvalidName() {
+    var _ = create("invalid-child", ownedBy("owner/proxy/x", "x"));
+    eventually(
+        "an Event says why",
+        () ->
+            cluster.list(EVENTS).stream()
+                .anyMatch(
+                    event -> event.text("reason").equals(Optional.of("OwnerRefInvalidName"))));
+    remains("the object", () -> exists("invalid-child"));
+  }
+
+  @Test
+  void deletesObjectsWhoseOwnerHadAnUnusualName() {
+    String owner =
+        "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, name: 'a:b c?d#e', uid: x}";
+    var _ = cluster.create(CLUSTER_ROLES, "metadata: " + metadata("'f:g h?i#j'", owner));
+    eventually(
+        "the role is gone",
+        () ->
+            cluster.list(CLUSTER_ROLES).stream()
+                .noneMatch(role -> ObjectMeta.name(role).startsWith("f:g")));
+  }
+
+  @Test
   void keepsClusterScopedObjectsWithNamespacedOwners() {
     ObjectValue owner = create("cs-owner");
     var _ = cluster.create(CLUSTER_ROLES, "metadata: " + metadata("cs-child", ownedBy(owner)));

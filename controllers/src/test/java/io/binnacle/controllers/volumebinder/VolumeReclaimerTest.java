@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,6 +67,18 @@ class VolumeReclaimerTest {
     storage.awaitPhase(CLAIMS, "data", "Bound");
     storage.cluster().delete(CLAIMS, "data", "");
     storage.awaitPhase(VOLUMES, "a", "deleted");
+  }
+
+  @Test
+  void keepsAVolumeWhoseClaimHasAnInvalidName() {
+    storage.createVolume(
+        "a",
+        "1Gi",
+        "persistentVolumeReclaimPolicy: Delete\n"
+            + "  claimRef: {namespace: default, name: a/b, uid: x}");
+    remains(
+        "the volume is neither released nor deleted",
+        () -> !List.of("Released", "Failed", "deleted").contains(storage.phase(VOLUMES, "a")));
   }
 
   @Test

@@ -5,9 +5,15 @@ import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
+import io.binnacle.kernel.client.ApiPath;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
+import io.binnacle.kernel.outbound.UrlPath;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.io.IOException;
@@ -55,13 +61,12 @@ final class ManifestApplication {
                         "there is no such kind in "
                             + document.apiVersion()
                             + "; is its definition among the manifests?"));
-    String collection = collection(document, resource);
+    String path = path(document, resource);
     if (document.name().isEmpty()) {
       // The server generates the name.
-      expectSuccess(document, send("POST", collection, "application/json", document.object()));
+      expectSuccess(document, send("POST", path, "application/json", document.object()));
       return;
     }
-    String path = collection + "/" + document.name();
     expectSuccess(document, apply(path, document.object()));
     boolean hasStatus = document.object().object("status").filter(s -> !s.isEmpty()).isPresent();
     if (hasStatus && !document.isDefinition()) {
@@ -76,14 +81,23 @@ final class ManifestApplication {
     return send("PATCH", path + QUERY, "application/apply-patch+yaml", object);
   }
 
-  private static String collection(Document document, ObjectValue resource) {
-    String version = versionPath(document.apiVersion());
-    String name = resource.text("name").orElse("");
-    if (!resource.flag("namespaced")) {
-      return version + "/" + name;
+  /// Returns the escaped path of a document's object, or of its collection if it has no name.
+  private static String path(Document document, ObjectValue resource) {
+    GroupVersionKind kind = GroupVersionKind.of(document.apiVersion(), document.kind());
+    GroupVersionResource address =
+        new GroupVersionResource(kind.group(), kind.version(), resource.text("name").orElse(""));
+    String namespace =
+        resource.flag("namespaced")
+            ? document.object().text("metadata", "namespace").orElse("default")
+            : "";
+    try {
+      return UrlPath.escape(
+          document.name().isEmpty()
+              ? ApiPath.ofCollection(address, namespace)
+              : ApiPath.ofObject(address, new ObjectKey(namespace, document.name()), ""));
+    } catch (ApiFailure e) {
+      throw document.failed(e.status().message());
     }
-    String namespace = document.object().text("metadata", "namespace").orElse("default");
-    return version + "/namespaces/" + namespace + "/" + name;
   }
 
   private static String versionPath(String apiVersion) {

@@ -8,6 +8,7 @@ import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
+import io.binnacle.embedded.Manifest;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.URI;
@@ -56,6 +57,19 @@ class EmbeddedServerTest {
       assertThat(read.status()).isEqualTo(200);
       assertThat(text(read)).contains("\"color\":\"blue\"");
     }
+  }
+
+  @Test
+  void theNameInAManifestIsOnePathSegment() throws Exception {
+    String role = "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: '%s'}}";
+    controlPlane.apply(List.of(new Manifest("f", role.replace("%s", "a?b#c"))));
+    String roles = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/roles/";
+    try (HttpReply read = controlPlane.send(HttpCall.get(roles + "a%3Fb%23c"))) {
+      assertThat(read.status()).isEqualTo(200);
+    }
+    assertThatThrownBy(
+            () -> controlPlane.apply(List.of(new Manifest("f", role.replace("%s", "a/b")))))
+        .hasMessageContaining("invalid resource name \"a/b\"");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.aggregation;
 
+import io.binnacle.kernel.client.ApiPath;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.exchange.Header;
@@ -9,6 +10,7 @@ import io.binnacle.kernel.outbound.UrlPath;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -66,12 +68,12 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
         for (ObjectValue resource : DiscoveryDownload.objects(documents.resources())) {
           String name = resource.text("resource").orElse("");
           if (isDeletable(resource) && visited.add(name + "." + apiService.group())) {
+            GroupVersionResource address =
+                new GroupVersionResource(apiService.group(), apiService.version(), name);
             List<ObjectValue> remaining =
-                new Collection(apiService, name, namespace, user).delete(verbs(resource));
+                new Collection(apiService, address, namespace, user).delete(verbs(resource));
             if (!remaining.isEmpty()) {
-              objects.put(
-                  new GroupVersionResource(apiService.group(), apiService.version(), name),
-                  remaining);
+              objects.put(address, remaining);
             }
           }
         }
@@ -102,12 +104,18 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
   /// The objects of one resource in the namespace.
   private final class Collection {
     private final RemoteApiService apiService;
-    private final String path;
+    private final GroupVersionResource resource;
+    private final String namespace;
     private final UserInfo user;
 
-    Collection(RemoteApiService apiService, String resource, String namespace, UserInfo user) {
+    Collection(
+        RemoteApiService apiService,
+        GroupVersionResource resource,
+        String namespace,
+        UserInfo user) {
       this.apiService = apiService;
-      this.path = apiService.path() + "/namespaces/" + namespace + "/" + resource;
+      this.resource = resource;
+      this.namespace = namespace;
       this.user = user;
     }
 
@@ -118,17 +126,19 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
         return objects;
       }
       if (verbs.contains(Value.of("deletecollection"))) {
-        send("DELETE", path, BACKGROUND);
+        send("DELETE", ApiPath.ofCollection(resource, namespace), BACKGROUND);
       } else {
         for (ObjectValue object : objects) {
-          send("DELETE", path + "/" + object.text("metadata", "name").orElse(""), BACKGROUND);
+          ObjectKey key = new ObjectKey(namespace, object.text("metadata", "name").orElse(""));
+          send("DELETE", ApiPath.ofObject(resource, key, ""), BACKGROUND);
         }
       }
       return list();
     }
 
     private List<ObjectValue> list() throws SpiException {
-      Optional<CompleteResponse> response = send("GET", path, PAGE);
+      Optional<CompleteResponse> response =
+          send("GET", ApiPath.ofCollection(resource, namespace), PAGE);
       return response.isEmpty()
           ? List.of()
           : DiscoveryDownload.objects(read(response.get()).items("items"));

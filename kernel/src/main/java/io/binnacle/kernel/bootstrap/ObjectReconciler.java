@@ -1,10 +1,11 @@
 package io.binnacle.kernel.bootstrap;
 
+import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.client.ApiPath;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -14,6 +15,7 @@ import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -281,27 +283,29 @@ public final class ObjectReconciler {
   }
 
   private String path(ObjectValue object) throws SpiException {
-    return collectionPath(object) + "/" + object.text("metadata", "name").orElse("");
+    ResourceDefinition resource = resourceOf(object);
+    ObjectKey key =
+        new ObjectKey(namespaceOf(object, resource), object.text("metadata", "name").orElse(""));
+    return ApiPath.ofObject(resource.address(), key, "");
   }
 
   private String collectionPath(ObjectValue object) throws SpiException {
+    ResourceDefinition resource = resourceOf(object);
+    return ApiPath.ofCollection(resource.address(), namespaceOf(object, resource));
+  }
+
+  private ResourceDefinition resourceOf(ObjectValue object) throws SpiException {
     GroupVersionKind kind = kind(object);
-    ResourceDefinition resource =
-        catalog
-            .ofKind(kind)
-            .orElseThrow(
-                () ->
-                    SpiException.misconfigured(
-                        "a plugin requires a " + kind + ", which is not served"));
-    String root =
-        kind.group().isEmpty()
-            ? "/api/" + kind.version()
-            : "/apis/" + kind.group() + "/" + kind.version();
-    String namespace =
-        resource.namespaced()
-            ? "/namespaces/" + object.text("metadata", "namespace").orElse("default")
-            : "";
-    return root + namespace + "/" + resource.address().resource();
+    return catalog
+        .ofKind(kind)
+        .orElseThrow(
+            () ->
+                SpiException.misconfigured(
+                    "a plugin requires a " + kind + ", which is not served"));
+  }
+
+  private static String namespaceOf(ObjectValue object, ResourceDefinition resource) {
+    return resource.namespaced() ? object.text("metadata", "namespace").orElse("default") : "";
   }
 
   private Response send(String method, String path, RequestBody body) {

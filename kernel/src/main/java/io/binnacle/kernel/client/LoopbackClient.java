@@ -1,9 +1,6 @@
 package io.binnacle.kernel.client;
 
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -18,8 +15,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +83,7 @@ public final class LoopbackClient implements ControllerClient {
   @Override
   public ObjectValue create(GroupVersionResource resource, String namespace, ObjectValue object)
       throws ApiFailure {
-    return send("POST", path(resource, namespace), Query.none(), JSON, object);
+    return send("POST", ApiPath.ofCollection(resource, namespace), Query.none(), JSON, object);
   }
 
   @Override
@@ -107,7 +102,7 @@ public final class LoopbackClient implements ControllerClient {
   @Override
   public void delete(GroupVersionResource resource, ObjectKey key, ObjectValue options)
       throws ApiFailure {
-    String path = path(resource, key.namespace()) + "/" + key.name();
+    String path = ApiPath.ofObject(resource, key, "");
     ObjectValue body =
         options.with("kind", Value.of("DeleteOptions")).with("apiVersion", Value.of("v1"));
     var _ = send("DELETE", path, Query.none(), JSON, body);
@@ -117,7 +112,7 @@ public final class LoopbackClient implements ControllerClient {
   public ObjectValue create(
       GroupVersionResource resource, ObjectKey key, String subresource, ObjectValue object)
       throws ApiFailure {
-    return send("POST", path(resource, key, subresource), Query.none(), JSON, object);
+    return send("POST", ApiPath.ofObject(resource, key, subresource), Query.none(), JSON, object);
   }
 
   @Override
@@ -125,14 +120,15 @@ public final class LoopbackClient implements ControllerClient {
       GroupVersionResource resource, ObjectKey key, String subresource, Patch patch)
       throws ApiFailure {
     String type = PATCH_TYPES.getOrDefault(patch.format(), JSON);
-    return send("PATCH", path(resource, key, subresource), Query.none(), type, patch.body());
+    return send(
+        "PATCH", ApiPath.ofObject(resource, key, subresource), Query.none(), type, patch.body());
   }
 
   @Override
   public Optional<ObjectValue> fetch(
       GroupVersionResource resource, ObjectKey key, String subresource) throws ApiFailure {
     try {
-      return Optional.of(read(path(resource, key, subresource), Query.none()));
+      return Optional.of(read(ApiPath.ofObject(resource, key, subresource), Query.none()));
     } catch (ApiFailure e) {
       if (e.status().code() == NOT_FOUND) {
         return Optional.empty();
@@ -149,7 +145,7 @@ public final class LoopbackClient implements ControllerClient {
             ? Query.none()
             : new Query(Map.of("labelSelector", List.of(labelSelector)));
     List<ObjectValue> fetched = new ArrayList<>();
-    for (Value item : read(path(resource, namespace), query).items("items")) {
+    for (Value item : read(ApiPath.ofList(resource, namespace), query).items("items")) {
       if (item instanceof ObjectValue object) {
         fetched.add(object);
       }
@@ -161,23 +157,9 @@ public final class LoopbackClient implements ControllerClient {
     return send("GET", path, query, JSON, RequestBody.none());
   }
 
-  private static String path(GroupVersionResource resource, ObjectKey key, String subresource) {
-    String part = subresource.isEmpty() ? "" : "/" + subresource;
-    return path(resource, key.namespace()) + "/" + key.name() + part;
-  }
-
-  private static String path(GroupVersionResource resource, String namespace) {
-    String root =
-        resource.group().isEmpty()
-            ? "/api/" + resource.version()
-            : "/apis/" + resource.group() + "/" + resource.version();
-    String namespacePath = namespace.isEmpty() ? "" : "/namespaces/" + namespace;
-    return root + namespacePath + "/" + resource.resource();
-  }
-
-  private static String path(
-      GroupVersionResource resource, String subresource, ObjectValue object) {
-    return path(
+  private static String path(GroupVersionResource resource, String subresource, ObjectValue object)
+      throws ApiFailure {
+    return ApiPath.ofObject(
         resource,
         new ObjectKey(
             object.text("metadata", "namespace").orElse(""),
@@ -199,43 +181,7 @@ public final class LoopbackClient implements ControllerClient {
           ErrorKind.UNAVAILABLE,
           Status.failure(503, "ServiceUnavailable", "the server is still starting"));
     }
-    Response response =
-        handler.apply(RawRequest.loopback(method, path, query, contentType, content, userAgent));
-    byte[] body = bytes(response);
-    if (response.status() / 100 == 2) {
-      return JsonReader.readStored(body);
-    }
-    Status status = failureOf(response.status(), body);
-    throw new ApiFailure(StatusDecoder.errorKind(status), status);
-  }
-
-  private static Status failureOf(int code, byte[] body) {
-    try {
-      if (JsonReader.read(body) instanceof ObjectValue status) {
-        return StatusDecoder.decode(code, status);
-      }
-    } catch (MalformedException e) {
-      // Some errors are plain text, or empty if this thread was interrupted.
-    }
-    String text = new String(body, StandardCharsets.UTF_8).strip();
-    return Status.failure(code, "", text.isEmpty() ? "the server responded with " + code : text);
-  }
-
-  private static byte[] bytes(Response response) {
-    if (response instanceof Response.Content content) {
-      return content.body().toArray();
-    }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    if (response instanceof Response.Proxied proxied) {
-      // The server of an aggregated API has answered.
-      try (ProxiedBody body = proxied.body()) {
-        for (List<byte[]> part = body.next(); !part.isEmpty(); part = body.next()) {
-          part.forEach(bytes::writeBytes);
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-    return bytes.toByteArray();
+    return ResponseDecoder.decode(
+        handler.apply(RawRequest.loopback(method, path, query, contentType, content, userAgent)));
   }
 }

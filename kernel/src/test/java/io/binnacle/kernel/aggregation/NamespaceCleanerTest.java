@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class NamespaceCleanerTest {
@@ -176,5 +178,19 @@ class NamespaceCleanerTest {
     observer.synced();
     assertThat(cleaner.delete("ns", USER).staleVersions()).containsExactly("toys.example.com/v1");
     assertThat(server.received).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "..", "../../other/toys/a"})
+  void anInvalidNameInAListIsNotDeleted(String name) {
+    observer.synced();
+    discover("{\"resource\":\"toys\",\"scope\":\"Namespaced\",\"verbs\":[\"list\",\"delete\"]}");
+    toys.clear();
+    toys.add(name);
+    assertThat(cleaner.delete("ns", USER).failures())
+        .singleElement()
+        .asString()
+        .contains("resource name");
+    assertThat(requests()).containsExactly("GET " + TOYS + "?limit=500");
   }
 }

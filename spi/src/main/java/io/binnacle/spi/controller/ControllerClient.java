@@ -13,6 +13,10 @@ import java.util.Optional;
 /// Reads and writes API objects through the server's ordinary pipeline: authorized, admitted and
 /// audited as the controller's user. Reads come from the cache. Thread-safe.
 ///
+/// Names may come from users. A request fails with status 400, and is not sent, if a name,
+/// namespace, subresource, group, version or resource is `.` or `..` or contains `/` or `%`, or if
+/// the name is empty. A response from an aggregated API may have up to 16 MiB.
+///
 /// A controller's update, which is retried when another client changed the object:
 ///
 /// ```java
@@ -81,6 +85,7 @@ public interface ControllerClient extends ObjectReader {
   /// Reads the newest objects of a resource by a request to the API, for an aggregated API such as
   /// `metrics.k8s.io`.
   ///
+  /// @param resource may have the form `pods/*/METRIC`, for the custom metrics API
   /// @param namespace empty for all namespaces
   /// @param labelSelector as in the parameter `labelSelector`; empty for all objects
   /// @since 1.2

@@ -1,0 +1,43 @@
+package io.binnacle.controllers.autoscaler;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.client.LoopbackClient;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.model.GroupVersionResource;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MetricsApisTest {
+  @Test
+  void requestsThePathsOfTheMetricsApis() throws Exception {
+    List<String> paths = new ArrayList<>();
+    LoopbackClient client =
+        new LoopbackClient(new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system()));
+    client.setPipeline(
+        request -> {
+          paths.add(request.path());
+          return new Response.Content(200, "", "{\"items\":[{\"value\":\"2\"}]}".getBytes(UTF_8));
+        });
+    MetricsApis apis = new MetricsApis(client, "ns");
+
+    assertThat(apis.podMetrics("rps", "a=b")).hasSize(1);
+    assertThat(apis.objectMetric("rps", GroupVersionResource.core("services"), "s"))
+        .isEqualTo(2000);
+    assertThat(apis.objectMetric("rps", GroupVersionResource.core("namespaces"), "other"))
+        .isEqualTo(2000);
+    assertThat(apis.externalMetric("queue|length", "")).isEqualTo(2000);
+
+    assertThat(paths)
+        .containsExactly(
+            "/apis/custom.metrics.k8s.io/v1beta2/namespaces/ns/pods/*/rps",
+            "/apis/custom.metrics.k8s.io/v1beta2/namespaces/ns/services/s/rps",
+            "/apis/custom.metrics.k8s.io/v1beta2/namespaces/ns/metrics/rps",
+            "/apis/external.metrics.k8s.io/v1beta1/namespaces/ns/queue|length");
+  }
+}
