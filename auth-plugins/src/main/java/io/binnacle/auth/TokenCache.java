@@ -1,6 +1,7 @@
 package io.binnacle.auth;
 
 import io.binnacle.apimachinery.crypto.Sha256;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -27,15 +28,19 @@ public final class TokenCache<V> {
 
   private record Cached<V>(V value, Instant validUntil) {}
 
-  /// Returns the key for a token that is presented for these audiences.
+  /// Returns the key for a token that is presented for these audiences. Each part is preceded by
+  /// its length, because a token can contain any separator.
   public static String key(String token, Collection<String> audiences) {
     MessageDigest digest = Sha256.newDigest();
-    digest.update(token.getBytes(StandardCharsets.UTF_8));
-    for (String audience : new TreeSet<>(audiences)) {
-      digest.update((byte) 0);
-      digest.update(audience.getBytes(StandardCharsets.UTF_8));
-    }
+    addWithLength(digest, token);
+    new TreeSet<>(audiences).forEach(audience -> addWithLength(digest, audience));
     return HexFormat.of().formatHex(digest.digest());
+  }
+
+  private static void addWithLength(MessageDigest digest, String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
+    digest.update(bytes);
   }
 
   public Optional<V> find(String key, Instant now) {
