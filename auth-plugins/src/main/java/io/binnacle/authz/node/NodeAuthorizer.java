@@ -82,6 +82,10 @@ final class NodeAuthorizer implements Authorizer, Lifecycle {
   }
 
   private Decision authorize(String node, ResourceAccess access) {
+    if (access.resource().indexOf('.') >= 0) {
+      // Below, a dot joins resource and group, so this could pass for a resource of another group.
+      return Decision.noOpinion();
+    }
     return switch (new GroupVersionResource(access.group(), "", access.resource())
         .qualifiedResource()) {
       case "secrets" -> allowRead(Kind.SECRET, node, access);
