@@ -2,8 +2,8 @@ package io.binnacle.kernel.access;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.kernel.schema.Times;
 import io.binnacle.apimachinery.selector.SelectorReader;
+import io.binnacle.kernel.schema.Times;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
@@ -19,7 +19,6 @@ import io.binnacle.spi.value.Value;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,27 +157,18 @@ public final class AccessReviews {
                 Set.copyOf(audiences)),
             context,
             rejections::add);
-    List<String> validAudiences =
-        found.map(result -> validAudiences(result, audiences)).orElse(List.of());
     ObjectValue.Builder status = ObjectValue.builder();
-    if (validAudiences.isEmpty()) {
+    if (found.isEmpty()) {
       status.put("user", ObjectValue.empty()).put("error", errorText(rejections));
     } else {
+      List<String> validAudiences =
+          audiences.stream().filter(found.get().audiences()::contains).toList();
       status
           .put("authenticated", true)
-          .put("user", userValue(found.orElseThrow().user()))
+          .put("user", userValue(found.get().user()))
           .put("audiences", TextLists.of(validAudiences));
     }
     return review.with("status", status.build());
-  }
-
-  /// Returns the audiences for which the credentials are valid. Credentials without audiences are
-  /// valid for the audiences of this server.
-  private List<String> validAudiences(
-      AuthenticationResult.Authenticated found, List<String> audiences) {
-    Collection<String> tokenAudiences =
-        found.audiences().isEmpty() ? ownAudiences : found.audiences();
-    return audiences.stream().filter(tokenAudiences::contains).toList();
   }
 
   private static String errorText(List<String> rejections) {

@@ -12,34 +12,37 @@ import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.AuthorizationHeader;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.UserInfo;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Calls the authenticators in their order; the first that accepts the credentials decides.
-/// Thread-safe.
+/// Calls the authenticators in their order; the first that accepts the credentials for one of the
+/// requested audiences decides. Thread-safe.
 public final class AuthenticationChain {
   private static final Logger LOG = LoggerFactory.getLogger(AuthenticationChain.class);
   private static final String AUTHORIZATION = "authorization";
-  private static final String BEARER = "bearer ";
-  private static final String PROTOCOL_TOKEN_PREFIX = "base64url.bearer.authorization.k8s.io.";
 
   private final ClientCertificates certificates;
   private final List<Authenticator> authenticators;
+  private final Set<String> apiAudiences;
   private final Set<String> credentialHeaders = new HashSet<>(Set.of(AUTHORIZATION));
 
   /// The prefixes of further headers with credentials.
   private final Set<String> credentialPrefixes = new HashSet<>(Set.of("x-remote-"));
 
   /// @param certificates verifies client certificates before the authenticators get them
-  public AuthenticationChain(ClientCertificates certificates, List<Authenticator> authenticators) {
+  /// @param apiAudiences the audiences of tokens for this server; not empty
+  public AuthenticationChain(
+      ClientCertificates certificates,
+      List<Authenticator> authenticators,
+      List<String> apiAudiences) {
+    this.apiAudiences = Set.copyOf(apiAudiences);
     this.certificates = certificates;
     this.authenticators = List.copyOf(authenticators);
     for (Authenticator authenticator : authenticators) {
@@ -60,50 +63,76 @@ public final class AuthenticationChain {
   ///   one of them could not read from the store
   public UserInfo authenticate(RawRequest request, AuthenticationContext context) {
     ClientCertificates.Verdict verdict = certificates.verify(request.clientCertificates());
-    Credentials credentials =
-        new Credentials(
-            bearerToken(request.headers()),
-            verdict instanceof ClientCertificates.Verified(var chain) ? chain : List.of(),
-            request.headers().without(AUTHORIZATION::equals).byName(),
-            request.remoteAddress(),
-            Set.of(),
-            authorization(request.headers()),
-            request.clientCertificates(),
-            request.path());
-    boolean invalidCertificate = verdict instanceof ClientCertificates.Refused;
-    List<String> rejections = new ArrayList<>();
-    Optional<AuthenticationResult.Authenticated> found =
-        tryAuthenticate(credentials, invalidCertificate, context, rejections::add);
-    if (found.isEmpty() && rejections.isEmpty() && credentials.bearerToken().isPresent()) {
-      LOG.atInfo()
-          .addKeyValue("reason", "no authenticator knows the bearer token")
-          .log("credentials rejected");
+    WebSocketToken protocol = WebSocketToken.of(request);
+    boolean hasInvalidCredentials =
+        verdict instanceof ClientCertificates.Refused || protocol instanceof WebSocketToken.Invalid;
+    for (Optional<String> token : tokensToTry(request.headers(), protocol)) {
+      Credentials credentials =
+          new Credentials(
+              token,
+              verdict instanceof ClientCertificates.Verified(var chain) ? chain : List.of(),
+              request.headers().without(AUTHORIZATION::equals).byName(),
+              request.remoteAddress(),
+              Set.of(),
+              authorization(request.headers()),
+              request.clientCertificates(),
+              request.path());
+      List<String> rejections = new ArrayList<>();
+      Optional<AuthenticationResult.Authenticated> found =
+          tryAuthenticate(credentials, hasInvalidCredentials, context, rejections::add);
+      if (found.isPresent()) {
+        return found.get().user();
+      }
+      if (rejections.isEmpty() && token.isPresent()) {
+        logRejection("no authenticator knows the bearer token");
+      }
     }
-    if (found.isEmpty() && verdict instanceof ClientCertificates.Refused(String reason)) {
-      LOG.atInfo().addKeyValue("reason", reason).log("credentials rejected");
+    if (verdict instanceof ClientCertificates.Refused(String reason)) {
+      logRejection(reason);
     }
-    return found.map(AuthenticationResult.Authenticated::user).orElseThrow(ApiErrors::unauthorized);
+    if (protocol instanceof WebSocketToken.Invalid(String reason)) {
+      logRejection(reason);
+    }
+    throw ApiErrors.unauthorized();
   }
 
-  /// Authenticates credentials; empty when no authenticator accepts them.
+  /// Returns the token of each attempt: as upstream, that of the `Authorization` header first. A
+  /// request without tokens gets one attempt.
+  private static List<Optional<String>> tokensToTry(Headers headers, WebSocketToken protocol) {
+    Optional<String> fromHeader = bearerToken(headers);
+    if (!(protocol instanceof WebSocketToken.Present(String token))) {
+      return List.of(fromHeader);
+    }
+    return fromHeader.isPresent()
+        ? List.of(fromHeader, Optional.of(token))
+        : List.of(Optional.of(token));
+  }
+
+  private static void logRejection(String reason) {
+    LOG.atInfo().addKeyValue("reason", reason).log("credentials rejected");
+  }
+
+  /// Authenticates credentials; empty when no authenticator accepts them. The result has the
+  /// requested audiences for which the credentials are valid.
   ///
   /// @param context gets the warnings and audit annotations of the authenticators
   /// @param rejections receives the reason of each authenticator that rejects them
   /// @throws ApiException when none accepts them and one of them could not read from the store
   public Optional<AuthenticationResult.Authenticated> tryAuthenticate(
       Credentials credentials, AuthenticationContext context, Consumer<String> rejections) {
-    return tryAuthenticate(credentials, /* invalidCertificate= */ false, context, rejections);
+    return tryAuthenticate(credentials, /* hasInvalidCredentials= */ false, context, rejections);
   }
 
-  /// @param invalidCertificate whether the client also sent a certificate that is not valid
+  /// @param hasInvalidCredentials whether the client also sent an invalid certificate or WebSocket
+  ///   token
   private Optional<AuthenticationResult.Authenticated> tryAuthenticate(
       Credentials credentials,
-      boolean invalidCertificate,
+      boolean hasInvalidCredentials,
       AuthenticationContext context,
       Consumer<String> rejections) {
     // A request with a bad token is not anonymous: as upstream, the anonymous authenticator is
     // ignored if another one failed.
-    boolean rejected = invalidCertificate;
+    boolean rejected = hasInvalidCredentials;
     Optional<ApiException> readError = Optional.empty();
     for (Authenticator authenticator : authenticators) {
       AuthenticationResult result;
@@ -121,14 +150,19 @@ public final class AuthenticationChain {
           if (anonymous && (rejected || credentials.bearerToken().isPresent())) {
             return notAuthenticated(readError);
           }
-          return Optional.of(
-              anonymous
-                  ? found
-                  : new AuthenticationResult.Authenticated(
-                      withAuthenticatedGroup(found.user()), found.audiences()));
+          Set<String> requested = orApiAudiences(credentials.audiences());
+          Set<String> valid = orApiAudiences(found.audiences());
+          Set<String> common =
+              requested.stream().filter(valid::contains).collect(Collectors.toSet());
+          if (!common.isEmpty()) {
+            UserInfo user = anonymous ? found.user() : withAuthenticatedGroup(found.user());
+            return Optional.of(new AuthenticationResult.Authenticated(user, common));
+          }
+          logRejection("unable to match the audience: " + valid + ", accepted: " + requested);
+          rejected = true;
         }
         case AuthenticationResult.Rejected refusal -> {
-          LOG.atInfo().addKeyValue("reason", refusal.reason()).log("credentials rejected");
+          logRejection(refusal.reason());
           rejections.accept(refusal.reason());
           rejected = true;
         }
@@ -138,6 +172,11 @@ public final class AuthenticationChain {
       }
     }
     return notAuthenticated(readError);
+  }
+
+  /// In a request and in a result alike, no audiences stand for those of the API server.
+  private Set<String> orApiAudiences(Set<String> audiences) {
+    return audiences.isEmpty() ? apiAudiences : audiences;
   }
 
   private static Optional<AuthenticationResult.Authenticated> notAuthenticated(
@@ -158,29 +197,9 @@ public final class AuthenticationChain {
   }
 
   private static Optional<String> bearerToken(Headers headers) {
-    Optional<String> authorization = headers.first(AUTHORIZATION);
-    if (authorization.isPresent()) {
-      String text = authorization.get().strip();
-      boolean bearer = text.regionMatches(true, 0, BEARER, 0, BEARER.length());
-      String token = bearer ? text.substring(BEARER.length()).strip() : "";
-      return token.isEmpty() ? Optional.empty() : Optional.of(token);
-    }
-    for (String protocols : headers.all("sec-websocket-protocol")) {
-      for (String protocol : protocols.split(",", -1)) {
-        if (protocol.strip().startsWith(PROTOCOL_TOKEN_PREFIX)) {
-          return decode(protocol.strip().substring(PROTOCOL_TOKEN_PREFIX.length()));
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<String> decode(String base64) {
-    try {
-      return Optional.of(new String(Base64.getUrlDecoder().decode(base64), StandardCharsets.UTF_8));
-    } catch (IllegalArgumentException malformed) {
-      return Optional.empty();
-    }
+    return authorization(headers)
+        .filter(header -> header.hasScheme("bearer") && !header.value().isEmpty())
+        .map(AuthorizationHeader::value);
   }
 
   private static Optional<AuthorizationHeader> authorization(Headers headers) {

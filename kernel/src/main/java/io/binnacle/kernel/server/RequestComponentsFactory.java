@@ -107,7 +107,8 @@ final class RequestComponentsFactory {
                 onClientCertificate),
             server
                 .extensions()
-                .start(ExtensionPoint.AUTHENTICATION, server.options().authenticators()));
+                .start(ExtensionPoint.AUTHENTICATION, server.options().authenticators()),
+            server.options().tokens().audiences());
     NodeAuthorization nodes = startAuthorizers();
     AuthorizationChain authorization =
         new AuthorizationChain(

@@ -3,8 +3,8 @@ package io.binnacle.kernel.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.spi.authentication.AuthenticationResult;
@@ -59,7 +59,8 @@ class AccessReviewsTest {
                         ? new AuthenticationResult.Authenticated(
                             new UserInfo("u", "7", List.of("g"), Map.of("k", List.of("v"))),
                             credentials.audiences())
-                        : AuthenticationResult.noOpinion())),
+                        : AuthenticationResult.noOpinion()),
+            List.of("api")),
         new AuthorizationChain(List.of(authorizer)),
         List.of("api"),
         Clock.systemUTC());

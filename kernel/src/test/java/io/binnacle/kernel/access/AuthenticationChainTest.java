@@ -20,10 +20,9 @@ import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +66,8 @@ class AuthenticationChainTest {
 
   private static UserInfo authenticate(
       Map<String, List<String>> headers, Authenticator... authenticators) {
-    return new AuthenticationChain(TestClientCertificates.none(), List.of(authenticators))
+    return new AuthenticationChain(
+            TestClientCertificates.none(), List.of(authenticators), List.of("api"))
         .authenticate(request(headers), new RequestNotes());
   }
 
@@ -150,7 +150,8 @@ class AuthenticationChainTest {
                 ? new AuthenticationResult.Authenticated(UserInfo.of("by-token"))
                 : AuthenticationResult.noOpinion();
     AuthenticationChain chain =
-        new AuthenticationChain(clients.certificates(), List.of(byCertificate, byToken, ANONYMOUS));
+        new AuthenticationChain(
+            clients.certificates(), List.of(byCertificate, byToken, ANONYMOUS), List.of("api"));
     Map<String, List<String>> token = Map.of("Authorization", List.of("Bearer good"));
     Map<String, List<String>> badToken = Map.of("Authorization", List.of("Bearer bad"));
 
@@ -201,21 +202,91 @@ class AuthenticationChainTest {
         .isEqualTo(Optional.ofNullable(expected));
   }
 
+  /// Authenticates a WebSocket request. The only valid token is `good`, in base64 `Z29vZA`.
+  ///
+  /// @param protocols `TOKEN.` stands for the prefix of a token
+  /// @return the name of the user, or the status code
+  private static String webSocketUser(String protocols, Map<String, List<String>> otherHeaders) {
+    Map<String, List<String>> headers = new HashMap<>();
+    headers.put("Connection", List.of("keep-alive, Upgrade"));
+    headers.put("Upgrade", List.of("WebSocket"));
+    headers.put(
+        "Sec-WebSocket-Protocol",
+        List.of(protocols.replace("TOKEN.", "base64url.bearer.authorization.k8s.io.")));
+    headers.putAll(otherHeaders);
+    Authenticator byToken =
+        credentials ->
+            credentials.bearerToken().filter(token -> token.startsWith("good")).isPresent()
+                ? new AuthenticationResult.Authenticated(UserInfo.of("u"))
+                : AuthenticationResult.noOpinion();
+    try {
+      return authenticate(headers, byToken, ANONYMOUS).name();
+    } catch (ApiException e) {
+      return Integer.toString(e.status().code());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'v5, TOKEN.Z29vZA', u",
+    "v5, system:anonymous",
+    "'v5, TOKEN.', system:anonymous",
+    "TOKEN.Z29vZA, 401",
+    "'v5, TOKEN.Z29vZA, TOKEN.Z29vZA', 401",
+    "'v5, TOKEN.Z29vZA==', 401",
+    "'v5, TOKEN.!!', 401",
+    "'v5, TOKEN.Z29vZP8', 401", // not UTF-8
+  })
+  void tokensComeFromTheProtocolsOfAWebSocket(String protocols, String expected) {
+    assertThat(webSocketUser(protocols, Map.of())).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Upgrade, SPDY/3.1, Z29vZA, system:anonymous",
+    "Connection, close, Z29vZA, system:anonymous",
+    "Authorization, Basic YTpi, Z29vZA, u",
+    "Authorization, Bearer bad, Z29vZA, u",
+    "Authorization, Bearer good, !!, u",
+  })
+  void aProtocolTokenNeedsAnUpgradeAndComesAfterTheHeader(
+      String header, String value, String token, String expected) {
+    assertThat(webSocketUser("v5, TOKEN." + token, Map.of(header, List.of(value))))
+        .isEqualTo(expected);
+  }
+
+  private static Authenticator forAudiences(String user, String... audiences) {
+    return _ -> new AuthenticationResult.Authenticated(UserInfo.of(user), Set.of(audiences));
+  }
+
   @Test
-  void tokensComeFromTheProtocolsOfAWebSocket() {
-    String encoded =
-        Base64.getUrlEncoder()
-            .withoutPadding()
-            .encodeToString("s3cret".getBytes(StandardCharsets.UTF_8));
-    String protocol = "base64url.bearer.authorization.k8s.io." + encoded;
-    assertThat(token(Map.of("Sec-WebSocket-Protocol", List.of("v5.channel.k8s.io, " + protocol))))
-        .contains("s3cret");
-    assertThat(token(Map.of("Sec-WebSocket-Protocol", List.of("v5.channel.k8s.io")))).isEmpty();
-    assertThat(
-            token(
-                Map.of(
-                    "Sec-WebSocket-Protocol", List.of("base64url.bearer.authorization.k8s.io.!!"))))
-        .isEmpty();
+  void credentialsForAnotherAudienceAreUnauthorized() {
+    assertThat(refusal(Map.of(), forAudiences("u", "vault"), ANONYMOUS).code()).isEqualTo(401);
+    assertThat(authenticate(Map.of(), forAudiences("u", "vault", "api")).name()).isEqualTo("u");
+  }
+
+  /// Credentials without audiences, such as static tokens, are only valid for the API server.
+  @Test
+  void aReviewSkipsAuthenticatorsWhoseResultIsForAnotherAudience() {
+    AuthenticationChain chain =
+        new AuthenticationChain(
+            TestClientCertificates.none(),
+            List.of(
+                forAudiences("static"),
+                forAudiences("mesh", "mesh"),
+                forAudiences("u", "vault", "x")),
+            List.of("api"));
+    Credentials credentials =
+        new Credentials(
+            Optional.of("t"),
+            List.of(),
+            Map.of(),
+            InetAddress.getLoopbackAddress(),
+            Set.of("vault"));
+    assertThat(chain.tryAuthenticate(credentials, new RequestNotes(), _ -> {}))
+        .contains(
+            new AuthenticationResult.Authenticated(
+                UserInfo.of("u", "system:authenticated"), Set.of("vault")));
   }
 
   @Test
@@ -261,7 +332,7 @@ class AuthenticationChainTest {
                 "Accept", List.of("*/*")));
 
     assertThat(
-            new AuthenticationChain(TestClientCertificates.none(), List.of(proxied))
+            new AuthenticationChain(TestClientCertificates.none(), List.of(proxied), List.of("api"))
                 .withoutCredentials(request)
                 .headers()
                 .byName())

@@ -2,8 +2,8 @@ package io.binnacle.kernel.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.RequestNotes;
@@ -63,7 +63,8 @@ class ClientCertificateTest {
     authentication =
         new AuthenticationChain(
             new ClientCertificates(() -> List.of(pki.clientAuthority()), clock, _ -> {}),
-            List.of(BY_CERTIFICATE, BY_TOKEN));
+            List.of(BY_CERTIFICATE, BY_TOKEN),
+            List.of("api"));
   }
 
   private ServedFixture serve() throws Exception {

@@ -57,7 +57,7 @@ final class FlowClassificationTest {
     LiveCatalog catalog = new LiveCatalog();
     pipeline =
         new RequestPipeline(
-            new AuthenticationChain(TestClientCertificates.none(), List.of()),
+            new AuthenticationChain(TestClientCertificates.none(), List.of(), List.of("api")),
             new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
             _ -> new Response.Content(200, "text/plain", new byte[0]),
             List.of(),

@@ -2,11 +2,11 @@ package io.binnacle.kernel.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
@@ -97,13 +97,15 @@ class RequestPipelineTest {
           return allowed ? new Decision.Allow("") : new Decision.NoOpinion("not today");
         };
     return new RequestPipeline(
-        new AuthenticationChain(TestClientCertificates.none(), List.of(authenticator())),
+        new AuthenticationChain(
+            TestClientCertificates.none(), List.of(authenticator()), List.of("api")),
         new AuthorizationChain(List.of(authorizer)),
         request -> {
           done.add(request);
           return operations.dispatch(request);
         },
-        List.of(request -> request.path().equals("/open") ? Optional.of(ok()) : Optional.empty()),
+        List.of(
+            request -> request.path().equals("/open") ? Optional.of(ok()) : Optional.empty()),
         path -> path.startsWith("/apis/elsewhere/") ? Optional.of(elsewhere) : Optional.empty(),
         List.of(
             request -> request.path().equals("/healthz") ? Optional.of(ok()) : Optional.empty()),
@@ -439,7 +441,8 @@ class RequestPipelineTest {
         new RequestPipeline(
             new AuthenticationChain(
                 TestClientCertificates.none(),
-                List.of(credentials -> new AuthenticationResult.Authenticated(ALICE))),
+                List.of(credentials -> new AuthenticationResult.Authenticated(ALICE)),
+                List.of("api")),
             new AuthorizationChain(List.of(request -> new Decision.Allow(""))),
             request -> operations.dispatch(request),
             List.of(),

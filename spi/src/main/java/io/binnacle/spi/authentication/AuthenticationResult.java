@@ -10,7 +10,8 @@ public sealed interface AuthenticationResult {
   ///
   /// @param user the authenticated user
   /// @param audiences the requested audiences for which the credentials are valid; empty when the
-  ///   credentials have no audiences
+  ///   credentials have no audiences, which makes them valid for the API server only. The server
+  ///   ignores a result that has none of the requested audiences
   record Authenticated(UserInfo user, Set<String> audiences) implements AuthenticationResult {
     public Authenticated {
       audiences = Set.copyOf(audiences);
