@@ -1,23 +1,29 @@
 package io.binnacle.kernel.request;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.selector.FieldSelector;
+import io.binnacle.apimachinery.selector.SelectorReader;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.operation.CollectionOptions;
 import io.binnacle.kernel.operation.Verb;
-import io.binnacle.apimachinery.selector.FieldSelector;
-import io.binnacle.apimachinery.selector.SelectorReader;
 import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /// Makes the [RequestInfo] of a request as apiserver's `RequestInfoFactory` does. Thread-safe.
 final class RequestInfoFactory {
   /// After `namespaces/NAME/` these are subresources of the Namespace, not resources in it.
   private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
+
+  /// Selectors are parsed here before authentication and flow control. A longer one is left to the
+  /// operation, and the request is authorized as if it had none, which never allows more.
+  private static final int MAX_SELECTOR_LENGTH = 16 << 10;
 
   private RequestInfoFactory() {}
 
@@ -101,9 +107,13 @@ final class RequestInfoFactory {
   private static SelectorRequirements selectors(Verb verb, Query query) {
     return switch (verb) {
       case LIST, WATCH, DELETE_COLLECTION ->
-          SelectorReader.read(query.first("fieldSelector"), query.first("labelSelector"));
+          SelectorReader.read(selector(query, "fieldSelector"), selector(query, "labelSelector"));
       case GET, CREATE, UPDATE, PATCH, DELETE, NONE -> SelectorRequirements.none();
     };
+  }
+
+  private static Optional<String> selector(Query query, String parameter) {
+    return query.first(parameter).filter(text -> text.length() <= MAX_SELECTOR_LENGTH);
   }
 
   private static String part(List<String> parts, int index) {
@@ -136,22 +146,16 @@ final class RequestInfoFactory {
   private static String selectedName(Query query) {
     try {
       CollectionOptions.checkIntegers(query);
-      return FieldSelector.parse(query.first("fieldSelector").orElse("")).requirements().stream()
+      return FieldSelector.parse(selector(query, "fieldSelector").orElse(""))
+          .requirements()
+          .stream()
           .filter(term -> term.equal() && term.field().equals("metadata.name"))
           .map(FieldSelector.Requirement::value)
           .findFirst()
-          .filter(RequestInfoFactory::isPathSegment)
+          .filter(name -> NameRules.pathSegment(name).isEmpty())
           .orElse("");
     } catch (ApiException invalid) {
       return "";
     }
-  }
-
-  /// Whether a name is valid as a segment of a path.
-  private static boolean isPathSegment(String name) {
-    return !name.equals(".")
-        && !name.equals("..")
-        && name.indexOf('/') < 0
-        && name.indexOf('%') < 0;
   }
 }

@@ -8,8 +8,10 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.request.RequestInfo.PathInfo;
 import io.binnacle.kernel.request.RequestInfo.ResourceInfo;
+import io.binnacle.spi.authorization.SelectorRequirements;
 import java.net.InetAddress;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -153,5 +155,18 @@ class RequestInfoFactoryTest {
     assertThat(resolve(method, target))
         .isInstanceOfSatisfying(
             ResourceInfo.class, info -> assertThat(word(info.selectedName())).isEqualTo(expected));
+  }
+
+  @Test
+  void aHugeSelectorIsNotParsedBeforeAuthentication() {
+    String target = "/api/v1/pods?labelSelector=%s&fieldSelector=metadata.name=p,%s";
+    ResourceInfo small = (ResourceInfo) resolve("GET", target.formatted("a=b", "a=b"));
+    assertThat(small.selectedName()).isEqualTo("p");
+    assertThat(small.selectors()).isNotEqualTo(SelectorRequirements.none());
+
+    String terms = "a=b" + ",a=b".repeat(5_000);
+    ResourceInfo huge = (ResourceInfo) resolve("GET", target.formatted(terms, terms));
+    assertThat(huge.selectedName()).isEmpty();
+    assertThat(huge.selectors()).isEqualTo(SelectorRequirements.none());
   }
 }
