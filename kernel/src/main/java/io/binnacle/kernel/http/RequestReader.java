@@ -13,10 +13,8 @@ import io.binnacle.kernel.http.ClientTimeouts.ClientWait;
 import io.binnacle.spi.storage.Deadline;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -109,9 +107,14 @@ final class RequestReader {
 
     @Override
     public byte[] read() {
+      return read(largestBody);
+    }
+
+    @Override
+    public byte[] read(int limit) {
       try (ClientWait wait = timeouts.track(getServletContextRequest(request))) {
         wait.start(deadline.map(Deadline::remaining).orElse(requestTimeout));
-        return readLimited(request, wait);
+        return readLimited(request, Math.min(limit, largestBody), wait);
       }
     }
 
@@ -125,13 +128,17 @@ final class RequestReader {
     }
   }
 
-  private byte[] readLimited(HttpServletRequest request, ClientWait wait) {
+  private static byte[] readLimited(HttpServletRequest request, int limit, ClientWait wait) {
     try (InputStream stream = request.getInputStream()) {
-      long declared = request.getContentLengthLong();
-      boolean declaredTooLarge = declared > largestBody;
-      byte[] body = declaredTooLarge ? new byte[0] : readUpToLimit(stream, declared);
-      if (declaredTooLarge || body.length > largestBody) {
-        throw ApiErrors.tooLarge("Request entity too large: limit is " + largestBody);
+      // As in Go, a chunked body has no declared length, whatever its Content-Length header says.
+      long declared =
+          request.getHeader("Transfer-Encoding") == null ? request.getContentLengthLong() : -1;
+      boolean declaredTooLarge = declared > limit;
+      // The declared length saves a large buffer for a small body.
+      int expected = declared < 0 ? limit : (int) declared;
+      byte[] body = declaredTooLarge ? new byte[0] : stream.readNBytes(expected + 1);
+      if (declaredTooLarge || body.length > expected) {
+        throw ApiErrors.tooLarge("Request entity too large: limit is " + limit);
       }
       return body;
     } catch (IOException e) {
@@ -141,20 +148,6 @@ final class RequestReader {
       }
       throw unreadable(e);
     }
-  }
-
-  /// Reads a body, but stops one byte after the limit.
-  ///
-  /// @param declared the length that the client has named, which saves a large buffer for a small
-  ///   body; negative if there is none. A body in chunks may be longer
-  private byte[] readUpToLimit(InputStream stream, long declared) throws IOException {
-    int expected = declared < 0 ? largestBody : (int) declared;
-    byte[] start = stream.readNBytes(expected + 1);
-    if (start.length <= expected || expected == largestBody) {
-      return start;
-    }
-    return new SequenceInputStream(new ByteArrayInputStream(start), stream)
-        .readNBytes(largestBody + 1);
   }
 
   private static ApiException unreadable(IOException e) {

@@ -88,7 +88,7 @@ public record OperationRequest(
   }
 
   /// The same request with another body.
-  OperationRequest withBody(RequestBody newBody) {
+  public OperationRequest withBody(RequestBody newBody) {
     return new OperationRequest(
         verb,
         resource,

@@ -1,15 +1,18 @@
 package io.binnacle.kernel.server;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Deadline;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// Refuses requests that add data while memory is short, before their bodies are read. Reads,
+/// Refuses requests that add data while memory is short, without reading large bodies. Reads,
 /// deletions and small updates still work, so that users can free memory; so do Leases and the
 /// server's own requests. Thread-safe.
 ///
@@ -19,6 +22,7 @@ import java.util.function.BooleanSupplier;
 record MemoryAwareDispatcher(OperationDispatcher next, BooleanSupplier memoryIsShort, UserInfo self)
     implements OperationDispatcher {
   private static final int RETRY_SECONDS = 1;
+  private static final int TOO_LARGE = 413;
 
   /// The largest body of a small update, in bytes.
   private static final int SMALL_UPDATE_BYTES = 64 << 10;
@@ -29,32 +33,52 @@ record MemoryAwareDispatcher(OperationDispatcher next, BooleanSupplier memoryIsS
 
   @Override
   public Response dispatch(OperationRequest request) {
-    if (addsData(request) && memoryIsShort.getAsBoolean() && !request.user().equals(self)) {
-      throw ApiErrors.tooManyRequests(
-          "the server is short of memory: delete objects, or start it with a larger Java heap"
-              + " (-Xmx)",
-          RETRY_SECONDS);
-    }
-    return next.dispatch(request);
-  }
-
-  private static boolean addsData(OperationRequest request) {
     return switch (request.verb()) {
-      case Verb.CREATE ->
-          request.subresource().isEmpty()
-              && !request.resource().resource().equals("leases")
-              && !REVIEWS.contains(request.resource().group());
+      case Verb.CREATE -> {
+        if (createsObject(request) && isRestricted(request)) {
+          throw shortOfMemory();
+        }
+        yield next.dispatch(request);
+      }
       case Verb.UPDATE, Verb.PATCH ->
-          request
-              .headers()
-              .first("content-length")
-              .filter(MemoryAwareDispatcher::isLarge)
-              .isPresent();
-      case Verb.GET, Verb.LIST, Verb.WATCH, Verb.DELETE, Verb.DELETE_COLLECTION, Verb.NONE -> false;
+          next.dispatch(
+              isRestricted(request) ? request.withBody(new SmallBody(request.body())) : request);
+      case Verb.GET, Verb.LIST, Verb.WATCH, Verb.DELETE, Verb.DELETE_COLLECTION, Verb.NONE ->
+          next.dispatch(request);
     };
   }
 
-  private static boolean isLarge(String length) {
-    return length.length() > 9 || Integer.parseInt(length) > SMALL_UPDATE_BYTES;
+  private boolean isRestricted(OperationRequest request) {
+    return memoryIsShort.getAsBoolean() && !request.user().equals(self);
+  }
+
+  private static boolean createsObject(OperationRequest request) {
+    return request.subresource().isEmpty()
+        && !request.resource().resource().equals("leases")
+        && !REVIEWS.contains(request.resource().group());
+  }
+
+  private static ApiException shortOfMemory() {
+    return ApiErrors.tooManyRequests(
+        "the server is short of memory: delete objects, or start it with a larger Java heap"
+            + " (-Xmx)",
+        RETRY_SECONDS);
+  }
+
+  /// The body of an update, which fails with 429 as soon as it turns out not to be small.
+  private record SmallBody(RequestBody body) implements RequestBody {
+    @Override
+    public byte[] read() {
+      try {
+        return body.read(SMALL_UPDATE_BYTES);
+      } catch (ApiException e) {
+        throw e.status().code() == TOO_LARGE ? shortOfMemory() : e;
+      }
+    }
+
+    @Override
+    public RequestBody withDeadline(Deadline deadline) {
+      return new SmallBody(body.withDeadline(deadline));
+    }
   }
 }

@@ -23,11 +23,17 @@ class MemoryAwareDispatcherTest {
   private static final UserInfo SELF = UserInfo.of("self");
   private static final Response DONE = new Response.Content(200, "", new byte[0]);
 
+  private static Response readBody(OperationRequest request) {
+    var _ = request.body().withDeadline(Deadline.usual()).read();
+    return DONE;
+  }
+
+  /// Sends a body whose length differs from its `Content-Length`, as a chunked body can.
   private static Response dispatch(
       String user, Verb verb, String resource, String subresource, int length, boolean isShort) {
     String group = resource.contains(".") ? resource.substring(resource.indexOf('.') + 1) : "";
     String name = resource.contains(".") ? resource.substring(0, resource.indexOf('.')) : resource;
-    return new MemoryAwareDispatcher(_ -> DONE, () -> isShort, SELF)
+    return new MemoryAwareDispatcher(MemoryAwareDispatcherTest::readBody, () -> isShort, SELF)
         .dispatch(
             new OperationRequest(
                 verb,
@@ -38,8 +44,8 @@ class MemoryAwareDispatcherTest {
                 "a",
                 UserInfo.of(user),
                 Query.none(),
-                new Headers(Map.of("content-length", List.of(Integer.toString(length)))),
-                () -> new byte[0],
+                new Headers(Map.of("content-length", List.of("2"))),
+                () -> new byte[length],
                 Deadline.usual(),
                 new Warnings()));
   }
