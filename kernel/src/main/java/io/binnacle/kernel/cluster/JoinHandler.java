@@ -1,21 +1,25 @@
 package io.binnacle.kernel.cluster;
 
-import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.audit.AuditTrail;
+import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.kernel.request.SelfAuthenticatingHandler;
 import io.binnacle.kernel.tls.SharedPkiFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.Status;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -31,11 +35,17 @@ import org.slf4j.LoggerFactory;
 /// Its node key identifies it.
 ///
 /// The token, which is in the body, is all that authenticates the request.
-public final class JoinHandler implements PathHandler {
+public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler {
   public static final String PATH = "/binnacle/join";
 
   private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
-  private static final long LARGEST_BODY = 16 << 10;
+
+  /// The body must be small, since the client is not authenticated yet.
+  private static final int LARGEST_BODY = 16 << 10;
+
+  private static final int MAX_CONCURRENT_JOINS = 4;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+  private static final String NODE_ANNOTATION = "binnacle.io/joining-node";
   private static final int RETRY_SECONDS = 1;
 
   /// The maximum number of attempts to update the token's Secret when there are conflicts.
@@ -48,6 +58,7 @@ public final class JoinHandler implements PathHandler {
   private final boolean storeOnly;
   private final JoinTokenSecrets tokens;
   private final Path certificates;
+  private final JoinLimiter limiter = new JoinLimiter(MAX_CONCURRENT_JOINS, MAX_WAIT);
 
   /// Returns the ids of the features that a node must know to join.
   @FunctionalInterface
@@ -105,8 +116,14 @@ public final class JoinHandler implements PathHandler {
     this.certificates = certificates;
   }
 
+  /// Handles a request on a store-only node, which has no audit log.
   @Override
   public Optional<Response> answer(RawRequest request) {
+    return answer(request, AuditTrail.NONE);
+  }
+
+  @Override
+  public Optional<Response> answer(RawRequest request, AuditTrail audit) {
     if (!request.path().equals(PATH)) {
       return Optional.empty();
     }
@@ -115,8 +132,20 @@ public final class JoinHandler implements PathHandler {
           Status.failure(
               405, "MethodNotAllowed", PATH + " accepts only POST, from a joining node"));
     }
-    JoinRequest join = JoinRequest.read(readBody(request));
-    var _ = authenticate(join, request); // An invalid token is reported before other errors.
+    // Read first, so that a client that sends slowly does not hold up other joins.
+    byte[] body = request.body().read(LARGEST_BODY);
+    return Optional.of(limiter.run(() -> handle(JoinRequest.read(body), request, audit)));
+  }
+
+  private Response handle(JoinRequest join, RawRequest request, AuditTrail audit) {
+    if (MemberName.isWellFormed(join.name())) {
+      audit.annotate(NODE_ANNOTATION, join.name());
+    }
+    // An invalid token is reported before other errors.
+    UserInfo user = JoinTokenSecrets.userOf(authenticate(join, request));
+    if (!audit.authenticated(user)) {
+      throw ApiErrors.internal("failed to store audit event");
+    }
     join.check();
     if (join.storeOnly() != storeOnly) {
       throw new ApiException(Status.failure(409, "Conflict", otherSort(storeOnly)));
@@ -135,7 +164,7 @@ public final class JoinHandler implements PathHandler {
                                 + " join")));
     try {
       requireFeatures(join);
-      return Optional.of(admit(join, clusterId, request));
+      return admit(join, clusterId, request);
     } catch (StorageException e) {
       throw ApiErrors.unavailable("cannot read the members now: " + e.getMessage(), RETRY_SECONDS);
     } catch (SpiException e) {
@@ -162,21 +191,6 @@ public final class JoinHandler implements PathHandler {
     return clusterIsStoreOnly
         ? "the nodes of this cluster serve the store alone: join with --store-only"
         : "the nodes of this cluster serve the Kubernetes API: join without --store-only";
-  }
-
-  /// Reads the body. It must be small, since the client is not authenticated yet.
-  private static byte[] readBody(RawRequest request) {
-    long length =
-        request
-            .headers()
-            .first("Content-Length")
-            .filter(text -> text.matches("\\d{1,9}"))
-            .map(Long::parseLong)
-            .orElseThrow(() -> ApiErrors.badRequest("Content-Length header is required"));
-    if (length > LARGEST_BODY) {
-      throw ApiErrors.tooLarge("Request entity too large: limit is " + LARGEST_BODY);
-    }
-    return request.body().read();
   }
 
   private JoinTokenSecrets.ValidToken authenticate(JoinRequest join, RawRequest request) {

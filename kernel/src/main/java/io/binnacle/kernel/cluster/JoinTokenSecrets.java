@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.token.BootstrapTokenSecret;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +85,14 @@ final class JoinTokenSecrets {
       return Optional.of("token " + id + " lacks " + JoinToken.USAGE);
     }
     return Optional.empty();
+  }
+
+  /// Returns the user of a token, named like the user of any bootstrap token.
+  static UserInfo userOf(ValidToken token) {
+    return UserInfo.of(
+        "system:bootstrap:" + value(token.secret(), JoinToken.ID),
+        "system:bootstrappers",
+        UserInfo.ALL_AUTHENTICATED);
   }
 
   /// Returns the name of the node that joined with the token; empty if the token is unused.

@@ -1,13 +1,14 @@
 package io.binnacle.kernel.request;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.audit.AuditLog;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -26,7 +27,6 @@ import io.binnacle.kernel.request.RequestInfo.ResourceInfo;
 import io.binnacle.kernel.request.RequestStage.AuthenticatedRequest;
 import io.binnacle.kernel.request.RequestStage.AuthorizedRequest;
 import io.binnacle.kernel.request.RequestStage.ResolvedRequest;
-import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ServerTime.Work;
 import io.binnacle.kernel.trace.Latency;
@@ -81,7 +81,9 @@ public final class RequestPipeline {
   /// @param unauthenticated the handlers of paths that need no authentication
   /// @param forServer whether the request is the server's own or that of one of its controllers
   private record NetworkHandlers(
-      List<PathHandler> unauthenticated, AggregatedApiFinder aggregated, boolean forServer) {
+      List<SelfAuthenticatingHandler> unauthenticated,
+      AggregatedApiFinder aggregated,
+      boolean forServer) {
     static final NetworkHandlers NONE =
         new NetworkHandlers(List.of(), _ -> Optional.empty(), /* forServer= */ true);
   }
@@ -97,7 +99,7 @@ public final class RequestPipeline {
       AuthenticationChain authentication,
       AuthorizationChain authorization,
       OperationDispatcher operations,
-      List<PathHandler> unauthenticatedPaths,
+      List<SelfAuthenticatingHandler> unauthenticatedPaths,
       AggregatedApiFinder aggregated,
       List<PathHandler> paths,
       Supplier<ResourceCatalog> catalog,
@@ -240,10 +242,11 @@ public final class RequestPipeline {
       NetworkHandlers handlers,
       Function<RequestNotes, UserInfo> authenticator,
       RequestNotes notes) {
-    Optional<Response> unauthenticatedResponse =
-        answerOf(handlers.unauthenticated(), request.raw());
-    if (unauthenticatedResponse.isPresent()) {
-      return unauthenticatedResponse.get();
+    for (SelfAuthenticatingHandler handler : handlers.unauthenticated()) {
+      Optional<Response> response = handler.answer(request.raw(), notes.audit());
+      if (response.isPresent()) {
+        return response.get();
+      }
     }
     checkTimeout(request);
     UserInfo user = authenticator.apply(notes);

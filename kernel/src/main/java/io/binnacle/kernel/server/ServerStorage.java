@@ -3,6 +3,7 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.access.AccessReviews;
 import io.binnacle.kernel.access.EscalationCheck;
 import io.binnacle.kernel.access.PolicyParameterCheck;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.cluster.JoinHandler;
@@ -294,10 +295,10 @@ final class ServerStorage implements AutoCloseable {
   }
 
   /// Answers the requests of joining nodes; returns empty for any other request.
-  Optional<Response> answerJoinRequest(RawRequest request) {
+  Optional<Response> answerJoinRequest(RawRequest request, AuditTrail audit) {
     JoinHandler handler = joinHandler;
     if (handler != null) {
-      return handler.answer(request);
+      return handler.answer(request, audit);
     }
     if (request.path().equals(JoinHandler.PATH)) {
       throw startupErrors.error();

@@ -2,10 +2,12 @@ package io.binnacle.kernel.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.audit.AuditTrail;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -15,6 +17,7 @@ import io.binnacle.kernel.tls.PeerSettings;
 import io.binnacle.kernel.tls.PeerTls;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.spi.Entrance;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -353,24 +356,6 @@ class JoinHandlerTest {
   }
 
   @Test
-  void onlySmallBodiesOfKnownLengthAreRead() {
-    assertThat(statusOf(post("x".repeat(17 << 10)))).isEqualTo(413);
-    assertThat(statusOf(post("not json"))).isEqualTo(400);
-    RawRequest endless =
-        new RawRequest(
-            "POST",
-            "/binnacle/join",
-            Query.none(),
-            Headers.none(),
-            () -> {
-              throw new AssertionError("it is read");
-            },
-            InetAddress.getLoopbackAddress(),
-            List.of());
-    assertThat(statusOf(endless)).isEqualTo(400);
-  }
-
-  @Test
   void otherPathsAreNotItsOwn() {
     RawRequest other =
         new RawRequest(
@@ -382,5 +367,59 @@ class JoinHandlerTest {
             InetAddress.getLoopbackAddress(),
             List.of());
     assertThat(handler.answer(other)).isEmpty();
+  }
+
+  @Test
+  void rejectsABodyThatIsNotJson() {
+    assertThat(statusOf(post("not json"))).isEqualTo(400);
+  }
+
+  @Test
+  void limitsTheBodyByItsBytesAndNotByContentLength() {
+    Headers lying = new Headers(Map.of("Content-Length", List.of("2")));
+    assertThat(statusOf(post(" ".repeat(16 << 10) + "{}").withHeaders(lying))).isEqualTo(413);
+    assertThat(handler.answer(join(GOOD, "b", "127.0.0.1:2381").withHeaders(Headers.none())))
+        .isPresent();
+  }
+
+  private static final class FakeAudit implements AuditTrail {
+    private final List<String> recorded = new ArrayList<>();
+    private boolean isWritable = true;
+
+    @Override
+    public void annotate(String key, String value) {
+      recorded.add(key + "=" + value);
+    }
+
+    @Override
+    public boolean authenticated(UserInfo user) {
+      recorded.add(user.name());
+      return isWritable;
+    }
+  }
+
+  @Test
+  void auditsTheUserAndTheNodeName() {
+    FakeAudit audit = new FakeAudit();
+    assertThat(handler.answer(join(GOOD, "b", "127.0.0.1:2381"), audit)).isPresent();
+    assertThat(audit.recorded)
+        .containsExactly("binnacle.io/joining-node=b", "system:bootstrap:abc123");
+  }
+
+  @Test
+  void auditsNoUserForAnInvalidToken() {
+    FakeAudit audit = new FakeAudit();
+    RawRequest request = join("abc123.ffffffffffffffff", "b", "127.0.0.1:2381");
+    assertThatThrownBy(() -> handler.answer(request, audit)).hasMessage("Unauthorized");
+    assertThat(audit.recorded).containsExactly("binnacle.io/joining-node=b");
+  }
+
+  @Test
+  void failsWithoutUsingTheTokenIfTheAuditEventIsLost() {
+    FakeAudit audit = new FakeAudit();
+    audit.isWritable = false;
+    assertThatThrownBy(() -> handler.answer(join(GOOD, "b", "127.0.0.1:2381"), audit))
+        .hasMessageContaining("failed to store audit event");
+    assertThat(handler.answer(join(GOOD, "c", "127.0.0.1:2382"))).isPresent();
   }
 }

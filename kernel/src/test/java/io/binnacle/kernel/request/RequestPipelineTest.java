@@ -105,7 +105,7 @@ class RequestPipelineTest {
           return operations.dispatch(request);
         },
         List.of(
-            request -> request.path().equals("/open") ? Optional.of(ok()) : Optional.empty()),
+            (request, _) -> request.path().equals("/open") ? Optional.of(ok()) : Optional.empty()),
         path -> path.startsWith("/apis/elsewhere/") ? Optional.of(elsewhere) : Optional.empty(),
         List.of(
             request -> request.path().equals("/healthz") ? Optional.of(ok()) : Optional.empty()),
