@@ -1,4 +1,4 @@
-/// The cache of tokens that several authenticators use.
+/// What several authenticators use: the cache of tokens and the one parser of JWTs.
 @NullMarked
 package io.binnacle.auth;
 

@@ -320,7 +320,8 @@ class ArchitectureTest {
   static final ArchRule joseStaysWithTheTokens =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.binnacle.auth.serviceaccount..", "io.binnacle.auth.oidc..")
+          .resideOutsideOfPackages(
+              "io.binnacle.auth", "io.binnacle.auth.serviceaccount..", "io.binnacle.auth.oidc..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.nimbusds..")
@@ -464,6 +465,7 @@ class ArchitectureTest {
                               .or(simpleName("DeletedRangeSweep"))
                               .or(simpleName("WatchService"))
                               .or(simpleName("MemberList"))
+                              .or(simpleName("ProviderClient"))
                               .or(simpleName("EnvelopeCipher")))))
           .should()
           .accessTargetWhere(startsThreads())

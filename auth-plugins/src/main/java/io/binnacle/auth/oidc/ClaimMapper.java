@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
 import io.binnacle.auth.oidc.ClaimRules.Condition;
 import io.binnacle.spi.SpiException;

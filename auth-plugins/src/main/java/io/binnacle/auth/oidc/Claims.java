@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -7,39 +8,11 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The claims of a verified token. Immutable.
 record Claims(ObjectValue values) {
-
-  /// @param json the claims as the library for tokens reads them
-  static Claims of(Map<String, Object> json) {
-    return new Claims((ObjectValue) value(json));
-  }
-
-  /// Every number becomes a float, as in Go, so that expressions give the same results.
-  private static Value value(@Nullable Object json) {
-    return switch (json) {
-      case null -> NullValue.NULL;
-      case Map<?, ?> map -> {
-        ObjectValue.Builder members = ObjectValue.builder(map.size());
-        map.forEach((name, member) -> members.append(String.valueOf(name), value(member)));
-        yield members.build();
-      }
-      case List<?> list -> {
-        List<Value> items = new ArrayList<>(list.size());
-        list.forEach(item -> items.add(value(item)));
-        yield new ListValue(items);
-      }
-      case Boolean flag -> Value.of(flag);
-      case Number number -> NumberValue.of(number.doubleValue());
-      default -> new TextValue(json.toString());
-    };
-  }
 
   boolean has(String claim) {
     return values.has(claim);

@@ -1,5 +1,7 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.auth.InvalidTokenException;
+import io.binnacle.auth.SignedToken;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -10,6 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Resolves a distributed groups claim (OpenID Connect Core 1.0, section 5.6.2): reads it from
 /// another server if a token refers to one instead of containing the claim. Thread-safe.
 final class DistributedClaims {
+  /// An endpoint can name another issuer in each response.
+  private static final int MAX_ISSUERS = 16;
+
   private final String claim;
   private final ProviderClient client;
   private final IdTokenVerifier verifier;
@@ -46,12 +51,18 @@ final class DistributedClaims {
     if (url.isEmpty()) {
       return claims;
     }
-    String token = client.get(url, endpoint.text("access_token").orElse("")).strip();
-    String issuer = IdTokenVerifier.untrustedIssuer(token);
-    if (issuer.isEmpty()) {
-      throw failure("getting untrusted issuer from endpoint " + url + " failed");
+    SignedToken token =
+        SignedToken.parse(client.get(url, endpoint.text("access_token").orElse("")))
+            .filter(parsed -> !parsed.issuer().isEmpty())
+            .orElseThrow(
+                () -> failure("getting untrusted issuer from endpoint " + url + " failed"));
+    if (verifiers.size() >= MAX_ISSUERS) {
+      verifiers.clear();
     }
-    Claims found = Claims.of(verifiers.computeIfAbsent(issuer, this::verifier).verify(token));
+    Claims found =
+        verifiers
+            .computeIfAbsent(IdTokenVerifier.untrustedIssuer(token), this::verifier)
+            .verify(token);
     Value value =
         found
             .values()

@@ -1,21 +1,19 @@
 package io.binnacle.auth.oidc;
 
 import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
+import io.binnacle.auth.InvalidTokenException;
+import io.binnacle.auth.RegisteredClaims;
+import io.binnacle.auth.SignedToken;
 import io.binnacle.spi.SpiException;
-import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Date;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /// Verifies signature, algorithm, audience and time of the tokens of one issuer. Thread-safe.
 ///
@@ -33,33 +31,18 @@ record IdTokenVerifier(
   /// How far `nbf` may be ahead, because clocks differ. There is no leeway for `exp`.
   private static final Duration LEEWAY = Duration.ofMinutes(1);
 
-  /// Returns the issuer that a token names; empty if it is no signed JSON Web Token. Nothing of the
-  /// token is verified.
-  static String untrustedIssuer(String token) {
-    try {
-      String issuer = SignedJWT.parse(token).getJWTClaimsSet().getIssuer();
-      // Google's tokens name their issuer in two ways.
-      return issuer == null ? "" : issuer.equals("accounts.google.com") ? GOOGLE : issuer;
-    } catch (ParseException | RuntimeException other) {
-      // Nimbus fails by NullPointerException on some malformed headers, such as `null`.
-      return "";
-    }
+  /// Returns the issuer that a token names, without verifying anything.
+  static String untrustedIssuer(SignedToken token) {
+    // Google's tokens name their issuer in two ways.
+    return token.issuer().equals("accounts.google.com") ? GOOGLE : token.issuer();
   }
 
   /// Returns the claims of a token.
   ///
   /// @throws InvalidTokenException when the token is refused
   /// @throws SpiException when the keys of the issuer cannot be read
-  Map<String, Object> verify(String token) throws InvalidTokenException, SpiException {
-    SignedJWT parsed;
-    JWTClaimsSet claims;
-    try {
-      parsed = SignedJWT.parse(token);
-      claims = parsed.getJWTClaimsSet();
-    } catch (ParseException | RuntimeException e) {
-      throw new InvalidTokenException("oidc: malformed jwt: " + e.getMessage());
-    }
-    String algorithm = parsed.getHeader().getAlgorithm().getName();
+  Claims verify(SignedToken token) throws InvalidTokenException, SpiException {
+    String algorithm = token.header().getAlgorithm().getName();
     if (!algorithms.contains(algorithm)) {
       throw new InvalidTokenException(
           "oidc: id token signed with unsupported algorithm, expected "
@@ -68,7 +51,7 @@ record IdTokenVerifier(
               + algorithm
               + "\"");
     }
-    if (!hasValidSignature(parsed)) {
+    if (!hasValidSignature(token)) {
       throw new InvalidTokenException(
           "failed to verify signature: failed to verify id token signature");
     }
@@ -77,40 +60,44 @@ record IdTokenVerifier(
           "oidc: id token issued by a different provider, expected \""
               + issuer
               + "\" got \""
-              + claims.getIssuer()
+              + token.issuer()
               + "\"");
     }
-    if (claims.getAudience().stream().noneMatch(audiences::contains)) {
+    RegisteredClaims claims = new RegisteredClaims(token.claims());
+    checkTypes(claims);
+    if (claims.audiences().stream().noneMatch(audiences::contains)) {
       throw new InvalidTokenException(
-          "oidc: expected audience in "
-              + quoted(audiences)
-              + " got "
-              + quoted(claims.getAudience()));
+          "oidc: expected audience in " + quoted(audiences) + " got " + quoted(claims.audiences()));
     }
     checkTime(claims);
-    return claims.toJSONObject();
+    return new Claims(claims.payload());
   }
 
-  private void checkTime(JWTClaimsSet claims) throws InvalidTokenException {
+  /// Like go-oidc, checks the types of standard claims even if nothing uses them.
+  private static void checkTypes(RegisteredClaims claims) throws InvalidTokenException {
+    for (String name : List.of("sub", "nonce", "at_hash")) {
+      var _ = claims.text(name);
+    }
+    var _ = claims.time("iat");
+  }
+
+  private void checkTime(RegisteredClaims claims) throws InvalidTokenException {
     Instant now = clock.instant();
-    Date expires = claims.getExpirationTime();
-    if (expires == null || expires.toInstant().isBefore(now)) {
+    Optional<Instant> expires = claims.time("exp");
+    if (expires.isEmpty() || expires.get().isBefore(now)) {
       throw new InvalidTokenException(
           "oidc: token is expired (Token Expiry: "
-              + (expires == null ? "none" : expires.toInstant())
+              + expires.map(Instant::toString).orElse("none")
               + ")");
     }
-    Date notBefore = claims.getNotBeforeTime();
-    if (notBefore != null && now.plus(LEEWAY).isBefore(notBefore.toInstant())) {
+    Optional<Instant> notBefore = claims.time("nbf");
+    if (notBefore.isPresent() && now.plus(LEEWAY).isBefore(notBefore.get())) {
       throw new InvalidTokenException(
-          "oidc: current time "
-              + now
-              + " before the nbf (not before) time: "
-              + notBefore.toInstant());
+          "oidc: current time " + now + " before the nbf (not before) time: " + notBefore.get());
     }
   }
 
-  private boolean hasValidSignature(SignedJWT token) throws SpiException {
+  private boolean hasValidSignature(SignedToken token) throws SpiException {
     Provider.KeySet cached = provider.keys();
     if (isSignedByAny(token, cached.keys())) {
       return true;
@@ -119,19 +106,19 @@ record IdTokenVerifier(
     return !newer.equals(cached) && isSignedByAny(token, newer.keys());
   }
 
-  private static boolean isSignedByAny(SignedJWT token, List<JWK> keys) {
-    String id = token.getHeader().getKeyID();
+  private static boolean isSignedByAny(SignedToken token, List<JWK> keys) {
+    String id = token.keyId();
     return keys.stream()
-        .filter(key -> id == null || id.isEmpty() || id.equals(key.getKeyID()))
+        .filter(key -> id.isEmpty() || id.equals(key.getKeyID()))
         .anyMatch(key -> isSignedBy(token, key));
   }
 
-  private static boolean isSignedBy(SignedJWT token, JWK key) {
-    JWSHeader header = token.getHeader();
+  private static boolean isSignedBy(SignedToken token, JWK key) {
     try {
       return key instanceof AsymmetricJWK asymmetric
-          && token.verify(
-              new DefaultJWSVerifierFactory().createJWSVerifier(header, asymmetric.toPublicKey()));
+          && token.isSignedBy(
+              new DefaultJWSVerifierFactory()
+                  .createJWSVerifier(token.header(), asymmetric.toPublicKey()));
     } catch (JOSEException otherAlgorithm) {
       return false;
     }

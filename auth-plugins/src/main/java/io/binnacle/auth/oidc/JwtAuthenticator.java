@@ -1,5 +1,7 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.auth.InvalidTokenException;
+import io.binnacle.auth.SignedToken;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.Jwt;
 import io.binnacle.spi.SpiException;
@@ -47,7 +49,7 @@ record JwtAuthenticator(
         issuerMetrics);
   }
 
-  AuthenticationResult authenticate(String token) throws SpiException {
+  AuthenticationResult authenticate(SignedToken token) throws SpiException {
     Instant started = verifier.clock().instant();
     AuthenticationResult result = verify(token);
     issuerMetrics.recordToken(
@@ -56,10 +58,10 @@ record JwtAuthenticator(
     return result;
   }
 
-  private AuthenticationResult verify(String token) throws SpiException {
+  private AuthenticationResult verify(SignedToken token) throws SpiException {
     Claims claims;
     try {
-      claims = Claims.of(verifier.verify(token));
+      claims = verifier.verify(token);
     } catch (InvalidTokenException e) {
       return new AuthenticationResult.Rejected("oidc: verify token: " + e.reason());
     }

@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.auth.SignedToken;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -172,11 +173,11 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
     if (credentials.bearerToken().isEmpty() || byIssuer.isEmpty()) {
       return AuthenticationResult.noOpinion();
     }
-    String token = credentials.bearerToken().get();
-    JwtAuthenticator authenticator = byIssuer.get(IdTokenVerifier.untrustedIssuer(token));
-    if (authenticator == null) {
-      return AuthenticationResult.noOpinion();
-    }
-    return authenticator.authenticate(token);
+    Optional<SignedToken> token = SignedToken.parse(credentials.bearerToken().get());
+    Optional<JwtAuthenticator> authenticator =
+        token.map(IdTokenVerifier::untrustedIssuer).map(byIssuer::get);
+    return authenticator.isEmpty()
+        ? AuthenticationResult.noOpinion()
+        : authenticator.get().authenticate(token.orElseThrow());
   }
 }

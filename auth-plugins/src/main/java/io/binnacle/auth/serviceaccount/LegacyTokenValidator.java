@@ -1,5 +1,6 @@
 package io.binnacle.auth.serviceaccount;
 
+import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -1,5 +1,6 @@
 package io.binnacle.auth.serviceaccount;
 
+import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.TokenCache;
 import io.binnacle.auth.serviceaccount.TokenClaims.Reference;
 import io.binnacle.spi.SpiException;

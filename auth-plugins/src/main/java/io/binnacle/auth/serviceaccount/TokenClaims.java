@@ -1,12 +1,11 @@
 package io.binnacle.auth.serviceaccount;
 
-import com.nimbusds.jwt.JWTClaimsSet;
+import io.binnacle.auth.InvalidTokenException;
+import io.binnacle.auth.RegisteredClaims;
+import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
-import java.util.Date;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The claims of a service account token.
 ///
@@ -38,49 +37,47 @@ record TokenClaims(
   /// An object that the token is bound to, with its UID when the token was issued.
   record Reference(String name, String uid) {}
 
-  static TokenClaims of(JWTClaimsSet claims) {
-    Map<?, ?> kubernetes = members(claims.getClaim("kubernetes.io"));
+  /// @throws InvalidTokenException when a standard claim has the wrong type
+  static TokenClaims of(ObjectValue payload) throws InvalidTokenException {
+    RegisteredClaims claims = new RegisteredClaims(payload);
+    ObjectValue kubernetes = payload.object("kubernetes.io").orElse(ObjectValue.empty());
     return new TokenClaims(
-        text(claims.getJWTID()),
-        text(kubernetes.get("namespace")),
-        claims.getAudience(),
-        time(claims.getExpirationTime()),
-        time(claims.getNotBeforeTime()),
-        time(claims.getIssueTime()),
+        claims.text("jti"),
+        kubernetes.text("namespace").orElse(""),
+        claims.audiences(),
+        claims.time("exp"),
+        claims.time("nbf"),
+        claims.time("iat"),
         reference(kubernetes, "serviceaccount").orElse(new Reference("", "")),
         reference(kubernetes, "pod"),
         reference(kubernetes, "secret"),
         reference(kubernetes, "node"),
-        kubernetes.get("warnafter") instanceof Number seconds && seconds.longValue() != 0
-            ? Optional.of(
-                Instant.ofEpochSecond(
-                    Math.clamp(
-                        seconds.longValue(),
-                        Instant.MIN.getEpochSecond(),
-                        Instant.MAX.getEpochSecond())))
-            : Optional.empty(),
+        new RegisteredClaims(kubernetes)
+            .time("warnafter")
+            .filter(time -> !time.equals(Instant.EPOCH)),
         Optional.empty());
   }
 
   /// @throws InvalidTokenException when a claim is missing or contradicts another
-  static TokenClaims ofLegacy(JWTClaimsSet claims) throws InvalidTokenException {
-    if (text(claims.getSubject()).isEmpty()) {
+  static TokenClaims ofLegacy(ObjectValue payload) throws InvalidTokenException {
+    RegisteredClaims claims = new RegisteredClaims(payload);
+    if (claims.text("sub").isEmpty()) {
       throw new InvalidTokenException("sub claim is missing");
     }
     String namespace = legacyClaim(claims, "namespace", "namespace");
     String secret = legacyClaim(claims, "secret.name", "secretName");
     String account = legacyClaim(claims, "service-account.name", "serviceAccountName");
     String uid = legacyClaim(claims, "service-account.uid", "serviceAccountUID");
-    if (!claims.getSubject().equals("system:serviceaccount:" + namespace + ":" + account)) {
+    if (!claims.text("sub").equals("system:serviceaccount:" + namespace + ":" + account)) {
       throw new InvalidTokenException("sub claim is invalid");
     }
     return new TokenClaims(
         "",
         namespace,
-        claims.getAudience(),
-        time(claims.getExpirationTime()),
-        time(claims.getNotBeforeTime()),
-        time(claims.getIssueTime()),
+        claims.audiences(),
+        claims.time("exp"),
+        claims.time("nbf"),
+        claims.time("iat"),
         new Reference(account, uid),
         Optional.empty(),
         Optional.empty(),
@@ -99,30 +96,18 @@ record TokenClaims(
     return "system:serviceaccount:" + namespace + ":" + account.name();
   }
 
-  private static String legacyClaim(JWTClaimsSet claims, String name, String nameInErrors)
+  private static String legacyClaim(RegisteredClaims claims, String name, String nameInErrors)
       throws InvalidTokenException {
-    String text = text(claims.getClaim(LEGACY_PREFIX + name));
+    String text = claims.text(LEGACY_PREFIX + name);
     if (text.isEmpty()) {
       throw new InvalidTokenException(nameInErrors + " claim is missing");
     }
     return text;
   }
 
-  private static Map<?, ?> members(@Nullable Object claim) {
-    return claim instanceof Map<?, ?> map ? map : Map.of();
-  }
-
-  private static String text(@Nullable Object claim) {
-    return claim instanceof String text ? text : "";
-  }
-
-  private static Optional<Instant> time(@Nullable Date date) {
-    return Optional.ofNullable(date).map(Date::toInstant);
-  }
-
-  private static Optional<Reference> reference(Map<?, ?> claims, String name) {
-    return claims.get(name) instanceof Map<?, ?> found
-        ? Optional.of(new Reference(text(found.get("name")), text(found.get("uid"))))
-        : Optional.empty();
+  private static Optional<Reference> reference(ObjectValue kubernetes, String name) {
+    return kubernetes
+        .object(name)
+        .map(found -> new Reference(found.text("name").orElse(""), found.text("uid").orElse("")));
   }
 }

@@ -4,15 +4,14 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
-import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.auth.InvalidTokenException;
+import io.binnacle.auth.SignedToken;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
-import java.text.ParseException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Verifies issuer, signature and audiences of service account tokens. Thread-safe.
 final class TokenVerifier {
@@ -80,51 +78,37 @@ final class TokenVerifier {
   ///
   /// @throws InvalidTokenException when this server is the issuer, but the signature is wrong
   Optional<TokenClaims> verify(String token) throws InvalidTokenException, SpiException {
-    SignedJWT parsed;
-    JWTClaimsSet claims;
-    try {
-      parsed = SignedJWT.parse(token);
-      claims = parsed.getJWTClaimsSet();
-    } catch (ParseException | RuntimeException foreign) {
-      // Nimbus fails by NullPointerException on some malformed headers, such as `null`.
+    Optional<SignedToken> parsed = SignedToken.parse(token);
+    if (parsed.isEmpty()) {
       return Optional.empty();
     }
-    boolean isLegacy = TokenClaims.LEGACY_ISSUER.equals(claims.getIssuer());
-    if (!isLegacy
-        && (claims.getIssuer() == null || !trust().issuers().contains(claims.getIssuer()))) {
+    SignedToken signed = parsed.get();
+    boolean isLegacy = signed.issuer().equals(TokenClaims.LEGACY_ISSUER);
+    if (!isLegacy && !trust().issuers().contains(signed.issuer())) {
       return Optional.empty();
     }
-    Collection<JWSVerifier> candidates = verifiersFor(parsed.getHeader().getKeyID());
+    Collection<JWSVerifier> candidates = verifiersFor(signed.keyId());
     if (candidates.isEmpty()) {
       throw new InvalidTokenException("invalid signature, no keys found");
     }
-    for (JWSVerifier verifier : candidates) {
-      if (hasValidSignature(parsed, verifier)) {
-        return Optional.of(isLegacy ? TokenClaims.ofLegacy(claims) : TokenClaims.of(claims));
-      }
+    if (candidates.stream().noneMatch(signed::isSignedBy)) {
+      throw new InvalidTokenException(INVALID_SIGNATURE);
     }
-    throw new InvalidTokenException(INVALID_SIGNATURE);
+    return Optional.of(
+        isLegacy ? TokenClaims.ofLegacy(signed.claims()) : TokenClaims.of(signed.claims()));
   }
 
-  private Collection<JWSVerifier> verifiersFor(@Nullable String id) throws SpiException {
+  private Collection<JWSVerifier> verifiersFor(String id) throws SpiException {
     List<PublicKey> trusted = trust().keys();
     if (!trusted.equals(keys.trusted())) {
       keys = Keys.of(trusted);
     }
     Map<String, JWSVerifier> verifiers = keys.verifiers();
-    if (id == null || id.isEmpty()) {
+    if (id.isEmpty()) {
       return verifiers.values();
     }
     JWSVerifier verifier = verifiers.get(id);
     return verifier == null ? List.of() : List.of(verifier);
-  }
-
-  private static boolean hasValidSignature(SignedJWT token, JWSVerifier verifier) {
-    try {
-      return token.verify(verifier);
-    } catch (JOSEException otherAlgorithm) {
-      return false;
-    }
   }
 
   /// The requested audiences that the token is valid for.

@@ -245,6 +245,28 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
+  void aTokenHasOnlyOneValidSpelling() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    String token = token(Map.of());
+
+    assertThat(ask(authenticator(), token + "\n"))
+        .isInstanceOf(AuthenticationResult.Authenticated.class);
+    assertThat(ask(authenticator(), token + "==")).isEqualTo(AuthenticationResult.noOpinion());
+    assertThat(ask(authenticator(), token + "!")).isEqualTo(AuthenticationResult.noOpinion());
+  }
+
+  @Test
+  void aReviewForAnotherAudienceDoesNotValidateAToken() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    ServiceAccountAuthenticator authenticator = authenticator();
+    String token = signed(claims(Map.of()).audience("vault").build(), KEY);
+
+    assertThat(ask(authenticator, token, "vault"))
+        .isInstanceOf(AuthenticationResult.Authenticated.class);
+    assertThat(ask(authenticator, token + "\0vault")).isEqualTo(AuthenticationResult.noOpinion());
+  }
+
+  @Test
   void aForgedTokenIsRejected() throws SpiException {
     object("serviceaccounts", "sa", "u1");
 

@@ -25,6 +25,7 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Polling;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -40,12 +41,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OidcAuthenticatorTest {
   @TempDir private static Path directory;
@@ -359,7 +363,90 @@ class OidcAuthenticatorTest {
     provider.rotate(TestProvider.newKey("other"));
     now.updateAndGet(time -> time.plus(Duration.ofMinutes(11)));
 
+    Polling.eventually(
+        () -> authenticate(authenticator, token) instanceof AuthenticationResult.Rejected);
     assertThat(reason(authenticate(authenticator, token))).contains("failed to verify");
+  }
+
+  @Test
+  void usesCachedKeysWhileTheProviderHangs() throws Exception {
+    Authenticator authenticator = start();
+    String token =
+        TestProvider.sign(
+            firstKey, claims().expirationTime(Date.from(now.get().plusSeconds(3600))).build());
+    assertThat(user(authenticate(authenticator, token)).name()).isEqualTo("p:jane");
+
+    provider.outageEnd = new CompletableFuture<>();
+    provider.rotate(TestProvider.newKey("other"));
+    int requestsBefore = provider.requests.size();
+    try {
+      for (int i = 0; i < 3; i++) {
+        now.updateAndGet(time -> time.plus(Duration.ofMinutes(6)));
+        assertThat(user(authenticate(authenticator, token)).name()).isEqualTo("p:jane");
+      }
+      Polling.eventually(() -> provider.requests.size() > requestsBefore);
+      assertThat(provider.requests).as("one refresh serves all").hasSize(requestsBefore + 1);
+    } finally {
+      provider.outageEnd.complete(true);
+    }
+    Polling.eventually(
+        () -> authenticate(authenticator, token) instanceof AuthenticationResult.Rejected);
+  }
+
+  /// @param rule a claim validation rule
+  /// @param members the claims other than `iss`, `email` and, if missing here, `aud` and `exp`
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          true                                        | "email_verified":true           | true
+          true                                        | "email_verified":null           | false
+          claims.?checked.orValue(true) == true       | "checked":null                  | false
+          'kubernetes' in claims.aud                  | "aud":["kubernetes"]            | true
+          sets.equivalent(claims.aud, ['kubernetes']) | "aud":["kubernetes"]            | true
+          claims.aud == 'kubernetes'                  | "aud":"kubernetes"              | true
+          claims.roles == null                        | "roles":null                    | true
+          claims.org.level == 2.0                     | "org":{"level":1,"level":2}     | true
+          true                                        | "jti":7                         | true
+          claims.exp == '9999999999'                  | "exp":"9999999999"              | true
+          claims.exp == 9999999999.5                  | "exp":9999999999.5              | true
+          true                                        | "iat":"1","nbf":null,"sub":null | true
+          true                                        | "exp":"1"                       | false
+          true                                        | "exp":null                      | false
+          true                                        | "exp":"never"                   | false
+          true                                        | "exp":1e30                      | false
+          true                                        | "nbf":"9999999999"              | false
+          true                                        | "nbf":[]                        | false
+          true                                        | "iat":true                      | false
+          true                                        | "sub":7                         | false
+          true                                        | "nonce":7                       | false
+          true                                        | "aud":["kubernetes",7]          | false
+          """)
+  void readsClaimsAsTheTokenHasThem(String rule, String members, boolean isAccepted)
+      throws Exception {
+    Authenticator authenticator =
+        start(
+            """
+            claimMappings:
+              username: {claim: email, prefix: ""}
+              groups: {expression: "claims.?roles.orValue([])"}
+            claimValidationRules: [{expression: "%s"}]
+            """
+                .formatted(rule));
+    String payload =
+        "{\"iss\":\"%s\",\"email\":\"a@example.com\",%s%s%s}"
+            .formatted(
+                provider.issuer(),
+                members.contains("\"aud\"") ? "" : "\"aud\":\"kubernetes\",",
+                members.contains("\"exp\"") ? "" : "\"exp\":9999999999,",
+                members);
+    assertThat(authenticate(authenticator, TestProvider.sign(firstKey, payload)))
+        .isInstanceOf(
+            isAccepted
+                ? AuthenticationResult.Authenticated.class
+                : AuthenticationResult.Rejected.class);
   }
 
   /// The messages are those of kube-apiserver, from `recorder`.

@@ -2,17 +2,19 @@ package io.binnacle.distribution.authentication;
 
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import io.binnacle.kernel.exchange.RawRequest;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -22,6 +24,9 @@ final class TestProvider implements AutoCloseable {
 
   /// What is answered at further paths, by the path and the bearer token.
   final Map<String, String> answers = new ConcurrentHashMap<>();
+
+  /// Requests hang until this is complete.
+  volatile CompletableFuture<Boolean> outageEnd = CompletableFuture.completedFuture(true);
 
   private final TestServer server;
   private volatile ECKey key = newKey("first");
@@ -36,6 +41,7 @@ final class TestProvider implements AutoCloseable {
 
   private String answer(RawRequest request) {
     requests.add(request.path());
+    outageEnd.join();
     return switch (request.path()) {
       case "/.well-known/openid-configuration" ->
           "{\"issuer\": \"" + issuer() + "\", \"jwks_uri\": \"" + issuer() + "/keys\"}";
@@ -65,9 +71,15 @@ final class TestProvider implements AutoCloseable {
   }
 
   static String sign(ECKey key, JWTClaimsSet claims) throws Exception {
-    SignedJWT token =
-        new SignedJWT(
-            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(), claims);
+    return sign(key, claims.toString());
+  }
+
+  /// Signs a payload exactly as it is written.
+  static String sign(ECKey key, String payload) throws Exception {
+    JWSObject token =
+        new JWSObject(
+            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
+            new Payload(payload));
     token.sign(new ECDSASigner(key));
     return token.serialize();
   }

@@ -1,33 +1,32 @@
 package io.binnacle.distribution.fuzz;
 
-import io.binnacle.kernel.codec.JsonReader;
-import java.util.OptionalLong;
 import static io.binnacle.distribution.fuzz.Internals.call;
 import static io.binnacle.distribution.fuzz.Parser.same;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import com.nimbusds.jwt.JWTClaimsSet;
-import io.binnacle.distribution.join.JoinTarget;
-import io.binnacle.etcd.auth.AuthState;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.address.NetipAddress;
-import io.binnacle.kernel.codec.GoFloat;
-import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.apimachinery.error.GoInteger;
+import io.binnacle.apimachinery.selector.FieldSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.auth.SignedToken;
+import io.binnacle.distribution.join.JoinTarget;
+import io.binnacle.etcd.auth.AuthState;
+import io.binnacle.kernel.codec.GoFloat;
+import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.regex.GoPattern;
-import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.schema.GoTime;
 import io.binnacle.kernel.schema.QuantityText;
 import io.binnacle.kernel.schema.StrfmtDuration;
 import io.binnacle.kernel.schema.StringFormats;
-import io.binnacle.apimachinery.selector.FieldSelector;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kernel.structural.SchemaFieldPath;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.model.Quantity;
@@ -45,6 +44,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -254,7 +254,7 @@ final class TextParsers {
           String token =
               String.join(
                   ".", text.lines().map(l -> BASE64.encodeToString(l.getBytes(UTF_8))).toList());
-          Object issuer = call("auth.oidc.IdTokenVerifier.untrustedIssuer", token);
+          Optional<ObjectValue> claims = SignedToken.parse(token).map(SignedToken::claims);
           same(
               Optional.empty(),
               () -> {
@@ -266,17 +266,16 @@ final class TextParsers {
                   return Optional.empty();
                 }
               });
-          return !issuer.equals("");
+          return claims;
         });
   }
 
   /// What is read of a service account's token once its signature is right.
   private static Object claims(byte[] input) throws Throwable {
-    if (!(JsonReader.read(input) instanceof ObjectValue)) {
+    if (!(JsonReader.read(input) instanceof ObjectValue claims)) {
       return false;
     }
-    JWTClaimsSet claims = JWTClaimsSet.parse(new String(input, UTF_8));
-    return claims.getClaim("kubernetes.io") == null
+    return !claims.has("kubernetes.io")
         ? call("auth.serviceaccount.TokenClaims.ofLegacy", claims)
         : call("auth.serviceaccount.TokenClaims.of", claims);
   }

@@ -1,17 +1,17 @@
-package io.binnacle.auth.oidc;
+package io.binnacle.auth;
 
 import java.io.Serial;
 
 /// Thrown for a token that is refused.
-final class InvalidTokenException extends Exception {
+public final class InvalidTokenException extends Exception {
   @Serial private static final long serialVersionUID = 1;
 
   /// @param reason the error, in kube-apiserver's words
-  InvalidTokenException(String reason) {
+  public InvalidTokenException(String reason) {
     super(reason);
   }
 
-  String reason() {
+  public String reason() {
     return String.valueOf(getMessage());
   }
 }
