@@ -4,6 +4,7 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,16 +13,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An OpenID provider and its signing keys. The keys are read for the first token, for a token that
-/// none of them has signed, and every ten minutes, so that revoked keys are not trusted for longer.
-/// Thread-safe.
+/// An OIDC provider and its signing keys. The keys are read for the first token and for a token
+/// that none of them has signed. Old keys are refreshed in the background, so that revoked keys
+/// expire and a provider that hangs does not delay valid tokens. Thread-safe.
 final class Provider {
   private static final Logger LOG = LoggerFactory.getLogger(Provider.class);
   private static final String DISCOVERY_PATH = "/.well-known/openid-configuration";
+
+  /// A token starts a refresh of keys that have this age.
+  private static final Duration REFRESH_AGE = Duration.ofMinutes(5);
+
+  /// Keys reach this age if no tokens came or the provider is down. Tokens then wait for the
+  /// refresh, but only during its first [#REFRESH_GRACE], and not after a failed read.
   private static final Duration KEY_LIFETIME = Duration.ofMinutes(10);
+
+  private static final Duration REFRESH_GRACE = Duration.ofMillis(500);
 
   /// The minimum time between two reads of the keys, so that invalid tokens do not cause many.
   private static final Duration MIN_READ_INTERVAL = Duration.ofSeconds(1);
@@ -33,14 +47,20 @@ final class Provider {
   private final Optional<IssuerMetrics> issuerMetrics;
   private volatile KeySet current = new KeySet(List.of(), Instant.MIN);
 
-  /// The time of the last read, and its error. Guarded by this.
-  private Instant lastRead = Instant.MIN;
+  /// The read that is in progress, or else the last one. Guarded by this.
+  private Read latestRead =
+      new Read(CompletableFuture.completedFuture(current), Deadline.after(Duration.ZERO));
 
-  private Optional<SpiException> lastFailure = Optional.empty();
+  /// When the last read ended.
+  private volatile Instant lastRead = Instant.MIN;
 
-  /// The URL of the keys (`jwks_uri`); empty until it is read from the discovery document. Guarded
-  /// by this.
-  private String keysUrl = "";
+  private volatile boolean lastReadFailed;
+
+  /// The URL of the keys (`jwks_uri`); empty until it is read from the discovery document.
+  private volatile String keysUrl = "";
+
+  /// @param grace until when tokens that have old keys wait for this read
+  private record Read(Future<KeySet> result, Deadline grace) {}
 
   /// @param readAt when the keys were read
   record KeySet(List<JWK> keys, Instant readAt) {}
@@ -65,51 +85,69 @@ final class Provider {
     this.issuerMetrics = issuerMetrics;
   }
 
-  /// Returns the cached keys, or reads them if they are too old.
+  /// Returns the cached keys, and starts a refresh if they are old.
   ///
   /// @throws SpiException when the keys cannot be read and none are cached
   KeySet keys() throws SpiException {
     KeySet cached = current;
-    if (clock.instant().minus(KEY_LIFETIME).isBefore(cached.readAt())) {
+    Instant now = clock.instant();
+    if (now.minus(REFRESH_AGE).isBefore(cached.readAt())) {
+      return cached;
+    }
+    if (cached.keys().isEmpty()) {
+      return refresh(cached);
+    }
+    Read read = startRead();
+    if (lastReadFailed || now.minus(KEY_LIFETIME).isBefore(cached.readAt())) {
       return cached;
     }
     try {
-      return refresh(cached);
-    } catch (SpiException e) {
-      if (cached.keys().isEmpty()) {
-        throw e;
-      }
-      LOG.atWarn()
-          .addKeyValue("issuer", issuer)
-          .addKeyValue("reason", e.getMessage())
-          .log("cannot read the keys of an OpenID provider; still using its previous keys");
+      return read.result().get(read.grace().remaining().toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException unavailable) {
+      return cached;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
       return cached;
     }
   }
 
-  /// Returns newer keys than `cached`. Returns the same ones if they were read just now.
-  synchronized KeySet refresh(KeySet cached) throws SpiException {
-    Instant now = clock.instant();
-    if (current.readAt().isAfter(cached.readAt())) {
-      return current;
+  /// Waits for newer keys than `cached`. Returns the same ones if they were read just now.
+  KeySet refresh(KeySet cached) throws SpiException {
+    KeySet newest = current;
+    return newest.readAt().isAfter(cached.readAt())
+        ? newest
+        : ProviderClient.await(
+            startRead().result(), discoveryUrl, ProviderClient.TIMEOUT.multipliedBy(2));
+  }
+
+  /// Starts a read, unless one is in progress or has just ended, and returns the latest read.
+  private synchronized Read startRead() {
+    if (latestRead.result().isDone()
+        && !clock.instant().minus(MIN_READ_INTERVAL).isBefore(lastRead)) {
+      latestRead =
+          new Read(ProviderClient.start(this::readAndRecord), Deadline.after(REFRESH_GRACE));
     }
-    if (now.minus(MIN_READ_INTERVAL).isBefore(lastRead)) {
-      if (lastFailure.isPresent()) {
-        throw lastFailure.get();
-      }
-      return current;
-    }
+    return latestRead;
+  }
+
+  private KeySet readAndRecord() throws SpiException {
     try {
       current = read();
-      lastFailure = Optional.empty();
+      lastReadFailed = false;
       return current;
     } catch (SpiException e) {
-      lastFailure = Optional.of(e);
+      lastReadFailed = true;
       keysUrl = ""; // It may have moved.
+      if (!current.keys().isEmpty()) {
+        LOG.atWarn()
+            .addKeyValue("issuer", issuer)
+            .addKeyValue("reason", e.getMessage())
+            .log("cannot read the keys of an OpenID provider; still using its previous keys");
+      }
       throw e;
     } finally {
       lastRead = clock.instant();
-      issuerMetrics.ifPresent(metrics -> metrics.recordKeys(lastFailure.isEmpty(), lastRead));
+      issuerMetrics.ifPresent(metrics -> metrics.recordKeys(!lastReadFailed, lastRead));
     }
   }
 
