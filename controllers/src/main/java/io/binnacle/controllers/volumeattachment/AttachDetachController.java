@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Creates and deletes the VolumeAttachments of nodes, and writes to the status of nodes which
-/// volumes are attached. It reconciles nodes.
+/// volumes are attached. It reconciles nodes, and leaves volumes other than [KnownVolumes] alone.
 final class AttachDetachController implements Controller {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final Function<ObjectValue, List<String>> NODE_OF_ATTACHMENT =
@@ -40,6 +40,7 @@ final class AttachDetachController implements Controller {
   private final Informer.Index attachmentsByNode;
   private final Informer.Index attachmentsByVolume;
   private final WantedVolumes wantedVolumes;
+  private final KnownVolumes knownVolumes;
   private final DetachPolicy detachPolicy;
   private final AttachmentEvents events = new AttachmentEvents();
 
@@ -49,6 +50,7 @@ final class AttachDetachController implements Controller {
     attachmentsByNode = attachments.index(NODE_OF_ATTACHMENT);
     attachmentsByVolume = attachments.index(VOLUME_OF_ATTACHMENT);
     wantedVolumes = new WantedVolumes(context);
+    knownVolumes = new KnownVolumes(context.informer(WantedVolumes.VOLUMES));
     detachPolicy = new DetachPolicy(context.clock(), !settings.disableForceDetachOnTimeout());
   }
 
@@ -73,6 +75,7 @@ final class AttachDetachController implements Controller {
         new ChangeTrigger(Pods.RESOURCE, AttachDetachController::nodesOfPod),
         new ChangeTrigger(WantedVolumes.CLAIMS, this::nodesOfClaim),
         new ChangeTrigger(WantedVolumes.VOLUMES, this::nodesOfClaimedVolume),
+        new ChangeTrigger(WantedVolumes.VOLUMES, this::nodesOfNewVolume),
         new ChangeTrigger(Attachment.RESOURCE, this::nodesOfVolume));
   }
 
@@ -119,6 +122,16 @@ final class AttachDetachController implements Controller {
         : List.of();
   }
 
+  /// Returns the nodes to which a new volume is already attached, since it may now be detached.
+  private Collection<ObjectKey> nodesOfNewVolume(
+      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    return keysOf(
+        after.filter(_ -> before.isEmpty()).stream()
+            .flatMap(volume -> attachmentsByVolume.get(ObjectMeta.name(volume)).stream())
+            .flatMap(attachment -> nodeOfAttachment(attachment).stream())
+            .toList());
+  }
+
   /// Returns the node of an attachment; after its deletion also those that wait for the volume.
   private Collection<ObjectKey> nodesOfVolume(
       Optional<ObjectValue> before, Optional<ObjectValue> after) {
@@ -146,7 +159,12 @@ final class AttachDetachController implements Controller {
             .filter(Attachment::isManaged)
             .collect(Collectors.toMap(ObjectMeta::name, attachment -> attachment));
     List<String> surplus =
-        existing.keySet().stream().filter(name -> !wanted.containsKey(name)).sorted().toList();
+        existing.values().stream()
+            .filter(attachment -> !wanted.containsKey(ObjectMeta.name(attachment)))
+            .filter(attachment -> mayDetach(attachment, node))
+            .map(ObjectMeta::name)
+            .sorted()
+            .toList();
     List<String> detachable = detachPolicy.detachable(node, surplus);
     Set<String> attached =
         existing.values().stream()
@@ -154,13 +172,28 @@ final class AttachDetachController implements Controller {
             .map(ObjectMeta::name)
             .filter(name -> !detachable.contains(name))
             .collect(Collectors.toSet());
-    reportAttached(node, wanted, attached, client);
+    reportAttached(node, wanted, existing, attached, client);
     detach(node, detachable.stream().map(existing::get).toList(), client);
     attach(wanted, existing, client);
     return detachPolicy
         .nextTimeout(node)
         .<Result>map(Result.Again::new)
         .orElseGet(Result.Done::new);
+  }
+
+  private boolean mayDetach(ObjectValue attachment, NodeAttachedVolumes node) {
+    return knownVolumes
+        .volumeOf(attachment)
+        .filter(volume -> !wantedVolumes.hasUserWithBrokenBinding(volume, node.name()))
+        .isPresent();
+  }
+
+  /// Whether an entry in the status of a node is for one of the [KnownVolumes].
+  private boolean isKnown(Attachment entry, Map<String, ObjectValue> existing) {
+    ObjectValue attachment = existing.get(entry.name());
+    return attachment == null
+        ? knownVolumes.contains(entry)
+        : knownVolumes.volumeOf(attachment).isPresent();
   }
 
   private static boolean isAttached(ObjectValue attachment) {
@@ -173,6 +206,7 @@ final class AttachDetachController implements Controller {
   private void reportAttached(
       NodeAttachedVolumes node,
       Map<String, Wanted> wanted,
+      Map<String, ObjectValue> existing,
       Set<String> attached,
       ControllerClient client)
       throws SpiException {
@@ -180,7 +214,7 @@ final class AttachDetachController implements Controller {
     reported.removeIf(
         statusName ->
             Attachment.ofStatusName(statusName, node.name())
-                .filter(attachment -> !attached.contains(attachment.name()))
+                .filter(entry -> !attached.contains(entry.name()) && isKnown(entry, existing))
                 .isPresent());
     List<Wanted> added =
         wanted.values().stream()
@@ -188,8 +222,7 @@ final class AttachDetachController implements Controller {
             .filter(volume -> reported.add(volume.attachment().statusName()))
             .toList();
     if (node.node().isPresent() && !reported.equals(node.attachedVolumes())) {
-      Value volumes =
-          new ListValue(reported.stream().map(NodeAttachedVolumes::attachedVolume).toList());
+      Value volumes = new ListValue(reported.stream().map(node::attachedVolume).toList());
       Value change = ObjectValue.of("status", ObjectValue.of("volumesAttached", volumes));
       var _ = client.patch(NODES, new ObjectKey("", node.name()), "status", Patch.merge(change));
       added.forEach(volume -> events.succeeded(volume, client));

@@ -62,9 +62,15 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
     return names;
   }
 
-  /// Returns an entry of `status.volumesAttached`. CSI drivers find the device by themselves.
-  static Value attachedVolume(String name) {
-    return ObjectValue.builder().put("name", name).put("devicePath", "").build();
+  /// Returns an entry of `status.volumesAttached`: the existing one, whose device path an in-tree
+  /// volume needs, or a new one. CSI drivers find the device by themselves.
+  Value attachedVolume(String statusName) {
+    return node.stream()
+        .flatMap(found -> FieldValues.objects(found, "status", "volumesAttached").stream())
+        .filter(entry -> entry.text("name").equals(Optional.of(statusName)))
+        .findFirst()
+        .orElseGet(
+            () -> ObjectValue.builder().put("name", statusName).put("devicePath", "").build());
   }
 
   /// Returns all fields that matter for attaching and detaching. Other changes of the node are

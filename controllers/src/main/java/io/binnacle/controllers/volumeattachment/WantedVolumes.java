@@ -93,6 +93,21 @@ final class WantedVolumes {
                 volume.text("spec", "claimRef", "uid").equals(Optional.of(ObjectMeta.uid(claim))));
   }
 
+  /// Whether a pod on a node may have mounted a volume although [#on] does not list it, because the
+  /// pod's PVC is missing or is no longer properly bound to the volume.
+  boolean hasUserWithBrokenBinding(ObjectValue volume, String node) {
+    return podsByNode.get(node).stream()
+        .filter(pod -> PodClaims.of(pod).stream().anyMatch(claim -> mayBeBound(claim, volume)))
+        .anyMatch(pod -> !volumesOf(pod).contains(volume));
+  }
+
+  private boolean mayBeBound(ObjectKey claim, ObjectValue volume) {
+    return claims
+        .get(claim)
+        .map(found -> found.text("spec", "volumeName").equals(Optional.of(ObjectMeta.name(volume))))
+        .orElseGet(() -> claimOf(volume).equals(Optional.of(claim)));
+  }
+
   static boolean isBound(ObjectValue claim) {
     return claim.text("status", "phase").equals(Optional.of("Bound"));
   }

@@ -1,0 +1,224 @@
+package io.binnacle.controllers.volumeattachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.meta.ObjectMeta;
+import io.binnacle.controllers.pod.Nodes;
+import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The controller takes over a failed node whose volume kube-controller-manager attached. Each test
+/// uses one name for its node, PersistentVolume, PVC, pod and volume handle.
+class UnrecognizedVolumesTest {
+  private static final String DRIVER = "ebs.csi.aws.com";
+  private static final String CSI = "csi: {driver: " + DRIVER + ", volumeHandle: NAME}";
+  private static final String FROM_VOLUME = "persistentVolumeName: NAME";
+
+  @TempDir static Path directory;
+  private static TestCluster cluster;
+  private static int tests;
+
+  private final String name = "disk-" + tests++;
+  private final Attachment attachment = new Attachment(DRIVER, name, name);
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster = TestCluster.start(directory, "persistentvolume-attach-detach-controller");
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  /// Creates the node without the annotation that makes the controller manage it.
+  @BeforeEach
+  void createNode() {
+    var _ = cluster.create(Nodes.RESOURCE, named("metadata: {name: NAME}"));
+    var _ =
+        cluster.patch(
+            Nodes.RESOURCE,
+            name,
+            "status",
+            """
+            status:
+              conditions: [{type: Ready, status: "False"}]
+              volumesInUse: ["%1$s"]
+              volumesAttached: [{name: "%1$s", devicePath: ""}]
+            """
+                .formatted(attachment.statusName()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "awsElasticBlockStore: {volumeID: NAME}",
+        "csi: {driver: " + DRIVER + ", volumeHandle: another}"
+      })
+  void keepsAttachmentThatDoesNotMatchItsPersistentVolume(String source) {
+    createVolume(source);
+    createAttachment(FROM_VOLUME);
+    takeOver();
+    assertAttached(true);
+  }
+
+  @Test
+  void keepsAttachmentOfInlineVolume() {
+    createAttachment("inlineVolumeSpec: {accessModes: [ReadWriteOnce], " + CSI + "}");
+    takeOver();
+    assertAttached(true);
+  }
+
+  @Test
+  void keepsAttachmentUntilItsPersistentVolumeExists() {
+    createAttachment(FROM_VOLUME);
+    takeOver();
+    assertAttached(true);
+
+    createVolume(CSI);
+    passDetachTimeout();
+    assertAttached(false);
+  }
+
+  @Test
+  void keepsStatusEntryOfUnknownVolumeWithoutAttachment() {
+    takeOver();
+    assertThat(isInNodeStatus()).isTrue();
+  }
+
+  @Test
+  void removesStatusEntryOfKnownVolumeWithoutAttachment() {
+    createVolume(CSI);
+    takeOver();
+    assertAttached(false);
+  }
+
+  @Test
+  void keepsDevicePathOfInTreeVolumeWhenItUpdatesTheStatus() {
+    createVolume(CSI);
+    String inTree = "{name: 'kubernetes.io/iscsi/target:0', devicePath: /dev/sdb}";
+    String status =
+        "status: {volumesAttached: [%s, {name: '%s', devicePath: ''}]}"
+            .formatted(inTree, attachment.statusName());
+    var _ = cluster.patch(Nodes.RESOURCE, name, "status", status);
+    takeOver();
+    assertThat(cluster.get(Nodes.RESOURCE, name).items("status", "volumesAttached"))
+        .containsExactly(TestCluster.parse(inTree));
+  }
+
+  /// @param phase the phase of the PVC; null if there is no PVC
+  @ParameterizedTest
+  @CsvSource({",false", "Lost,true", "Pending,true", "Bound,false"})
+  void keepsAttachmentWhilePodHasBrokenBinding(String phase, boolean volumeHasClaimUid) {
+    createVolume(CSI);
+    if (phase != null) {
+      ObjectValue claim = createClaim("NAME", phase);
+      if (volumeHasClaimUid) {
+        String binding = "spec: {claimRef: {uid: '%s'}}".formatted(ObjectMeta.uid(claim));
+        var _ = cluster.patch(WantedVolumes.VOLUMES, name, "", binding);
+      }
+    }
+    createPod();
+    createAttachment(FROM_VOLUME);
+    takeOver();
+    assertAttached(true);
+
+    cluster.delete(Pods.RESOURCE, name, "gracePeriodSeconds: 0");
+    passDetachTimeout();
+    assertAttached(false);
+  }
+
+  @Test
+  void detachesVolumeOfEarlierClaimWithSameName() {
+    createVolume(CSI);
+    var _ = createClaim("another", "Pending");
+    createPod();
+    createAttachment(FROM_VOLUME);
+    takeOver();
+    assertAttached(false);
+  }
+
+  private String named(String yaml) {
+    return yaml.replace("NAME", name);
+  }
+
+  private void createVolume(String source) {
+    String volume =
+        """
+        metadata: {name: NAME}
+        spec:
+          accessModes: [ReadWriteOnce]
+          capacity: {storage: 1Gi}
+          claimRef: {namespace: default, name: NAME, uid: earlier}
+          %s
+        """
+            .formatted(source);
+    var _ = cluster.create(WantedVolumes.VOLUMES, named(volume));
+  }
+
+  private ObjectValue createClaim(String volume, String phase) {
+    String claim =
+        """
+        metadata: {name: NAME}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: %s}
+        """
+            .formatted(volume);
+    var _ = cluster.create(WantedVolumes.CLAIMS, named(claim));
+    return cluster.patch(WantedVolumes.CLAIMS, name, "status", "status: {phase: " + phase + "}");
+  }
+
+  private void createPod() {
+    String pod =
+        """
+        metadata: {name: NAME}
+        spec:
+          nodeName: NAME
+          containers: [{name: main, image: none}]
+          volumes: [{name: data, persistentVolumeClaim: {claimName: NAME}}]
+        """;
+    var _ = cluster.create(Pods.RESOURCE, named(pod));
+  }
+
+  private void createAttachment(String source) {
+    String yaml =
+        "{metadata: {name: %s}, spec: {attacher: %s, nodeName: NAME, source: {%s}}}"
+            .formatted(attachment.name(), DRIVER, source);
+    var _ = cluster.create(Attachment.RESOURCE, named(yaml));
+    var _ =
+        cluster.patch(Attachment.RESOURCE, attachment.name(), "status", "status: {attached: true}");
+  }
+
+  private void takeOver() {
+    String managed = "volumes.kubernetes.io/controller-managed-attach-detach: 'true'";
+    var _ = cluster.patch(Nodes.RESOURCE, name, "", "metadata: {annotations: {" + managed + "}}");
+    passDetachTimeout();
+  }
+
+  private static void passDetachTimeout() {
+    cluster.advance(Duration.ofMinutes(7));
+  }
+
+  private boolean isInNodeStatus() {
+    return new NodeAttachedVolumes(name, cluster.find(Nodes.RESOURCE, name))
+        .attachedVolumes()
+        .contains(attachment.statusName());
+  }
+
+  private void assertAttached(boolean expected) {
+    assertThat(cluster.find(Attachment.RESOURCE, attachment.name()).isPresent())
+        .as("the VolumeAttachment exists")
+        .isEqualTo(expected);
+    assertThat(isInNodeStatus()).as("the node lists the volume").isEqualTo(expected);
+  }
+}
