@@ -36,6 +36,9 @@ final class CustomKinds {
   /// The names of the definitions that existed at the last check.
   private final Set<String> previous = new HashSet<>();
 
+  /// The names of the CRDs with a conversion webhook.
+  private final Set<String> convertedByWebhook = new HashSet<>();
+
   CustomKinds(PluginContext context) {
     this.context = context;
   }
@@ -47,6 +50,17 @@ final class CustomKinds {
         .filter(definition -> Conditions.isTrue(definition, "Established"))
         .ifPresent(
             definition -> established.put(ObjectMeta.name(definition), servedVersions(definition)));
+    before.map(ObjectMeta::name).ifPresent(convertedByWebhook::remove);
+    after
+        .filter(
+            definition ->
+                definition.text("spec", "conversion", "strategy").equals(Optional.of("Webhook")))
+        .map(ObjectMeta::name)
+        .ifPresent(convertedByWebhook::add);
+  }
+
+  synchronized boolean hasConversionWebhook(Kind kind) {
+    return convertedByWebhook.contains(kind.resource().qualifiedResource());
   }
 
   /// Whether the definition of a kind stays, but serves no version. Its objects then stay too.

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.controllers.meta.ConcurrentCalls;
+import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -8,6 +9,8 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
@@ -165,6 +168,37 @@ final class GarbageCollector implements Controller, Lifecycle {
     ConcurrentCalls.forEach(
             graph.dependentsOf(owner.uid()), dependent -> writes.release(dependent, released))
         .check();
+    // A dependent that keeps its reference is deleted as soon as it appears in the graph.
+    for (Kind kind : kinds.possiblyIncomplete(customKinds::hasConversionWebhook)) {
+      ConcurrentCalls.forEach(
+              fetchDependents(owner, kind, client),
+              dependent -> writes.release(dependent, released))
+          .check();
+    }
     writes.removeFinalizer(owner, Deletion.ORPHAN);
+  }
+
+  /// Reads the dependents of one kind from the API server instead of the graph.
+  private static List<GraphNode> fetchDependents(
+      GraphNode owner, Kind kind, ControllerClient client) throws ApiFailure {
+    String namespace = owner.key().namespace();
+    if (!kind.isNamespaced() && !namespace.isEmpty()) {
+      return List.of();
+    }
+    try {
+      return client.fetchAll(kind.resource(), namespace, "").stream()
+          .map(object -> GraphNode.of(kind, ObjectMeta.key(object), object))
+          .filter(
+              node -> node.owners().stream().map(OwnerReference::uid).anyMatch(owner.uid()::equals))
+          .toList();
+    } catch (ApiFailure e) {
+      client.recordEvent(
+          owner.toReference(),
+          EventType.WARNING,
+          "OrphaningDelayed",
+          "Deletion waits until dependents of the kind %s can be listed: %s"
+              .formatted(kind.name(), e.getMessage()));
+      throw e;
+    }
   }
 }

@@ -77,6 +77,15 @@ final class ResourceObserver implements ObjectReader.Observer {
     firstSync.countDown();
   }
 
+  Kind kind() {
+    return kind;
+  }
+
+  /// Whether all objects have been reported since the start or the last restart.
+  synchronized boolean isSynced() {
+    return reported == null;
+  }
+
   /// Waits until all objects that existed at the start are in the graph, at most for the timeout:
   /// custom resources that cannot be converted must not prevent the deletion of other garbage.
   void awaitSync(Duration timeout) throws InterruptedException {

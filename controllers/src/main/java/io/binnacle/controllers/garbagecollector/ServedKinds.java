@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The kinds that the server serves, which change with the CustomResourceDefinitions. Observes the
@@ -120,6 +121,16 @@ final class ServedKinds implements AutoCloseable {
     for (ResourceObserver observer : observers) {
       observer.awaitSync(SYNC_TIMEOUT);
     }
+  }
+
+  /// Returns the kinds of which the graph may lack objects for a long time.
+  ///
+  /// @param mayStall whether the watch of a kind can stop reporting without notice
+  List<Kind> possiblyIncomplete(Predicate<Kind> mayStall) {
+    return observers.stream()
+        .filter(observer -> !observer.isSynced() || mayStall.test(observer.kind()))
+        .map(ResourceObserver::kind)
+        .toList();
   }
 
   @Override

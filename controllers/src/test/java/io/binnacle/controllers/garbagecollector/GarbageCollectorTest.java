@@ -299,6 +299,62 @@ class GarbageCollectorTest {
   }
 
   @Test
+  void orphaningWaitsForDependentsThatCannotBeRead() {
+    var _ =
+        cluster.create(
+            DEFINITIONS,
+            """
+            metadata: {name: boats.example.com}
+            spec:
+              group: example.com
+              scope: Namespaced
+              names: {plural: boats, singular: boat, kind: Boat}
+              versions:
+              - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+              - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
+            """);
+    GroupVersionResource boats = new GroupVersionResource("example.com", "v1", "boats");
+    ObjectValue owner = create("harbor");
+    createBoat(boats, metadata("garbage", ownedBy("absent", "gone")));
+    eventually("the collector follows the kind", () -> cluster.list(boats).isEmpty());
+    setBoatConversion(
+        """
+        strategy: Webhook, webhook: {conversionReviewVersions: [v1],
+        clientConfig: {service: {namespace: default, name: missing}}}\
+        """);
+    // The server is never idle while it retries a conversion.
+    cluster.withoutWaiting(
+        () -> {
+          createBoat(boats, metadata("dinghy", ownedBy(owner)));
+          cluster.delete(CONFIG_MAPS, "harbor", "propagationPolicy: Orphan");
+          eventually("the deletion is handled", () -> !exists("harbor") || isOrphaningDelayed());
+          boolean hasWaited = exists("harbor");
+          setBoatConversion("strategy: None, webhook: null");
+          assertThat(hasWaited).as("the owner waits").isTrue();
+          eventually("the owner is gone", () -> !exists("harbor"));
+        });
+    assertThat(OwnerReference.of(cluster.get(boats, "dinghy"))).isEmpty();
+    cluster.delete(DEFINITIONS, "boats.example.com", "");
+  }
+
+  private static void createBoat(GroupVersionResource boats, String metadata) {
+    ObjectValue boat =
+        TestCluster.parse("{apiVersion: example.com/v1, kind: Boat, metadata: " + metadata + "}");
+    var _ = call(() -> cluster.client().create(boats, "default", boat));
+  }
+
+  private static void setBoatConversion(String conversion) {
+    var _ =
+        cluster.patch(
+            DEFINITIONS, "boats.example.com", "", "spec: {conversion: {" + conversion + "}}");
+  }
+
+  private static boolean isOrphaningDelayed() {
+    return cluster.list(EVENTS).stream()
+        .anyMatch(event -> event.text("reason").orElse("").equals("OrphaningDelayed"));
+  }
+
+  @Test
   void restsWhenADefinitionServesNothing() {
     var _ =
         cluster.create(
