@@ -28,10 +28,13 @@ record PlacementRules(String nodeName, RequiredNodes required, List<Toleration> 
         || !(required.isUnrestricted() || required.includes(Node.of(node)))) {
       return Placement.MUST_NOT_RUN;
     }
-    if (!tolerates(Taint.of(node, Taint.NO_EXECUTE))) {
+    List<Taint> noExecute = Taint.of(node, Taint.NO_EXECUTE);
+    if (!tolerates(Toleration.decidable(noExecute, tolerations))) {
       return Placement.MUST_NOT_RUN;
     }
-    return tolerates(Taint.of(node, Taint.NO_SCHEDULE)) ? Placement.MUST_RUN : Placement.MAY_STAY;
+    return tolerates(noExecute) && tolerates(Taint.of(node, Taint.NO_SCHEDULE))
+        ? Placement.MUST_RUN
+        : Placement.MAY_STAY;
   }
 
   private boolean tolerates(List<Taint> taints) {

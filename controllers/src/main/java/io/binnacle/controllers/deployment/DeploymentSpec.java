@@ -19,8 +19,12 @@ record DeploymentSpec(ObjectValue deployment) {
     return deployment.flag("spec", "paused");
   }
 
+  String strategy() {
+    return deployment.text("spec", "strategy", "type").orElse("");
+  }
+
   boolean isRollingUpdate() {
-    return deployment.text("spec", "strategy", "type").filter("RollingUpdate"::equals).isPresent();
+    return strategy().equals("RollingUpdate");
   }
 
   /// Returns the maximum number of pods during a rollout.

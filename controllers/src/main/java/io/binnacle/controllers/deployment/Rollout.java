@@ -5,6 +5,7 @@ import io.binnacle.controllers.meta.Conditions.Condition;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.value.ObjectValue;
@@ -78,8 +79,13 @@ final class Rollout {
     }
     if (spec.isRollingUpdate()) {
       rollingUpdate();
-    } else {
+    } else if (spec.strategy().equals("Recreate")) {
       recreate();
+    } else {
+      throw new SpiException(
+          ErrorKind.CALLER,
+          "UNKNOWN_STRATEGY",
+          "unexpected deployment strategy type: " + spec.strategy());
     }
     ObjectValue updated = new RolloutStatus(replicaSets, now).withCountsAndConditions(deployment);
     if (RolloutStatus.isComplete(updated)) {

@@ -68,10 +68,14 @@ record PodFailurePolicy(List<ObjectValue> rules) {
 
   private static boolean matches(ObjectValue rule, ObjectValue container) {
     long exitCode = exitCode(container);
+    boolean isListed = rule.items("values").contains(Value.of(exitCode));
     return exitCode != 0
         && (!rule.has("containerName") || rule.text("containerName").equals(container.text("name")))
-        && rule.items("values").contains(Value.of(exitCode))
-            == rule.text("operator").equals(Optional.of("In"));
+        && switch (rule.text("operator").orElse("")) {
+          case "In" -> isListed;
+          case "NotIn" -> !isListed;
+          default -> false;
+        };
   }
 
   private static int exitCode(ObjectValue container) {

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Gives each Service of the type LoadBalancer an address of a pool, as a cloud does. Services with
-/// a `loadBalancerClass` belong to other controllers.
+/// a `loadBalancerClass`, or with an address from outside the pool, belong to other controllers.
 final class LoadBalancerController implements Controller {
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
   private static final String FINALIZER = "service.kubernetes.io/load-balancer-cleanup";
@@ -114,6 +114,19 @@ final class LoadBalancerController implements Controller {
     }
     ObjectValue service =
         stored.get().with("apiVersion", Value.of("v1")).with("kind", Value.of("Service"));
+    if (hasForeignAddress(service)) {
+      // Removing the finalizer would leak the load balancer of a cloud provider.
+      if (mustBeReleased(service)) {
+        client.recordEvent(
+            service,
+            EventType.WARNING,
+            "UnknownLoadBalancer",
+            ("The load balancer's address is not in %s, so another controller must delete it. If"
+                    + " there is none, remove the finalizer %s.")
+                .formatted(pool.range(), FINALIZER));
+      }
+      return new Result.Done();
+    }
     if (mustBeReleased(service)) {
       client.recordEvent(
           service, EventType.NORMAL, "DeletingLoadBalancer", "Deleting load balancer");
@@ -123,6 +136,11 @@ final class LoadBalancerController implements Controller {
     }
     boolean isComplete = Finalizers.has(service, FINALIZER) && !addresses(service).isEmpty();
     return wantsAddress(service) && !isComplete ? ensure(service, client) : new Result.Done();
+  }
+
+  private boolean hasForeignAddress(ObjectValue service) {
+    return FieldValues.objects(service, "status", "loadBalancer", "ingress").stream()
+        .anyMatch(ingress -> ingress.text("ip").filter(pool::contains).isEmpty());
   }
 
   private Result ensure(ObjectValue service, ControllerClient client) throws SpiException {

@@ -32,6 +32,9 @@ final class NodeTaints {
           PREFIX + "network-unavailable",
           PREFIX + "pid-pressure");
 
+  /// The statuses of the condition `Ready` that have a meaning. The API accepts any string.
+  private static final Set<String> READINESS = Set.of("True", "False", "Unknown");
+
   private NodeTaints() {}
 
   /// When a failed node gets its `NoExecute` taint, which evicts its pods.
@@ -89,7 +92,7 @@ final class NodeTaints {
       String status = condition.text("status").orElse("");
       switch (condition.text("type").orElse("")) {
         case "Ready" -> {
-          if (!status.equals("True")) {
+          if (READINESS.contains(status) && !status.equals("True")) {
             keys.add(failureKey(status));
           }
         }
@@ -119,7 +122,7 @@ final class NodeTaints {
   /// Returns the key of the `NoExecute` taint, if the node must have one.
   private static Set<String> noExecute(ObjectValue node, Eviction eviction) {
     Set<String> present = failureTaints(node);
-    Optional<String> readiness = Nodes.readiness(node);
+    Optional<String> readiness = Nodes.readiness(node).filter(READINESS::contains);
     if (readiness.isEmpty()) {
       return present; // Nothing is known of the node yet.
     }

@@ -64,7 +64,7 @@ public record NodeSelector(List<Term> terms) {
   /// What a label or a field of a node must be.
   record Requirement(String key, String operator, List<String> values) {
     private static final String NAME = "metadata.name";
-    private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]{1,18}");
+    private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
 
     boolean isMetBy(Optional<String> value) {
       return switch (operator) {
@@ -79,10 +79,16 @@ public record NodeSelector(List<Term> terms) {
     }
 
     private Optional<Integer> compare(Optional<String> value) {
-      return value
-          .filter(text -> INTEGER.matcher(text).matches())
-          .filter(_ -> values.size() == 1 && INTEGER.matcher(values.getFirst()).matches())
-          .map(text -> Long.compare(Long.parseLong(text), Long.parseLong(values.getFirst())));
+      Optional<Long> bound = values.size() == 1 ? integer(values.getFirst()) : Optional.empty();
+      return value.flatMap(Requirement::integer).flatMap(number -> bound.map(number::compareTo));
+    }
+
+    private static Optional<Long> integer(String text) {
+      try {
+        return Optional.of(text).filter(INTEGER.asMatchPredicate()).map(Long::valueOf);
+      } catch (NumberFormatException outOfRange) {
+        return Optional.empty();
+      }
     }
 
     private Optional<String> fieldOf(Node node) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A toleration of a pod, or of a request for devices.
 ///
@@ -17,6 +18,8 @@ public record Toleration(
     String key, String operator, String value, String effect, Optional<Duration> duration) {
   /// A hundred years. The end of a much longer time could not be represented.
   private static final long FOREVER_SECONDS = 100L * 365 * 24 * 60 * 60;
+
+  private static final Set<String> OPERATORS = Set.of("", "Equal", "Exists");
 
   /// Returns the tolerations of a pod.
   public static List<Toleration> of(ObjectValue pod) {
@@ -36,13 +39,29 @@ public record Toleration(
   }
 
   public boolean tolerates(Taint taint) {
-    return (effect.isEmpty() || effect.equals(taint.effect()))
-        && (key.isEmpty() || key.equals(taint.key()))
+    return appliesTo(taint)
         && switch (operator) {
           case "", "Equal" -> value.equals(taint.value());
           case "Exists" -> true;
           default -> false;
         };
+  }
+
+  private boolean appliesTo(Taint taint) {
+    return (effect.isEmpty() || effect.equals(taint.effect()))
+        && (key.isEmpty() || key.equals(taint.key()));
+  }
+
+  /// Returns the taints that can justify an eviction: all but those to which a toleration with an
+  /// unsupported operator applies. Imported pods can have the alpha operators `Lt` and `Gt`.
+  public static List<Taint> decidable(List<Taint> taints, List<Toleration> tolerations) {
+    List<Toleration> unsupported =
+        tolerations.stream()
+            .filter(toleration -> !OPERATORS.contains(toleration.operator))
+            .toList();
+    return taints.stream()
+        .filter(taint -> unsupported.stream().noneMatch(toleration -> toleration.appliesTo(taint)))
+        .toList();
   }
 
   /// Returns for each taint the first toleration that tolerates it; empty if one is not tolerated.

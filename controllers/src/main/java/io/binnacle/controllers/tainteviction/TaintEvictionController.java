@@ -149,7 +149,8 @@ final class TaintEvictionController implements Controller {
 
   /// Returns how long all taints are tolerated; empty if for ever.
   static Optional<Duration> tolerated(List<Taint> taints, List<Toleration> tolerations) {
-    Optional<List<Toleration>> used = Toleration.matching(taints, tolerations);
+    Optional<List<Toleration>> used =
+        Toleration.matching(Toleration.decidable(taints, tolerations), tolerations);
     if (used.isEmpty()) {
       return Optional.of(Duration.ZERO);
     }

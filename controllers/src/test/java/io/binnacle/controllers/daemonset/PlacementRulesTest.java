@@ -34,6 +34,7 @@ class PlacementRulesTest {
             + " MAY_STAY",
         "{hostNetwork: true} | {key: node.kubernetes.io/network-unavailable, effect: NoSchedule} |"
             + " MUST_RUN",
+        "{tolerations: [{key: a, operator: Gt, value: '1'}]} | {key: a, effect: NoExecute} | MAY_STAY",
         "{nodeSelector: {disk: ssd}}                 | {}                    | MUST_RUN",
         "{nodeSelector: {disk: hdd}}                 | {}                    | MUST_NOT_RUN",
         "{nodeName: one}                             | {}                    | MUST_RUN",
@@ -67,6 +68,8 @@ class PlacementRulesTest {
             + " MUST_RUN",
         "{matchExpressions: [{key: size, operator: Lt, values: ['5']}]}                  |"
             + " MUST_NOT_RUN",
+        "{matchExpressions: [{key: size, operator: Lt, values: ['9223372036854775807']}]} | MUST_RUN",
+        "{matchExpressions: [{key: size, operator: Lt, values: ['9223372036854775808']}]} | MUST_NOT_RUN",
         "{matchFields: [{key: metadata.name, operator: In, values: [one]}]}              |"
             + " MUST_RUN",
         "{matchFields: [{key: metadata.name, operator: NotIn, values: [one]}]}           |"

@@ -3,6 +3,7 @@ package io.binnacle.controllers.deployment;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
@@ -11,6 +12,7 @@ import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -228,6 +230,19 @@ class DeploymentControllerTest {
     }
     eventually("the oldest is deleted", () -> replicaSet("v1").isEmpty());
     remains("the others", () -> cluster.list(REPLICA_SETS).size() == 2);
+  }
+
+  /// Validation rejects such a Deployment, but imported data is not validated.
+  @Test
+  void doesNotTreatUnknownStrategyAsRecreate() {
+    var _ = create("v1", 1, "");
+    awaitRollout("v1", 1);
+    ObjectValue imported = web().withAt(Value.of("Canary"), "spec", "strategy", "type");
+    ReplicaSets outdated = new ReplicaSets(Optional.empty(), cluster.list(REPLICA_SETS));
+    Rollout rollout =
+        new Rollout(imported, outdated, _ -> List.of(), cluster.client(), cluster.now());
+    assertThatThrownBy(rollout::advance).hasMessage("unexpected deployment strategy type: Canary");
+    assertThat(size("v1")).contains(1L);
   }
 
   @Test

@@ -64,6 +64,13 @@ class PolicyTest {
   }
 
   @Test
+  void ruleWithUnknownOperatorMatchesNothing() {
+    ObjectValue rule = parse("{action: FailJob, onExitCodes: {operator: Gt, values: [100]}}");
+    ObjectValue pod = parse("status: {containerStatuses: [{state: {terminated: {exitCode: 1}}}]}");
+    assertThat(new PodFailurePolicy(List.of(rule)).decide(pod).action()).isEqualTo(Action.COUNT);
+  }
+
+  @Test
   void saysWhyTheJobFails() {
     assertThat(decide("main", 43, "Ready").message())
         .isEqualTo(

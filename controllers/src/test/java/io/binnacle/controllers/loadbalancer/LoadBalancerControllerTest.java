@@ -10,6 +10,7 @@ import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,20 @@ class LoadBalancerControllerTest {
     eventually("it is given on", () -> addresses("three").equals(List.of("198.51.100.1")));
     assertThat(addresses("two")).isEmpty();
     assertThat(FieldValues.texts(cluster.get(SERVICES, "two"), "metadata", "finalizers")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{hostname: lb.example.com}", "{ip: 203.0.113.1}, {ip: '2001:db8::1'}"})
+  void leavesLoadBalancerOfAnotherControllerAlone(String ingress) {
+    create("cloud", "");
+    ObjectValue provisioned =
+        cluster.patch(
+            SERVICES, "cloud", "status", "status: {loadBalancer: {ingress: [" + ingress + "]}}");
+    assertThat(cluster.get(SERVICES, "cloud").get("status")).isEqualTo(provisioned.get("status"));
+
+    cluster.delete(SERVICES, "cloud", "");
+    remains("the finalizer stays", () -> cluster.find(SERVICES, "cloud").isPresent());
+    var _ = cluster.patch(SERVICES, "cloud", "", "metadata: {finalizers: null}");
   }
 
   @Test

@@ -30,6 +30,8 @@ class NodeTaintsTest {
           Ready=False                      | unreachable:NoExecute            | POSTPONED | not-ready:NoSchedule not-ready:NoExecute
           Ready=Unknown                    | not-ready:NoExecute              | POSTPONED | unreachable:NoSchedule unreachable:NoExecute
           Ready=Unknown                    | unreachable:NoExecute            | STOPPED   | unreachable:NoSchedule
+          Ready=true                       |                                  | ALLOWED   |
+          Ready=Maybe                      | not-ready:NoExecute              | ALLOWED   | not-ready:NoExecute
           DiskPressure=True                | not-ready:NoExecute              | POSTPONED | not-ready:NoExecute disk-pressure:NoSchedule
           DiskPressure=False               | disk-pressure:NoSchedule         | POSTPONED |
           DiskPressure=Unknown             | disk-pressure:NoSchedule         | POSTPONED |

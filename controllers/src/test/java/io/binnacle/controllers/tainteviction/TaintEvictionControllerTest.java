@@ -74,7 +74,9 @@ class TaintEvictionControllerTest {
     "a=1;b=1, a Exists - 5;b Exists - 3, 3",
     "a=1;b=1, a Exists - -;b Exists - 3, 3",
     "a=1;b=1, a Exists - -, 0",
-    "a=1, a Gt 0 -, 0",
+    "a=1, a Gt 0 -, ",
+    "a=1, b Gt 0 -, 0",
+    "a=1;b=1, a Gt 0 -;b Exists - 3, 3",
   })
   void taintsAreToleratedForTheShortestTime(String taints, String tolerations, Long seconds) {
     assertThat(
