@@ -2,9 +2,11 @@ package io.binnacle.test;
 
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.launcher.AotCache;
+import io.binnacle.launcher.FileTrust;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -15,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +68,10 @@ final class ServerJar {
     Optional<Path> cache = AotCache.folder().map(File::toPath);
     try {
       if (cache.isPresent()) {
-        return extract(resource, Files.createDirectories(cache.get()));
+        Path copy = extract(resource, cache.get());
+        if (FileTrust.findWeakness(copy).isEmpty()) {
+          return copy;
+        }
       }
     } catch (FileSystemException e) {
       // Containers often have no home, or one that cannot be written.
@@ -89,11 +95,14 @@ final class ServerJar {
       resource.getJarFile().close();
       return copy;
     }
-    Files.createDirectories(folder);
+    createPrivateDirectories(folder);
     Path incomplete = Files.createTempFile(folder, NAME, ".part");
     try (InputStream content = resource.getInputStream();
         CheckedInputStream checked = new CheckedInputStream(content, new CRC32())) {
-      Files.copy(checked, incomplete, StandardCopyOption.REPLACE_EXISTING);
+      // Keeps the mode of the temporary file, which does not depend on the umask.
+      try (OutputStream out = Files.newOutputStream(incomplete)) {
+        checked.transferTo(out);
+      }
       if (checked.getChecksum().getValue() != entry.getCrc()) {
         throw new IOException("its checksum is wrong; build or download binnacle-test again");
       }
@@ -103,6 +112,16 @@ final class ServerJar {
       Files.deleteIfExists(incomplete);
     }
     return copy;
+  }
+
+  private static void createPrivateDirectories(Path folder) throws IOException {
+    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.createDirectories(
+          folder,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    } else {
+      Files.createDirectories(folder);
+    }
   }
 
   /// Deletes old copies, since each build of this artifact adds one. A deleted copy that is needed

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,13 +22,30 @@ import java.util.Optional;
  * cache, and so does a heap that is too large for compressed pointers.
  */
 public final class AotCache {
+  /**
+   * The options of every JVM that creates or uses a cache. They keep machine code out of it, which
+   * would crash a JVM on a CPU with fewer instructions. The packages' scripts and the build of
+   * {@code distribution} repeat them.
+   *
+   * <p>A Java release that lacks one of them cannot create a cache, so it never gets them at
+   * startup.
+   */
+  public static final List<String> PORTABLE_OPTIONS =
+      Collections.unmodifiableList(
+          Arrays.asList(
+              "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching"));
+
+  /** Differs from the names of release 0.2.0, whose caches contain machine code. */
+  private static final String SUFFIX = "-portable.aot";
+
   /** Heaps from this size on have no compressed pointers. */
   private static final long LARGE_HEAP = 32L << 30;
 
   private AotCache() {}
 
   /**
-   * Returns the cache's file, which need not exist; empty when there is no usable cache folder.
+   * Returns the cache's file, which need not exist; empty when there is no usable cache folder, or
+   * when other users can change the file.
    *
    * @param use a name for what the JVM runs, since each use loads other classes
    * @param heapBytes the maximum size of the heap
@@ -56,7 +73,7 @@ public final class AotCache {
     String identity =
         jar.length() + " " + jar.lastModified() + " " + classes + " " + java.trim().hashCode();
     String name = jar.getName();
-    return Optional.of(
+    File cache =
         new File(
             folder.get(),
             (name.endsWith(".jar") ? name.substring(0, name.length() - 4) : name)
@@ -65,7 +82,8 @@ public final class AotCache {
                 + "-"
                 + Integer.toHexString(identity.hashCode())
                 + (heapBytes < LARGE_HEAP ? "" : "-large")
-                + ".aot"));
+                + SUFFIX);
+    return isUsable(cache) ? Optional.of(cache) : Optional.empty();
   }
 
   /**
@@ -94,33 +112,15 @@ public final class AotCache {
   }
 
   /**
-   * Returns whether the locale can represent the folder's name, and only this user and root can
-   * write to the folder: the code in its files is run. {@code XDG_CACHE_HOME} may name a shared
+   * Returns whether the locale can represent the name of a cache or its folder, and only this user
+   * and root can change it: the code in a cache is run. {@code XDG_CACHE_HOME} may name a shared
    * folder or, after {@code sudo -E}, another user's.
    */
-  private static boolean isUsable(File folder) {
+  private static boolean isUsable(File file) {
     try {
-      Path path = folder.toPath();
-      if (!Files.exists(path)) {
-        return true;
-      }
-      PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
-      return !attributes.permissions().contains(PosixFilePermission.OTHERS_WRITE)
-          && isTrusted(attributes.owner().getName());
-    } catch (IOException | InvalidPathException e) {
+      return FileTrust.isSafeToCreate(file.toPath());
+    } catch (InvalidPathException e) {
       return false;
-    } catch (UnsupportedOperationException e) {
-      // Windows, where the folder is in the user's profile.
-      return true;
     }
-  }
-
-  private static boolean isTrusted(String owner) throws IOException {
-    if (owner.equals("root") || owner.equals(System.getProperty("user.name"))) {
-      return true;
-    }
-    // Containers often run as a user without a name.
-    File process = new File("/proc/self");
-    return process.exists() && owner.equals(Files.getOwner(process.toPath()).getName());
   }
 }

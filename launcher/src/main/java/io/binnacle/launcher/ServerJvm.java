@@ -185,7 +185,11 @@ public final class ServerJvm {
     } else if (hasOptimizingCompiler() && !hasUserOption("Inline")) {
       options.addAll(COMPILER_OPTIONS);
     }
-    if (cache.isPresent() && cache.get().isFile()) {
+    // Another user may have created the file since its path was chosen.
+    if (cache.isPresent()
+        && cache.get().isFile()
+        && !FileTrust.findWeakness(cache.get().toPath()).isPresent()) {
+      options.addAll(AotCache.PORTABLE_OPTIONS);
       options.add("-XX:AOTCache=" + cache.get());
       // The server also works without the cache, so the JVM need not report that it cannot use it.
       options.add("-Xlog:aot=off");

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +31,7 @@ class AotCacheTest {
   }
 
   private File cache(Path ofJar, long heap) {
-    return AotCache.of(ofJar.toFile(), java.toFile(), "durable", heap, Map.of(), "/home/ann")
+    return AotCache.of(ofJar.toFile(), java.toFile(), "durable", heap, Map.of(), root.toString())
         .orElseThrow();
   }
 
@@ -60,6 +62,23 @@ class AotCacheTest {
     assertThat(AotCache.folder(environment, "?", "Linux")).isPresent();
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThat(AotCache.folder(environment, "?", "Linux")).isEmpty();
+  }
+
+  @Test
+  void cacheFileThatOthersCanWriteIsNotUsed() throws Exception {
+    File cache = cache(jar, HEAP);
+    Files.createDirectories(cache.toPath().getParent());
+    Files.createFile(cache.toPath());
+    Files.setPosixFilePermissions(cache.toPath(), PosixFilePermissions.fromString("rw-r--rw-"));
+    assertThat(AotCache.of(jar.toFile(), java.toFile(), "durable", HEAP, Map.of(), root.toString()))
+        .isEmpty();
+    assertThat(new ServerJvm(List.of(), Map.of()).options(Optional.of(cache), HEAP, "dev"))
+        .noneMatch(option -> option.startsWith("-XX:AOTCache"));
+  }
+
+  @Test
+  void nameDiffersFromCachesWithMachineCode() {
+    assertThat(cache(jar, HEAP).getName()).doesNotMatch("binnacle-durable-\\p{XDigit}+\\.aot");
   }
 
   @Test

@@ -134,7 +134,8 @@ class ServerJvmTest {
     File cache = folder.resolve("binnacle.aot").toFile();
     assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).isEqualTo(ServerJvm.COMPILER_OPTIONS);
     Files.writeString(cache.toPath(), "classes");
-    assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).contains("-XX:AOTCache=" + cache);
+    assertThat(jvm.options(Optional.of(cache), HEAP, "dev"))
+        .contains("-XX:AOTCache=" + cache, "-XX:-AOTAdapterCaching");
   }
 
   @ParameterizedTest

@@ -1,12 +1,14 @@
 package io.binnacle.distribution.envtest;
 
 import io.binnacle.kernel.discovery.ServerVersion;
+import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,19 +31,32 @@ public record AssetsFolder(Path java, Path jar) {
       throw new IOException("its programs are shell scripts, which Windows runs only within WSL");
     }
     Files.createDirectories(folder);
+    Path link = folder.resolve("kubectl");
+    // Writing through a symlink could overwrite an installed etcd or kube-apiserver.
+    requireReplaceable(folder.resolve("etcd"));
+    requireReplaceable(folder.resolve("kube-apiserver"));
+    if (!Files.isSymbolicLink(link)) {
+      requireReplaceable(link);
+    }
     writeProgram(folder, "etcd", Etcd.class, new TreeSet<>(KnownFlags.ofEtcd().byName().keySet()));
     writeProgram(
         folder,
         "kube-apiserver",
         ApiServer.class,
         new TreeSet<>(KnownFlags.ofApiServer().byName().keySet()));
-    Path link = folder.resolve("kubectl");
     Optional<Path> kubectl = findKubectl(searchPath, link);
     if (kubectl.isPresent()) {
       Files.deleteIfExists(link);
       Files.createSymbolicLink(link, kubectl.get());
     }
     return kubectl;
+  }
+
+  private static void requireReplaceable(Path file) throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+        && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException(file + " is not a regular file; remove it or use another directory");
+    }
   }
 
   private void writeProgram(Path folder, String name, Class<?> mainClass, Iterable<String> flags)
@@ -54,6 +69,7 @@ public record AssetsFolder(Path java, Path jar) {
             .replace("@HELP@", String.join("\n", help))
             .replace("@VERSION@", ServerVersion.KUBERNETES)
             .replace("@CLASS@", mainClass.getName())
+            .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
             .replace("@CACHE@", mainClass.equals(Etcd.class) ? quoted(cache()) : "''")
             .replace("@JAR@", quoted(jar))
             .replace("@JAVA@", quoted(java));

@@ -1,6 +1,8 @@
 package io.binnacle.distribution.jvm;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.binnacle.launcher.AotCache;
+import io.binnacle.launcher.FileTrust;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
@@ -36,6 +38,7 @@ public final class CacheTraining {
   private static final String SCRIPT =
       """
       trap '' HUP INT
+      umask 077
       nice -n 19 "$@" && mv -f "$0.new/cache" "$0" && rm -rf "$0.new"\
       """;
 
@@ -106,7 +109,9 @@ public final class CacheTraining {
       Files.createDirectories(
           cache.toAbsolutePath().getParent(),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      if (Files.getFileStore(cache.toAbsolutePath().getParent()).getUsableSpace() < NEEDED_SPACE) {
+      if (FileTrust.findWeakness(cache).isPresent()
+          || Files.getFileStore(cache.toAbsolutePath().getParent()).getUsableSpace()
+              < NEEDED_SPACE) {
         return;
       }
       removeOldFiles();
@@ -182,8 +187,7 @@ public final class CacheTraining {
     List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     if (processors <= FEW_PROCESSORS) {
       // A JVM compiles the methods that its cache records while it starts, which delays the start
-      // unless a processor is free for that. A later Java may lack this diagnostic option.
-      options.add("-XX:+IgnoreUnrecognizedVMOptions");
+      // unless a processor is free for that.
       options.add("-XX:+UnlockDiagnosticVMOptions");
       options.add("-XX:-AOTRecordTraining");
     }
@@ -197,6 +201,7 @@ public final class CacheTraining {
     // When systemd stops the server's service, it also sends a signal to this process and waits for
     // its end. With this option, the JVM ends at once.
     command.add("-Xrs");
+    command.addAll(AotCache.PORTABLE_OPTIONS);
     command.add("-XX:AOTCacheOutput=" + work.resolve("cache"));
     // The heap size decides whether pointers are compressed, which must be the same as in this JVM.
     command.add("-Xmx" + Runtime.getRuntime().maxMemory());

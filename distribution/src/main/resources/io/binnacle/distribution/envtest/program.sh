@@ -25,9 +25,10 @@ for file in "$jar" "$java"; do
     exit 1
   fi
 done
-# Java starts sooner with a cache, which the first server makes.
+# Java starts sooner with a cache, which the first server makes. Another user's file is not used.
 cache=@CACHE@
-if [ "$BINNACLE_FAST_START" = false ] || [ ! -f "$cache" ]; then
+# shellcheck disable=SC3067
+if [ "$BINNACLE_FAST_START" = false ] || [ ! -f "$cache" ] || [ ! -O "$cache" ]; then
   found=
 else
   found=$cache
@@ -38,4 +39,4 @@ case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
   *) collector=-XX:+UseSerialGC ;;
 esac
 exec "$java" $collector -XX:TieredStopAtLevel=1 -Dbinnacle.launcher.cache="$cache" \
-  ${found:+"-XX:AOTCache=$found" -Xlog:aot=off -Xlog:cds=off} -cp "$jar" @CLASS@ "$@"
+  ${found:+@CACHE_OPTIONS@ "-XX:AOTCache=$found" -Xlog:aot=off -Xlog:cds=off} -cp "$jar" @CLASS@ "$@"

@@ -8,6 +8,7 @@ import io.binnacle.testing.Polling;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -165,11 +166,28 @@ class FastStartIT {
       assertServes(one);
       assertServes(two);
     }
+    assertThat(loadLog(cache)).contains("Opened AOT cache").doesNotContain("AOT code entries");
     try (JarProcess server = start(SERVER)) {
       server.readyLine();
       assertThat(commandLine(server)).contains("-XX:AOTCache=" + cache);
       assertServes(server);
     }
     assertThat(cache).exists();
+  }
+
+  /// Returns what a JVM logs that would load machine code from a cache if there were any.
+  private static String loadLog(Path cache) throws Exception {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process jvm =
+        new ProcessBuilder(
+                java,
+                "-XX:AOTCache=" + cache,
+                "-Xlog:aot=info,aot+codecache+init=debug",
+                "-jar",
+                JarServer.jar().toString(),
+                "--version")
+            .redirectErrorStream(true)
+            .start();
+    return new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 }
