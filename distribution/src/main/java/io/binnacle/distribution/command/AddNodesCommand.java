@@ -12,6 +12,7 @@ import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,8 @@ final class AddNodesCommand {
   static int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
       throws SpiException {
     Path file = arguments.path(FILE.name());
+    // A missing file is reported when it is read.
+    Path target = Files.exists(file) ? editable(file) : file;
     NodeContexts contexts = NodeContexts.of(file);
     NodeContexts.Result result;
     try (ApiClient client = TargetServer.client(configuration, environment)) {
@@ -45,17 +48,28 @@ final class AddNodesCommand {
           ErrorKind.UNAVAILABLE, file + ": is not changed, since no node answers");
     }
     try {
-      // A link stays a link.
-      DurableFile.write(file.toRealPath(), ReadAccess.OWNER, result.text());
+      DurableFile.write(target, ReadAccess.OWNER, result.text());
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.CALLER, file + ": cannot be written: " + FileErrors.reason(e), e);
+      throw notWritable(file, e);
     }
     TextTable table = new TextTable();
     result.contexts().forEach(context -> table.add(context.getKey(), context.getValue()));
     table.print(environment.out());
     environment.out().flush();
     return ExitStatus.CLEAN;
+  }
+
+  private static Path editable(Path file) throws StartException {
+    try {
+      return OutputFile.editable(file);
+    } catch (IOException e) {
+      throw notWritable(file, e);
+    }
+  }
+
+  private static StartException notWritable(Path file, IOException cause) {
+    return new StartException(
+        ErrorKind.CALLER, file + ": cannot be written: " + FileErrors.reason(cause), cause);
   }
 
   /// Returns the URL of each node that answers, by its name.

@@ -3,10 +3,10 @@ package io.binnacle.distribution.command;
 import io.binnacle.distribution.client.ApiClient;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.kernel.backup.BackupException;
-import io.binnacle.kernel.backup.BackupFile;
 import io.binnacle.kernel.backup.BackupInput;
 import io.binnacle.kernel.backup.BackupKey;
 import io.binnacle.kernel.backup.BackupOutput;
+import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +34,7 @@ final class BackupCommand {
       throw SpiException.misconfigured(
           BackupKeyFlag.FLAG + ": the path is empty; a backup without the flag is not encrypted");
     }
-    Optional<Path> file =
+    Optional<OutputFile> file =
         name.equals(STANDARD_OUTPUT) ? Optional.empty() : Optional.of(outputFile(arguments));
     try (ApiClient client = TargetServer.client(configuration, environment);
         BackupInput input = openBackup(client)) {
@@ -42,9 +42,9 @@ final class BackupCommand {
         copy(client.server(), input, environment.out(), key);
         return environment.out().checkError() ? ExitStatus.FAILURE : ExitStatus.CLEAN;
       }
-      BackupFile.write(file.get(), out -> copy(client.server(), input, out, key));
-      environment
-          .out()
+      file.get().write(out -> copy(client.server(), input, out, key), environment);
+      file.get()
+          .messages(environment)
           .println(
               name
                   + ": revision "
@@ -59,7 +59,7 @@ final class BackupCommand {
   }
 
   /// Returns the file to write, checked before the download begins.
-  static Path outputFile(Arguments arguments) throws SpiException {
+  static OutputFile outputFile(Arguments arguments) throws SpiException {
     Path file = arguments.path(FILE);
     Path folder = file.toAbsolutePath().getParent();
     if (Files.isDirectory(file) || folder == null) {
@@ -68,7 +68,11 @@ final class BackupCommand {
     if (!Files.isDirectory(folder)) {
       throw SpiException.misconfigured(file + ": there is no directory " + folder);
     }
-    return file;
+    try {
+      return OutputFile.of(file);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be written: " + FileErrors.reason(e));
+    }
   }
 
   static BackupInput openBackup(ApiClient client) throws SpiException {

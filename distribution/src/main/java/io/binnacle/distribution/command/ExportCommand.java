@@ -37,19 +37,20 @@ final class ExportCommand {
       throw SpiException.misconfigured(
           "--key-file: only decrypts --backup; snapshots are not encrypted");
     }
-    Path file = BackupCommand.outputFile(arguments);
+    Path file = arguments.path(BackupCommand.FILE);
+    OutputFile output = BackupCommand.outputFile(arguments);
     Backup backup = convertsFile ? readFile(arguments, file) : download(configuration, environment);
     List<Entry> objects = ObjectExport.objects(backup.entries());
     EtcdSnapshot state =
         SnapshotExport.fromStore(
             new StoreState(backup.revision(), backup.entries(), backup.leases()), objects);
     try {
-      BackupFile.write(file, new SnapshotWriter(state)::writeTo);
+      output.write(new SnapshotWriter(state)::writeTo, environment);
     } catch (IOException e) {
       throw BackupException.of(file.toString(), e);
     }
-    environment
-        .out()
+    output
+        .messages(environment)
         .println(
             file
                 + ": revision "

@@ -1,8 +1,6 @@
 package io.binnacle.distribution.command;
 
-import io.binnacle.kernel.file.DurableFile;
 import io.binnacle.kernel.file.FileErrors;
-import io.binnacle.kernel.file.ReadAccess;
 import io.binnacle.kernel.server.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -29,7 +27,7 @@ final class OutputFlag {
     }
     Path file = arguments.path(PARAMETER.name());
     try {
-      DurableFile.write(file, ReadAccess.OWNER, credentials);
+      OutputFile.of(file).write(credentials, environment);
     } catch (IOException e) {
       throw new StartException(
           ErrorKind.CALLER,

@@ -33,14 +33,15 @@ record StaticTokens(Path file, RandomGenerator random) {
         String.join(",", token, quoted(user), quoted(user), quoted(String.join(",", groups)))
             + "\n";
     try {
-      if (Files.exists(file)) {
+      Path target = OutputFile.editable(file);
+      if (Files.exists(target)) {
         // Appended in place, since the file may belong to the user whom the server runs as.
-        byte[] content = Files.readAllBytes(file);
+        byte[] content = Files.readAllBytes(target);
         requireUtf8(content);
         boolean endsLine = content.length == 0 || content[content.length - 1] == '\n';
-        Files.writeString(file, (endsLine ? "" : "\n") + line, StandardOpenOption.APPEND);
+        Files.writeString(target, (endsLine ? "" : "\n") + line, StandardOpenOption.APPEND);
       } else {
-        DurableFile.write(file, ReadAccess.OWNER, line);
+        DurableFile.write(target, ReadAccess.OWNER, line);
       }
       return token;
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.binnacle.kernel.audit;
 
 import io.binnacle.kernel.audit.AuditOptions.Rotation;
 import io.binnacle.kernel.file.FileErrors;
+import io.binnacle.kernel.file.OutputPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -58,20 +59,22 @@ final class RotatingFile implements LogBackend.LineWriter {
 
   /// @throws IOException when the file cannot be written
   RotatingFile(Path file, Rotation rotation, Clock clock) throws IOException {
-    this.file = file.toAbsolutePath();
     this.rotation = rotation;
     this.clock = clock;
-    Path folder = Optional.ofNullable(this.file.getParent()).orElseThrow();
+    Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
     if (!Files.exists(folder)) {
       Files.createDirectories(folder, ownerOnly(folder, "rwx------"));
     }
-    this.out = open();
+    // Rotation renames the target of a symlink, and never a device or a pipe.
+    OutputPath output = OutputPath.resolve(file);
+    this.file = output.target();
+    this.limit = output.type() == OutputPath.Type.FILE ? (long) rotation.maxMegabytes() << 20 : 0;
+    // Opens the path as specified, so that the system's restrictions on following symlinks apply.
+    this.out = open(file);
     this.size = Files.size(this.file);
-    // A device or a pipe, such as `/dev/stdout`, must not be renamed.
-    this.limit = Files.isRegularFile(this.file) ? (long) rotation.maxMegabytes() << 20 : 0;
   }
 
-  private OutputStream open() throws IOException {
+  private static OutputStream open(Path file) throws IOException {
     if (!Files.exists(file)) {
       FileChannel.open(
               file,
@@ -118,7 +121,7 @@ final class RotatingFile implements LogBackend.LineWriter {
       Files.move(file, backupName());
     }
     OutputStream full = out;
-    out = open();
+    out = open(file);
     size = Files.size(file);
     endsWithinLine = false;
     full.close();

@@ -3,6 +3,7 @@ package io.binnacle.kernel.tls;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -126,7 +127,7 @@ public final class EtcdPki {
     }
     KeyPairFiles files = KeyPairFiles.of(output, user);
     for (Path file : List.of(files.certificate(), files.key())) {
-      if (Files.exists(file)) {
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
         throw SpiException.misconfigured(file + ": exists; remove it, or name another directory");
       }
     }

@@ -61,6 +61,18 @@ class RotatingFileTest {
   }
 
   @Test
+  void rotatesTargetOfSymlink() throws Exception {
+    Files.createDirectory(folder.resolve("logs"));
+    Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("logs", "audit.log"));
+    try (RotatingFile file = new RotatingFile(link, new Rotation(1, 2, 0, false), CLOCK)) {
+      file.write(HALF_A_MEGABYTE);
+      file.write(HALF_A_MEGABYTE);
+    }
+    assertThat(link).isSymbolicLink();
+    assertThat(names()).containsExactly("audit-2026-03-04T05-06-07.008.log", "audit.log");
+  }
+
+  @Test
   void oldFilesAreCompressedAndOutdatedOnesRemoved() throws Exception {
     Path logs = Files.createDirectory(folder.resolve("logs"));
     Files.createFile(logs.resolve("audit-2026-03-02T00-00-00.000.log.gz"));
