@@ -72,11 +72,11 @@
       <version>${client-java.snakeyaml.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- The tests start JUnit themselves, to see what users see. -->
+    <!-- For a listener that JUnit loads. The tests also start JUnit themselves, to see what users see. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <!-- Builds the jar that goes into this artifact before it. Nothing of the server comes on the class path. -->
     <dependency>

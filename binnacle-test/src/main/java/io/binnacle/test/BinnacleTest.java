@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ExtendWith(ControlPlaneExtension.class)
+@ExtendWith({DefaultClientGuardExtension.class, ControlPlaneExtension.class})
 public @interface BinnacleTest {
   /// The controllers to run, by their names in kube-controller-manager, for example
   /// `garbage-collector-controller`; `*` for all, with the scheduler and a simulated node. None by
@@ -32,4 +32,9 @@ public @interface BinnacleTest {
 
   /// Whether all tests of the class use the same control plane.
   boolean shared() default false;
+
+  /// Whether a fabric8 client with the default configuration is cut off from the user's cluster
+  /// while the test runs. Its requests then fail with status 403. The guard sets system properties,
+  /// so it also applies to other tests that run at the same time in the same JVM.
+  boolean guardDefaultClient() default true;
 }
