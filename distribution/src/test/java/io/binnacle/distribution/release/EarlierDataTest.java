@@ -66,7 +66,7 @@ class EarlierDataTest {
   @ParameterizedTest
   @ValueSource(strings = {"4c0e6aa/h2", "4c0e6aa/raft-mapdb"})
   void everythingIsAsItWasAndGoesOn(String written) throws Exception {
-    unpack(written);
+    unpack(written, folder);
     Map<String, ObjectValue> before = expected();
     long revision = Long.parseLong(Files.readString(folder.resolve("revision")).strip());
     Path data = folder.resolve("data");
@@ -174,7 +174,7 @@ class EarlierDataTest {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private void unpack(String written) throws Exception {
+  static void unpack(String written, Path folder) throws Exception {
     try (InputStream file = resource(written + ".zip").openStream();
         ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

@@ -10,20 +10,22 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
 import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Names that users have in configuration files, scripts, probes and alerts: whatever an earlier
 /// release had is still there, and new ones may come.
@@ -45,22 +47,39 @@ class PublishedNamesTest {
 
   private final SortedSet<String> names = new TreeSet<>();
 
-  @ParameterizedTest
-  @ValueSource(strings = "4c0e6aa")
-  void namesOfAnEarlierReleaseAreStillThere(String release) throws Exception {
+  @Test
+  void namesOfEarlierReleasesAreStillThere() throws Exception {
     settings();
     commands("");
     exitStatuses();
     pluginKeys();
-    for (String store : List.of("raft-mapdb", "h2")) {
-      checksAndMetrics(store);
+    List<String> released = new ArrayList<>(namesOf("4c0e6aa"));
+    released.addAll(namesOf("9ed88405"));
+    try (ServerHere server = start("raft-mapdb")) {
+      checksAndMetrics(server.admin());
+    }
+    try (ServerHere server = start("h2")) {
+      // Some metrics appear only after the controllers have started.
+      Instant deadline = Instant.now().plusSeconds(60);
+      Polling.eventually(
+          () -> {
+            checksAndMetrics(server.admin());
+            return names.containsAll(released) || Instant.now().isAfter(deadline);
+          });
     }
     Files.write(Path.of("target", "published-names.txt"), names);
+    assertThat(names).containsAll(released);
+  }
+
+  private static List<String> namesOf(String release) throws Exception {
     try (InputStream list =
         EarlierDataTest.resource(release + "/published-names.txt").openStream()) {
-      assertThat(names)
-          .containsAll(new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+      return new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     }
+  }
+
+  private ServerHere start(String store) throws Exception {
+    return ServerHere.start(folder.resolve(store), "--store", store);
   }
 
   private void settings() {
@@ -126,17 +145,14 @@ class PublishedNamesTest {
     }
   }
 
-  private void checksAndMetrics(String store) throws Exception {
-    try (ServerHere server = ServerHere.start(folder.resolve(store), "--store", store)) {
-      ApiClient admin = server.admin();
-      for (String endpoint : List.of("/livez", "/readyz")) {
-        find(
-            CHECK,
-            admin.get(endpoint + "?verbose").text(),
-            check -> names.add("health check " + endpoint + "/" + check));
-      }
-      find(METRIC, admin.get("/metrics").text(), metric -> names.add("metric " + metric));
+  private void checksAndMetrics(ApiClient admin) throws Exception {
+    for (String endpoint : List.of("/livez", "/readyz")) {
+      find(
+          CHECK,
+          admin.get(endpoint + "?verbose").text(),
+          check -> names.add("health check " + endpoint + "/" + check));
     }
+    find(METRIC, admin.get("/metrics").text(), metric -> names.add("metric " + metric));
   }
 
   private static void find(Pattern pattern, String text, Consumer<String> then) {

@@ -1,0 +1,188 @@
+package io.binnacle.distribution.release;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.client.ApiClient;
+import io.binnacle.distribution.client.ApiResponse;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
+import io.binnacle.etcd.snapshot.SnapshotReader;
+import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Tier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Opens the data of releases since 0.2.0, which has workloads, custom resources, encrypted
+/// Secrets, etcd keys and a finished CA rotation. See `releases/README.md`.
+@Tag(Tier.FULL)
+class EarlierWorkloadDataTest {
+  private static final long REVISION_BUMP = 1_000_000_000;
+
+  /// Has the port of the server.
+  private static final String OWN_ENDPOINTS =
+      "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9ed88405/h2", "9ed88405/raft-mapdb"})
+  void dataDirectoryOpens(String archive) throws Exception {
+    EarlierDataTest.unpack(archive, folder);
+    Path data = folder.resolve("data");
+    try (ServerHere server = start(data)) {
+      assertUnchanged(server, data, revision());
+      // Succeeds only if the stored rotation is read as finished.
+      ServerHere.run("certs", "rotate", "start", "--data-dir", data.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9ed88405/h2", "9ed88405/raft-mapdb"})
+  void backupRestores(String archive) throws Exception {
+    EarlierDataTest.unpack(archive, folder);
+    assertThat(ServerHere.run("verify", path("plain.backup"))).contains("good: revision ");
+    Path restored = folder.resolve("restored");
+    ServerHere.run(
+        "restore",
+        path("encrypted.backup"),
+        "--key-file",
+        path("key"),
+        "--data-dir",
+        restored.toString());
+    // A backup has no certificates or keys.
+    Files.move(folder.resolve("data/pki"), restored.resolve("pki"));
+    try (ServerHere server = start(restored)) {
+      assertUnchanged(server, restored, REVISION_BUMP);
+    }
+  }
+
+  /// Controllers would change objects: a CronJob is due by now.
+  private ServerHere start(Path data) throws Exception {
+    return ServerHere.start(
+        data,
+        "--encryption-provider-config",
+        path("encryption.yaml"),
+        "--controllers=-*",
+        "--scheduler=false",
+        "--nodes=0");
+  }
+
+  private void assertUnchanged(ServerHere server, Path data, long revision) throws Exception {
+    ApiClient admin = server.admin();
+    assertObjects(admin);
+    assertEtcdKeys(data);
+    assertTokenWorks(admin);
+    ObjectValue secret =
+        ObjectValue.of("metadata", ObjectValue.of("name", Value.of("written-now")));
+    ObjectValue created = admin.post("/api/v1/namespaces/orders/secrets", secret).object();
+    assertThat(Long.parseLong(created.text("metadata", "resourceVersion").orElseThrow()))
+        .isGreaterThan(revision);
+  }
+
+  private void assertObjects(ApiClient admin) throws Exception {
+    List<ObjectValue> objects = items("expected.json", "items");
+    assertThat(objects).hasSizeGreaterThan(200);
+    for (ObjectValue expected : objects) {
+      String path = pathOf(expected);
+      ApiResponse response = admin.get(path);
+      assertThat(response.status()).as(path).isEqualTo(200);
+      if (!path.equals(OWN_ENDPOINTS)) {
+        assertThat(response.object()).as(path).isEqualTo(expected);
+      }
+    }
+  }
+
+  private static String pathOf(ObjectValue object) {
+    String apiVersion = object.text("apiVersion").orElseThrow();
+    String kind = object.text("kind").orElseThrow().toLowerCase(Locale.ROOT);
+    return (apiVersion.contains("/") ? "/apis/" : "/api/")
+        + apiVersion
+        + object.text("metadata", "namespace").map(name -> "/namespaces/" + name).orElse("")
+        + "/"
+        + (kind.endsWith("s") ? kind + "es" : kind + "s")
+        + "/"
+        + object.text("metadata", "name").orElseThrow();
+  }
+
+  private void assertEtcdKeys(Path data) throws Exception {
+    ServerHere.run("export", path("snapshot.db"), "--data-dir", data.toString());
+    List<ObjectValue> keys = items("etcd.json", "kvs");
+    try (SnapshotReader reader = SnapshotReader.open(folder.resolve("snapshot.db"))) {
+      EtcdSnapshot snapshot = reader.state();
+      Map<String, Entry> entries =
+          snapshot.entries().stream()
+              .filter(entry -> entry.key().utf8().startsWith("/app/"))
+              .collect(Collectors.toMap(entry -> entry.key().utf8(), entry -> entry));
+      assertThat(entries).hasSameSizeAs(keys);
+      for (ObjectValue key : keys) {
+        assertThat(entries)
+            .hasEntrySatisfying(
+                new String(decode(key, "key"), UTF_8),
+                entry -> {
+                  assertThat(entry.value().toArray()).isEqualTo(decode(key, "value"));
+                  assertThat(key.integer("create_revision")).contains(entry.createRevision());
+                  assertThat(key.integer("mod_revision")).contains(entry.modRevision());
+                  assertThat(key.integer("version")).contains(entry.version());
+                  assertThat(snapshot.leases().containsKey(entry.leaseId()))
+                      .isEqualTo(key.has("lease"));
+                });
+      }
+    }
+  }
+
+  private static byte[] decode(ObjectValue object, String field) {
+    return Base64.getDecoder().decode(object.text(field).orElseThrow());
+  }
+
+  /// Trusts the CA of the release, so this also shows that the server still uses it.
+  private void assertTokenWorks(ApiClient admin) throws Exception {
+    String authority =
+        admin
+            .get("/api/v1/namespaces/orders/configmaps/kube-root-ca.crt")
+            .object()
+            .text("data", "ca.crt")
+            .orElseThrow();
+    Path kubeconfig =
+        Files.writeString(
+            folder.resolve("runner.kubeconfig"),
+            """
+            current-context: runner
+            contexts: [{name: runner, context: {cluster: earlier, user: runner}}]
+            clusters: [{name: earlier, cluster: {server: "%s", certificate-authority-data: "%s"}}]
+            users: [{name: runner, user: {token: "%s"}}]
+            """
+                .formatted(
+                    admin.server(),
+                    Base64.getEncoder().encodeToString(authority.getBytes(UTF_8)),
+                    Files.readString(folder.resolve("token")).strip()));
+    try (ApiClient runner = ApiClient.of(kubeconfig)) {
+      assertThat(runner.get("/api/v1/namespaces/orders/configmaps").status()).isEqualTo(200);
+      assertThat(runner.get("/api/v1/namespaces/default/configmaps").status()).isEqualTo(403);
+    }
+  }
+
+  private List<ObjectValue> items(String file, String field) throws Exception {
+    ObjectValue content = (ObjectValue) JsonReader.read(Files.readAllBytes(folder.resolve(file)));
+    return content.items(field).stream().map(ObjectValue.class::cast).toList();
+  }
+
+  private long revision() throws Exception {
+    return Long.parseLong(Files.readString(folder.resolve("revision")).strip());
+  }
+
+  private String path(String name) {
+    return folder.resolve(name).toString();
+  }
+}
