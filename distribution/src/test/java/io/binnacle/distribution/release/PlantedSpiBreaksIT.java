@@ -82,7 +82,21 @@ class PlantedSpiBreaksIT {
   @Test
   void theBuildNamesEachBreak() throws Exception {
     Files.copy(Checkout.resolve("pom.xml"), work.resolve("pom.xml"));
-    ExampleBuild.copy(Checkout.resolve("spi"), work.resolve("spi"));
+    for (String module : List.of("testing/test-support", "spi")) {
+      ExampleBuild.copy(Checkout.resolve(module), Files.createDirectories(work.resolve(module)));
+    }
+    Files.writeString(
+        work.resolve("planted.xml"),
+        """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>io.binnacle</groupId>
+          <artifactId>planted</artifactId>
+          <version>1</version>
+          <packaging>pom</packaging>
+          <modules><module>testing/test-support</module><module>spi</module></modules>
+        </project>
+        """);
     for (Break planted : BREAKS) {
       plant(planted);
     }
@@ -96,8 +110,10 @@ class PlantedSpiBreaksIT {
                 // Otherwise the build would end with ReleasedSpiTest, before japicmp has run.
                 "-Dmaven.test.failure.ignore",
                 "-Dtest=ReleasedSpiTest",
+                "-Dsurefire.failIfNoSpecifiedTests=false",
+                "--file=planted.xml",
                 "verify")
-            .directory(work.resolve("spi").toFile())
+            .directory(work.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", JarServer.SHORT_LIVED));

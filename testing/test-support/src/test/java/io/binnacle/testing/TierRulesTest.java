@@ -23,8 +23,7 @@ class TierRulesTest {
           "binnacle.jar",
           "binnacle.launcher.cache",
           "binnacle.maven.home",
-          "binnacle.maven.repository",
-          "binnacle.spi.released");
+          "binnacle.maven.repository");
 
   /// The text of every test source, by its path.
   private static final Map<Path, String> SOURCES = new TreeMap<>();

@@ -1,0 +1,13 @@
+package io.binnacle.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.testing.ReleasedApi;
+import org.junit.jupiter.api.Test;
+
+class ReleasedTestApiTest {
+  @Test
+  void patternsSwitchesAndLambdasOfUsersStillCompile() throws Exception {
+    assertThat(ReleasedApi.breaks()).as("breaking changes; see spi/released/README.md").isEmpty();
+  }
+}
