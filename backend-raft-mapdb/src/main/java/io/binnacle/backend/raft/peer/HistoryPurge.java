@@ -36,6 +36,7 @@ final class HistoryPurge {
     long last = machine.getLastAppliedTermIndex().getIndex();
     long end = System.nanoTime() + TIMEOUT_NANOS;
     try {
+      machine.files().store().removeDamaged();
       while (machine.files().hasFilesFrom(last)) {
         if (System.nanoTime() - end >= 0) {
           throw new StorageException(

@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.snapshot.SnapshotStore;
+import io.binnacle.backend.raft.snapshot.SnapshotVerifier;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks the log before Ratis reads it, and removes an incomplete entry at its end.
+/// Checks the log before Ratis reads it, removes an incomplete entry at its end, and sets aside
+/// damaged snapshots that the log can replace.
 ///
 /// When a process or a machine ends in the middle of a write, the log ends with an incomplete
 /// entry, which was never acknowledged. Ratis refuses some of these logs. It also accepts some
@@ -38,6 +41,9 @@ final class LogRepair {
       new ReceivedSnapshotFiles(group).recover();
       RaftLogVerifier verifier = RaftLogVerifier.verifyBeforeStart(group);
       verifier.requireNoFatalDamage();
+      for (SnapshotVerifier.CheckedSnapshot snapshot : verifier.replaceableSnapshots()) {
+        setAside(snapshot);
+      }
       if (verifier.incompleteEntry().isPresent()) {
         remove(verifier.incompleteEntry().get());
       }
@@ -45,6 +51,14 @@ final class LogRepair {
         raiseTerm(group, verifier.missedTerm().getAsLong(), member);
       }
     }
+  }
+
+  private static void setAside(SnapshotVerifier.CheckedSnapshot snapshot) throws IOException {
+    Path file = SnapshotStore.setAside(snapshot.file());
+    LOG.atWarn()
+        .addKeyValue("file", file)
+        .addKeyValue("reason", snapshot.damage().orElse(""))
+        .log("renamed a damaged snapshot; rebuilding its data from the log, so nothing is lost");
   }
 
   private static @Nullable FileLock lock(FileChannel channel) throws IOException {

@@ -31,6 +31,7 @@ final class RaftLogVerifier {
   private final Path logDirectory;
   private final Path snapshotDirectory;
   private final List<FileCorruption> findings = new ArrayList<>();
+  private final List<SnapshotVerifier.CheckedSnapshot> replaceableSnapshots = new ArrayList<>();
   private Optional<IncompleteEntry> incompleteEntry = Optional.empty();
   private Optional<LogEntryProto> configuration = Optional.empty();
   private OptionalLong missedTerm = OptionalLong.empty();
@@ -108,6 +109,11 @@ final class RaftLogVerifier {
   /// Returns the snapshot that a start would load.
   Optional<SnapshotFile> newestIntactSnapshot() {
     return newestIntactSnapshot;
+  }
+
+  /// Returns the damaged snapshots whose data is also in the log or in another snapshot.
+  List<SnapshotVerifier.CheckedSnapshot> replaceableSnapshots() {
+    return List.copyOf(replaceableSnapshots);
   }
 
   /// Returns the incomplete entry at the end of the log, if there is one.
@@ -197,6 +203,8 @@ final class RaftLogVerifier {
             .filter(snapshot -> snapshot.damage().isEmpty())
             .map(SnapshotVerifier.CheckedSnapshot::file)
             .max(Comparator.naturalOrder());
+    long lastLogTerm = lastTerm;
+    boolean isLogIntact = first >= 0 && findings.isEmpty();
     long lastCovered = -1;
     for (SnapshotVerifier.CheckedSnapshot snapshot : snapshots) {
       if (snapshot.damage().isEmpty()) {
@@ -205,16 +213,26 @@ final class RaftLogVerifier {
       }
     }
     for (SnapshotVerifier.CheckedSnapshot snapshot : snapshots) {
-      boolean recoverable = lastCovered >= 0 && first <= lastCovered + 1;
-      snapshot
-          .damage()
-          .ifPresent(
-              damage ->
-                  findings.add(
-                      recoverable
-                          ? FileCorruption.recoverable(
-                              damage, "delete it: another snapshot and the log contain its data")
-                          : FileCorruption.fatal(damage)));
+      if (snapshot.damage().isEmpty()) {
+        continue;
+      }
+      SnapshotFile file = snapshot.file();
+      // A snapshot from a leader may be ahead of this member's log, or overrule it.
+      boolean isInLog =
+          isLogIntact
+              && first <= lastCovered + 1
+              && next > file.index()
+              && lastLogTerm >= file.term();
+      if (file.index() <= lastCovered || isInLog) {
+        replaceableSnapshots.add(snapshot);
+        findings.add(
+            FileCorruption.recoverable(
+                snapshot.damage().get(),
+                "no data is lost and the server can start, because the log or another snapshot"
+                    + " contains everything in it; you may delete the file"));
+      } else {
+        findings.add(FileCorruption.fatal(snapshot.damage().get()));
+      }
     }
     if (first > lastCovered + 1 && first >= 0) {
       findings.add(

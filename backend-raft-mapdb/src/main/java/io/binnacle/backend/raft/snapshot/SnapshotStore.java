@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotStore {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotStore.class);
   private static final String UNFINISHED_SUFFIX = ".tmp";
+  private static final String DAMAGED_SUFFIX = ".damaged";
   private static final int KEPT_SNAPSHOTS = 2;
 
   /// A snapshot in memory, and the log position that it covers.
@@ -93,7 +94,7 @@ public final class SnapshotStore {
       throws IOException {
     lock.lock();
     try {
-      removeUnfinished();
+      removeAll(UNFINISHED_SUFFIX, "removing an unfinished snapshot");
       List<DamagedSnapshotException> failures = new ArrayList<>();
       for (SnapshotFile file : allFiles().reversed()) {
         try {
@@ -134,6 +135,21 @@ public final class SnapshotStore {
     }
   }
 
+  /// Renames a damaged snapshot, so that it is kept for inspection but never loaded or sent.
+  ///
+  /// @return its new path
+  public static Path setAside(SnapshotFile file) throws IOException {
+    Path aside = file.path().resolveSibling(file.path().getFileName() + DAMAGED_SUFFIX);
+    Files.move(file.path(), aside, StandardCopyOption.ATOMIC_MOVE);
+    Fsync.force(aside.resolveSibling("."));
+    return aside;
+  }
+
+  /// Deletes the snapshots that were [set aside][#setAside].
+  public void removeDamaged() throws IOException {
+    removeAll(DAMAGED_SUFFIX, "removing a damaged snapshot");
+  }
+
   private static void verify(Path path, SnapshotThrottle throttle) throws IOException {
     try (TableReader table = new TableReader(path, throttle)) {
       new StateReader(path, table, EntryPlacement.NO_VALUES).readHead();
@@ -165,11 +181,10 @@ public final class SnapshotStore {
     }
   }
 
-  private void removeUnfinished() throws IOException {
-    try (DirectoryStream<Path> paths =
-        Files.newDirectoryStream(directory, "*" + UNFINISHED_SUFFIX)) {
+  private void removeAll(String suffix, String message) throws IOException {
+    try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory, "*" + suffix)) {
       for (Path path : paths) {
-        LOG.atInfo().addKeyValue("file", path).log("removing an unfinished snapshot");
+        LOG.atInfo().addKeyValue("file", path).log(message);
         Files.deleteIfExists(path);
       }
     }
