@@ -88,8 +88,16 @@ final class Engine {
       // it does not.
       var _ = Journal.verify(journalDirectory, tablesFile, Journal.NONE_APPLIED);
     }
+    if (!Files.exists(tablesFile)) {
+      // Created first: tables without this directory are the result of a restore.
+      Files.createDirectories(journalDirectory);
+      Journal.forceDirectory(directory);
+    }
     Tables tables = Tables.open(directory);
     try {
+      if (!Files.exists(journalDirectory)) {
+        tables.checkRestoreFinished();
+      }
       Tables.Metadata metadata = tables.metadata();
       Journal.OpenResult openResult =
           Journal.open(journalDirectory, tablesFile, metadata.appliedFrame());

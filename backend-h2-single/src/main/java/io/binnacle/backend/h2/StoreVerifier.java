@@ -69,6 +69,9 @@ final class StoreVerifier {
   private void verifyTables() throws IOException {
     Tables tables = Tables.openToVerify(directory);
     try {
+      if (!Files.exists(journal)) {
+        tables.checkRestoreFinished();
+      }
       Tables.Metadata metadata = tables.metadata();
       var _ = tables.leases(); // Fails if they cannot be read.
       cleanedRevision = metadata.cleanedRevision();

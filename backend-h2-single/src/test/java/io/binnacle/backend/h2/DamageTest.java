@@ -1,5 +1,7 @@
 package io.binnacle.backend.h2;
 
+import io.binnacle.backend.h2.sql.Tables;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -52,6 +54,19 @@ class DamageTest {
     }
     // As after a crash: the journal is needed.
     abandon(store);
+  }
+
+  @Test
+  void tablesOfAnInterruptedRestoreAreRefused() throws IOException, SpiException {
+    Path restored = directory.resolve("restored");
+    Tables.open(restored).close();
+    H2Backend store = new H2Backend(restored, HistoryLimits.NONE, (_, _) -> {});
+
+    assertThatThrownBy(store::start).hasMessageContaining("a restore or import has not finished");
+    assertThat(store.maintenance().verify())
+        .singleElement()
+        .asString()
+        .contains("a restore or import has not finished");
   }
 
   @Test

@@ -89,6 +89,7 @@ final class DataDirectory implements AutoCloseable {
       channel.write(utf8(ProcessHandle.current().pid() + "\n"), 0);
       prepare(path, ephemeral, source);
       settleSwap(path);
+      finishRestore(path);
       restrictAccess(path);
       return new DataDirectory(path, ephemeral, channel, lock);
     } catch (IOException e) {
@@ -107,6 +108,16 @@ final class DataDirectory implements AutoCloseable {
                     .addKeyValue("previous", previous)
                     .log(
                         "finished an interrupted migration or recovery; the store is the new one"));
+  }
+
+  private static void finishRestore(Path path) throws IOException {
+    StagedRestore restore = new StagedRestore(path);
+    if (restore.isDecided()) {
+      restore.finish();
+      LOG.atWarn()
+          .addKeyValue("directory", path)
+          .log("finished an interrupted restore or import; the store is complete");
+    }
   }
 
   /// Restricts access to the store, which contains all Secrets, regardless of how its directory was
@@ -203,8 +214,10 @@ final class DataDirectory implements AutoCloseable {
     requireStore(path, store, source);
   }
 
-  /// Checks that a directory has no data of another store. The directory need not be locked.
+  /// Checks that a directory has no data of another store, and no unfinished restore. The directory
+  /// need not be locked.
   static void requireStore(Path path, String store, String source) throws StartException {
+    new StagedRestore(path).requireNotInterrupted();
     String existingStore = storeIn(path, store);
     if (!existingStore.equals(store)) {
       throw new StartException(
@@ -249,10 +262,12 @@ final class DataDirectory implements AutoCloseable {
 
   /// Whether a directory has a store, or will have one when it is locked. No lock is needed.
   static boolean hasStore(Path path) throws StartException {
-    return OfflineStore.exists(path) || new StoreSwap(path).isDecided();
+    return OfflineStore.exists(path)
+        || new StoreSwap(path).isDecided()
+        || new StagedRestore(path).isDecided();
   }
 
-  private static StartException unreadable(Path path, IOException e) {
+  static StartException unreadable(Path path, IOException e) {
     return new StartException(
         ErrorKind.UNAVAILABLE, path + ": cannot be used: " + FileErrors.reason(e, path), e);
   }
@@ -265,7 +280,11 @@ final class DataDirectory implements AutoCloseable {
     if (!hasStore(path)) {
       return fallback;
     }
-    Path name = new StoreSwap(path).pendingName().orElse(path.resolve(STORE_NAME));
+    Path name =
+        new StoreSwap(path)
+            .pendingName()
+            .or(new StagedRestore(path)::pendingName)
+            .orElse(path.resolve(STORE_NAME));
     try {
       // After a power failure the file may be empty.
       String recorded = Files.exists(name) ? Files.readString(name).strip() : "";

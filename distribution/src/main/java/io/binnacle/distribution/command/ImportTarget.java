@@ -1,5 +1,6 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.kernel.server.StoreOnlyData;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.etcd.snapshot.StoreState;
@@ -20,14 +21,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// The data directory that an import fills. After a failure it has nothing of the import.
 final class ImportTarget {
+  private static final String PKI = "pki";
+
   private final Configuration configuration;
   private final Path path;
   private final ExtensionChoice store;
@@ -42,78 +43,69 @@ final class ImportTarget {
 
   void requireEmpty() throws SpiException {
     RestoreCommand.requireNoStore(configuration, path);
-    if (pki.isPresent() && Files.exists(path.resolve("pki"))) {
-      throw SpiException.misconfigured(
-          "--pki: " + path.resolve("pki") + " exists; name a data directory without it");
+    // An interrupted import of release 0.2.0 left its keys, which `writePki` compares.
+    if (pki.isPresent()
+        && Files.exists(path.resolve(PKI))
+        && !new StagedRestore(path).isInterrupted()) {
+      throw pkiExists();
     }
+  }
+
+  private SpiException pkiExists() {
+    return SpiException.misconfigured(
+        "--pki: " + path.resolve(PKI) + " exists; name a data directory without it");
   }
 
   void fill(StoreState contents, long revisionBump, PluginRegistry plugins) throws SpiException {
     String source = configuration.sourceOf(Setting.DATA_DIR);
     try (DataDirectory directory = DataDirectory.open(path, source)) {
       requireEmpty();
-      List<Path> before = files();
-      try {
-        directory.recordStore(store.name(), configuration.sourceOf(Setting.STORE));
-        directory.recordSort(configuration.isTrue(Setting.STORE_ONLY));
-        if (pki.isPresent()) {
-          pki.get().writeTo(path.resolve("pki"));
-        }
-        restore(contents, revisionBump, plugins);
-      } catch (IOException | SpiException | RuntimeException | OutOfMemoryError e) {
-        removeAllBut(before, e);
-        throw e;
-      }
+      new StagedRestore(directory.path())
+          .run(
+              store.name(),
+              staging -> {
+                if (configuration.isTrue(Setting.STORE_ONLY)) {
+                  StoreOnlyData.mark(staging);
+                }
+                if (pki.isPresent()) {
+                  writePki(pki.get(), staging.resolve(PKI));
+                }
+                restore(staging, contents, revisionBump, plugins);
+              });
     } catch (IOException e) {
       throw DataDirectory.unusable(source, path, e);
     }
   }
 
+  private void writePki(ImportedPki imported, Path directory) throws IOException, SpiException {
+    imported.writeTo(directory);
+    for (String name : imported.fileNames()) {
+      Path existing = path.resolve(PKI).resolve(name);
+      if (Files.exists(existing) && Files.mismatch(existing, directory.resolve(name)) >= 0) {
+        throw pkiExists();
+      }
+    }
+  }
+
   /// Only a restore gives a store keys with revisions of the caller's choice.
-  private void restore(StoreState contents, long revisionBump, PluginRegistry plugins)
+  private void restore(Path staging, StoreState contents, long revisionBump, PluginRegistry plugins)
       throws IOException, SpiException {
-    Path backup = path.resolve("import.backup");
+    Path backup = staging.resolve("import.backup");
     StoreRevision revision =
         new StoreRevision(contents.revision(), EntryTree.of(contents.entries()), List.of());
     DurableFile.write(
         backup,
-        path.resolve("import.backup.new"),
+        staging.resolve("import.backup.new"),
         ReadAccess.OWNER,
         out -> Backup.write(revision, new TreeMap<>(contents.leaseMillis()), out));
     try (InputStream in = new BufferedInputStream(Files.newInputStream(backup));
-        OfflineStore empty = OfflineStore.of(path, store, plugins)) {
+        OfflineStore empty = OfflineStore.of(staging, store, plugins)) {
       empty.restoreImported(in, revisionBump);
     } catch (StorageException e) {
       throw new StartException(
           e.kind(), "the store " + store.name() + " refuses the import: " + e.getMessage(), e);
     } finally {
       Files.delete(backup);
-    }
-  }
-
-  private List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(path)) {
-      return files.toList();
-    }
-  }
-
-  private void removeAllBut(List<Path> before, Throwable failure) {
-    try {
-      for (Path made : files()) {
-        if (!before.contains(made) || made.equals(OfflineStore.directory(path))) {
-          remove(made);
-        }
-      }
-    } catch (IOException e) {
-      failure.addSuppressed(e);
-    }
-  }
-
-  private static void remove(Path root) throws IOException {
-    try (Stream<Path> tree = Files.walk(root)) {
-      for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 }

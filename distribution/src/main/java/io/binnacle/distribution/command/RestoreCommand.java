@@ -40,11 +40,11 @@ final class RestoreCommand {
       try (DataDirectory directory =
           DataDirectory.open(path, configuration.sourceOf(Setting.DATA_DIR))) {
         requireNoStore(configuration, path);
-        directory.recordStore(store.name(), configuration.sourceOf(Setting.STORE));
-        backup.restore(directory.path(), store, plugins, bump);
+        new StagedRestore(directory.path())
+            .run(store.name(), staging -> backup.restore(staging, store, plugins, bump));
       } catch (IOException e) {
         throw new StartException(
-            ErrorKind.UNAVAILABLE, path + ": cannot be released: " + FileErrors.reason(e), e);
+            ErrorKind.UNAVAILABLE, path + ": cannot be written: " + FileErrors.reason(e, path), e);
       }
     }
     environment
@@ -69,7 +69,7 @@ final class RestoreCommand {
   }
 
   static void requireNoStore(Configuration configuration, Path path) throws StartException {
-    if (OfflineStore.exists(path)) {
+    if (DataDirectory.hasStore(path) && !new StagedRestore(path).isInterrupted()) {
       throw new StartException(
           ErrorKind.CALLER,
           configuration.sourceOf(Setting.DATA_DIR)

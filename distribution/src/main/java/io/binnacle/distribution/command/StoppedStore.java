@@ -54,6 +54,7 @@ final class StoppedStore implements AutoCloseable {
       throws SpiException {
     Path data = Path.of(configuration.text(Setting.DATA_DIR));
     String source = configuration.sourceOf(Setting.DATA_DIR);
+    new StagedRestore(data).requireNotInterrupted();
     // Before the lock, which would create a misspelt directory and empty an ephemeral one.
     if (!DataDirectory.hasStore(data) || DataDirectory.isLeftover(data)) {
       throw new StartException(

@@ -8,7 +8,6 @@ import io.binnacle.kernel.server.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -63,11 +62,7 @@ final class StoreSwap {
       return Optional.empty();
     }
     Optional<Path> kept = isDecided() ? Optional.of(finish()) : Optional.empty();
-    try (Stream<Path> remains = Files.walk(staging)) {
-      for (Path file : remains.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    DurableDirectory.deleteTree(staging);
     return kept;
   }
 

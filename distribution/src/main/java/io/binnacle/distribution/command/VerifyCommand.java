@@ -39,6 +39,7 @@ final class VerifyCommand {
 
   private static String verifyDirectory(
       Path path, Configuration configuration, PluginRegistry plugins) throws SpiException {
+    new StagedRestore(path).requireNotInterrupted();
     if (!DataDirectory.hasStore(path)) {
       throw new StartException(
           ErrorKind.CALLER, path + ": there is no store in " + OfflineStore.directory(path));

@@ -44,8 +44,13 @@ class EtcdSnapshotCommandsTest {
 
   @BeforeEach
   void unpack() throws IOException {
+    unpackSample(folder);
+  }
+
+  static void unpackSample(Path folder) throws IOException {
     try (ZipInputStream zip =
-        new ZipInputStream(Objects.requireNonNull(getClass().getResourceAsStream(SAMPLE)))) {
+        new ZipInputStream(
+            Objects.requireNonNull(EtcdSnapshotCommandsTest.class.getResourceAsStream(SAMPLE)))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = folder.resolve(entry.getName());
         Files.createDirectories(file.resolveSibling(""));
@@ -229,6 +234,25 @@ class EtcdSnapshotCommandsTest {
     try (Stream<Path> files = Files.list(data())) {
       assertThat(files).containsExactly(data().resolve("lock"));
     }
+  }
+
+  @Test
+  void theRemainsOfAnImportInPlaceAreReplacedUnlessTheirKeysDiffer() throws Exception {
+    String[] flags = {"--store-only", "--pki", path("pki")};
+    assertThat(importSample(flags).err()).isEmpty();
+    Files.move(data().resolve("store/restore"), data().resolve("store/restore.tmp"));
+    Path authority = data().resolve("pki/etcd/ca.crt");
+    String imported = Files.readString(authority);
+
+    Files.writeString(authority, "another CA");
+    assertThat(importSample(flags).err()).contains("pki exists");
+    assertThat(authority).hasContent("another CA");
+    assertThat(CommandRun.of(folder, "dev", "--data-dir", path("data")).err())
+        .contains("has not finished");
+
+    Files.writeString(authority, imported);
+    assertThat(importSample(flags).err()).isEmpty();
+    assertThat(CommandRun.of(folder, "verify", path("data")).out()).contains("good");
   }
 
   @Test

@@ -3,17 +3,11 @@ package io.binnacle.distribution.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ReservedPorts;
-import io.binnacle.kernel.server.NodeServer;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,41 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class RecoverCommandTest {
   @TempDir private Path folder;
-
-  private record Node(NodeServer server, CompletableFuture<Integer> status)
-      implements AutoCloseable {
-    @Override
-    public void close() {
-      server.close();
-      assertThat(status.join()).isZero();
-    }
-  }
-
-  private Node start(String name, int peerPort, String... flags) {
-    List<String> words = new ArrayList<>(List.of("server", "--store-only", dataDir(name)));
-    words.addAll(List.of("--name=" + name, "--peer-port=" + peerPort));
-    words.addAll(List.of("--secure-port=0", "--etcd-port=0"));
-    words.addAll(List.of(flags));
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-    CompletableFuture<NodeServer> ready = new CompletableFuture<>();
-    CompletableFuture<Integer> status = new CompletableFuture<>();
-    CommandLineInterface commands =
-        new CommandLineInterface(
-            new CommandEnvironment(out, out, Map.of(), folder),
-            (options, plugins) -> {
-              NodeServer server = NodeServer.begin(options, plugins);
-              return new KernelServer(server, () -> ready.complete(server));
-            });
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              status.complete(commands.run(words.toArray(String[]::new)));
-              ready.completeExceptionally(
-                  new AssertionError(printed.toString(StandardCharsets.UTF_8)));
-            });
-    return new Node(ready.join(), status);
-  }
 
   private String dataDir(String name) {
     return "--data-dir=" + folder.resolve(name);
@@ -76,14 +35,9 @@ class RecoverCommandTest {
   @Test
   void itIsDoneOnceOnTheMemberThatWasLookedAt() throws Exception {
     int portOfA = ReservedPorts.next();
-    try (Node a = start("a", portOfA, "--init")) {
-      String[] token =
-          CommandRun.of(folder, "member", "token", dataDir("a")).out().strip().split(" ", -1);
-      String join = "--join=" + a.server().address();
-      try (Node _ =
-          start("b", ReservedPorts.next(), join, "--token=" + token[0], "--ca-hash=" + token[1])) {
-        assertRefused(recover("b"), ExitStatus.FAILURE, "in use by process");
-      }
+    try (StoreOnlyNode a = StoreOnlyNode.start(folder, "a", portOfA, "--init");
+        StoreOnlyNode _ = a.addMember("b")) {
+      assertRefused(recover("b"), ExitStatus.FAILURE, "in use by process");
     }
 
     String report = recover("b").out();

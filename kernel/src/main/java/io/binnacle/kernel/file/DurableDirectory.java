@@ -1,5 +1,8 @@
 package io.binnacle.kernel.file;
 
+import java.util.List;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -64,6 +67,28 @@ public final class DurableDirectory {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     force(parentOf(to));
     force(parentOf(from));
+  }
+
+  /// Returns the files in a directory, sorted; none if there is no such directory.
+  public static List<Path> list(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().toList();
+    }
+  }
+
+  /// Deletes a directory with everything in it, if it exists. Does not follow symbolic links.
+  public static void deleteTree(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      return;
+    }
+    try (Stream<Path> tree = Files.walk(directory)) {
+      for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
   }
 
   /// Returns the parent directory of a path.

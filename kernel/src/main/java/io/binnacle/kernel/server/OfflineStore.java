@@ -109,13 +109,17 @@ public final class OfflineStore implements AutoCloseable {
     }
   }
 
+  /// Deletes the files that describe the store of a data directory, before it gets another store.
+  public static void deleteMarkers(Path dataDirectory) throws SpiException {
+    NewlyEnforcedObjects.reset(dataDirectory);
+    StoreOnlyData.unmark(dataDirectory);
+  }
+
   /// Restores the store from a snapshot.
   ///
   /// @param revisionBump by how much to advance the revision, so that it is above every revision
   ///   that the lost store may have acknowledged
   public void restore(InputStream snapshot, long revisionBump) throws SpiException {
-    NewlyEnforcedObjects.reset(dataDirectory);
-    StoreOnlyData.unmark(dataDirectory);
     storage.maintenance().restore(snapshot, revisionBump);
   }
 

@@ -126,6 +126,19 @@ public final class Tables implements AutoCloseable {
         });
   }
 
+  /// Checks tables that no server has started with, and so only a restore can have written. A
+  /// restore writes the revision last.
+  ///
+  /// @throws DamagedFileException if the restore was interrupted
+  public void checkRestoreFinished() throws IOException {
+    if (!database.call(
+        connection -> MetaTable.read(connection).containsKey(MetaTable.Name.REVISION))) {
+      throw new DamagedFileException(
+          file(directory),
+          "a restore or import has not finished writing it; delete it and run that command again");
+    }
+  }
+
   public SortedMap<Long, Long> leases() throws IOException {
     return database.call(connection -> LeasesTable.read(connection));
   }
