@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import java.util.function.Consumer;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
@@ -74,6 +75,17 @@ public record Backup(long revision, SortedMap<Long, Long> leases, List<Entry> en
   ///
   /// @throws StorageException `CORRUPT` if the input is not a complete, undamaged backup
   public static Backup read(InputStream in) throws StorageException {
+    List<Entry> entries = new ArrayList<>();
+    Backup withoutEntries = read(in, entries::add);
+    return new Backup(withoutEntries.revision(), withoutEntries.leases(), entries);
+  }
+
+  /// As [#read(InputStream)], but passes each entry to a consumer instead of keeping it in memory.
+  public static void readEntries(InputStream in, Consumer<Entry> consumer) throws StorageException {
+    var _ = read(in, consumer);
+  }
+
+  private static Backup read(InputStream in, Consumer<Entry> entries) throws StorageException {
     MessageDigest digest = sha256();
     DataInputStream data = new DataInputStream(new DigestInputStream(in, digest));
     try {
@@ -87,15 +99,14 @@ public record Backup(long revision, SortedMap<Long, Long> leases, List<Entry> en
         leases.put(data.readLong(), data.readLong());
       }
       int count = data.readInt();
-      List<Entry> entries = new ArrayList<>();
       for (int i = 0; i < count; i++) {
-        entries.add(readEntry(data));
+        entries.accept(readEntry(data));
       }
       byte[] expected = digest.digest();
       if (!Arrays.equals(expected, in.readNBytes(expected.length))) {
         throw new IOException("its checksum does not match");
       }
-      return new Backup(revision, leases, entries);
+      return new Backup(revision, leases, List.of());
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.CORRUPT, "the backup is damaged: " + e.getMessage(), e);

@@ -1,5 +1,6 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.kernel.maintenance.BackupIdentity;
 import io.binnacle.distribution.join.ClusterJoin;
 import io.binnacle.kernel.file.DurableDirectory;
 import io.binnacle.kernel.file.DurableFile;
@@ -199,6 +200,9 @@ final class DataDirectory implements AutoCloseable {
     requireStore(store, source);
     Path name = path.resolve(STORE_NAME);
     try {
+      if (!hasStore(path)) {
+        new BackupIdentity(path).reset();
+      }
       if (!Files.exists(name) || !Files.readString(name).equals(store + "\n")) {
         DurableFile.write(name, ReadAccess.EVERYBODY, store + "\n");
       }

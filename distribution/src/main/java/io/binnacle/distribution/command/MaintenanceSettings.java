@@ -1,5 +1,6 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.mvcc.Backup;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.kernel.backup.BackupException;
@@ -27,7 +28,8 @@ final class MaintenanceSettings {
                 directory.get(),
                 configuration.duration(Setting.BACKUP_INTERVAL),
                 configuration.number(Setting.BACKUP_KEEP),
-                key(configuration))));
+                key(configuration),
+                Backup::readEntries)));
   }
 
   private static QuotaSetting quota(Configuration configuration) {

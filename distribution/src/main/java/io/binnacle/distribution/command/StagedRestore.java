@@ -1,5 +1,6 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.kernel.maintenance.BackupIdentity;
 import io.binnacle.distribution.join.ClusterJoin;
 import java.util.stream.Collectors;
 import io.binnacle.kernel.file.DurableDirectory;
@@ -76,9 +77,11 @@ final class StagedRestore {
     DurableDirectory.make(OfflineStore.directory(staging), ReadAccess.OWNER);
     DurableFile.write(
         staging.resolve(DataDirectory.STORE_NAME), ReadAccess.EVERYBODY, store + "\n");
+    new BackupIdentity(staging).markRestored();
     contents.writeTo(staging);
     // These files describe a store that the directory had before.
     OfflineStore.deleteMarkers(data);
+    new BackupIdentity(data).reset();
     for (String name : ClusterJoin.FILES) {
       DurableFile.delete(data.resolve(name));
     }

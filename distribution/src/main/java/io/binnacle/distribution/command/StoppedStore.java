@@ -1,5 +1,6 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.kernel.maintenance.BackupIdentity;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.Setting;
 import io.binnacle.kernel.file.FileErrors;
@@ -104,6 +105,10 @@ final class StoppedStore implements AutoCloseable {
       Salvage state = copyTo(snapshot);
       precondition.check(state);
       fill(staging, target, snapshot, state, revisionBump);
+      if (state.replica().isPresent()) {
+        // The backups of the former cluster may have writes that this member lacks.
+        new BackupIdentity(data).forgetIds();
+      }
       swap.decide(store.name(), target.name());
       isDecided = true;
       return new Replaced(state, swap.settle().orElseThrow());

@@ -27,6 +27,22 @@ public final class BackupFile {
     DurableFile.write(file, unfinished, ReadAccess.OWNER, contents);
   }
 
+  /// Reads the header of a backup file, which needs no key. The rest of the file is not checked.
+  public static BackupHeader readHeader(Path file) throws IOException {
+    return parseHeader(file).header();
+  }
+
+  /// Returns whether a backup file is encrypted.
+  public static boolean isEncrypted(Path file) throws IOException {
+    return parseHeader(file).encryption().isPresent();
+  }
+
+  private static BackupHeader.ParsedHeader parseHeader(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return BackupHeader.read(in, new Sha256Checksum());
+    }
+  }
+
   /// Opens a backup file.
   public static BackupInput open(Path file, Optional<BackupKey> key) throws IOException {
     InputStream in = new BufferedInputStream(Files.newInputStream(file), BackupOutput.CHUNK_BYTES);

@@ -21,7 +21,10 @@ import java.util.zip.CRC32C;
 ///   is in the last frame
 /// @param store the name of the store whose snapshot it contains
 /// @param version the version of the server that wrote it
-public record BackupHeader(Instant created, long revision, String store, String version) {
+/// @param cluster the ID of the cluster whose schedule created it; empty for a backup on request,
+///   and for one of release 0.2.0 or earlier
+public record BackupHeader(
+    Instant created, long revision, String store, String version, Optional<String> cluster) {
   /// The format version that this program writes, and the only one that it reads.
   public static final int FORMAT_VERSION = 1;
 
@@ -34,6 +37,11 @@ public record BackupHeader(Instant created, long revision, String store, String 
   public BackupHeader {
     // The header stores milliseconds.
     created = Instant.ofEpochMilli(created.toEpochMilli());
+  }
+
+  /// Creates a header without the ID of a cluster.
+  public BackupHeader(Instant created, long revision, String store, String version) {
+    this(created, revision, store, version, Optional.empty());
   }
 
   /// A header that was read, with the data for checking the frames after it.
@@ -53,6 +61,10 @@ public record BackupHeader(Instant created, long revision, String store, String 
     if (encryption.isPresent()) {
       data.write(encryption.get().salt().toArray());
       data.write(encryption.get().checkValue().toArray());
+    }
+    // Last, where earlier releases ignore it.
+    if (cluster.isPresent()) {
+      writeText(cluster.get(), data);
     }
     ByteBuffer encoded = ByteBuffer.allocate(FIXED_BYTES + rest.size() + Integer.BYTES);
     encoded
@@ -101,13 +113,18 @@ public record BackupHeader(Instant created, long revision, String store, String 
     Instant created = Instant.ofEpochMilli(data.readLong());
     long revision = data.readLong();
     int encryptionKind = data.readUnsignedByte();
-    BackupHeader header = new BackupHeader(created, revision, readText(data), readText(data));
+    String store = readText(data);
+    String version = readText(data);
     if (encryptionKind != PLAIN && encryptionKind != ENCRYPTED) {
       throw BackupException.damaged("its kind of encryption is unknown to this version");
     }
+    Optional<KeyCheck> keyCheck =
+        encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyCheck.read(data));
+    Optional<String> cluster =
+        data.available() == 0 ? Optional.empty() : Optional.of(readText(data));
     return new ParsedHeader(
-        header,
-        encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyCheck.read(data)),
+        new BackupHeader(created, revision, store, version, cluster),
+        keyCheck,
         Sha256Checksum.sha256(whole));
   }
 

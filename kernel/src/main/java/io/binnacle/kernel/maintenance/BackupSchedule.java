@@ -1,5 +1,9 @@
 package io.binnacle.kernel.maintenance;
 
+import java.util.function.Consumer;
+import io.binnacle.spi.storage.Entry;
+import java.io.InputStream;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.kernel.backup.BackupKey;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,5 +15,17 @@ import java.util.Optional;
 /// @param interval the time between two backups
 /// @param keep how many backups to keep
 /// @param key the encryption key; empty for unencrypted backups
+/// @param snapshots reads the snapshots in backups that do not name their cluster
 public record BackupSchedule(
-    Path directory, Duration interval, int keep, Optional<BackupKey> key) {}
+    Path directory,
+    Duration interval,
+    int keep,
+    Optional<BackupKey> key,
+    SnapshotFormat snapshots) {
+  /// Reads the entries of a snapshot, whose format the kernel does not know.
+  @FunctionalInterface
+  public interface SnapshotFormat {
+    /// @throws StorageException if the snapshot is damaged or has another format
+    void readEntries(InputStream snapshot, Consumer<Entry> consumer) throws StorageException;
+  }
+}

@@ -29,14 +29,17 @@ public final class StoreBackup {
 
   /// Writes a whole backup.
   ///
+  /// @param cluster see [BackupHeader#cluster]
   /// @return the revision of the backup
-  long write(OutputStream out, Optional<BackupKey> key) throws StorageException, IOException {
+  long write(OutputStream out, Optional<BackupKey> key, Optional<String> cluster)
+      throws StorageException, IOException {
     BackupHeader header =
         new BackupHeader(
             clock.instant(),
             storage.store().revision(Consistency.LOCAL),
             identity.store(),
-            identity.version());
+            identity.version(),
+            cluster);
     BackupOutput backup = new BackupOutput(out, header, key, random);
     long revision = storage.maintenance().snapshot(backup);
     backup.finish(revision);

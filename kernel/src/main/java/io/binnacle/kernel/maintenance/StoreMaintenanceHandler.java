@@ -1,8 +1,8 @@
 package io.binnacle.kernel.maintenance;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
@@ -147,7 +147,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
         List.of(),
         out -> {
           try {
-            backup.write(out, Optional.empty());
+            backup.write(out, /* key= */ Optional.empty(), /* cluster= */ Optional.empty());
           } catch (StorageException e) {
             LOG.atWarn().addKeyValue("cause", e.getMessage()).log("backup interrupted");
             throw new IOException("backup interrupted", e);

@@ -123,7 +123,7 @@ final class ServerStorage implements AutoCloseable {
     StoreMaintenance current =
         new StoreMaintenance(
             storage,
-            dependencies.options().maintenance(),
+            dependencies.options(),
             etcd,
             identity(),
             dependencies.time().clock(),

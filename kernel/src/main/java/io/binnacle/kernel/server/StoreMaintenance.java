@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.maintenance.BackupIdentity;
 import io.binnacle.kernel.encryption.EncryptedStore;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.Reencryption;
@@ -38,19 +39,21 @@ final class StoreMaintenance {
   private final Metrics metrics;
   private final HistoryPurge historyPurge;
   private final StoreBackup backup;
+  private final BackupIdentity backupIdentity;
   private final ServerIdentity identity;
   private final Optional<LeaderChangeCounter> leaderChanges;
 
   StoreMaintenance(
       StorageBackend storage,
-      MaintenanceOptions options,
+      ServerOptions server,
       Optional<EtcdQuota> etcd,
       ServerIdentity identity,
       Clock clock,
       RandomGenerator random,
       Metrics metrics) {
     this.storage = storage;
-    this.options = options;
+    this.options = server.maintenance();
+    this.backupIdentity = new BackupIdentity(server.dataDirectory());
     this.quota = new StorageQuota(storage, options.quota(), etcd);
     this.clock = clock;
     this.metrics = metrics;
@@ -109,6 +112,7 @@ final class StoreMaintenance {
   }
 
   private ScheduledBackups backups(BackupSchedule schedule) {
-    return new ScheduledBackups(schedule, storage, backup, clock, metrics.meters("backup"));
+    return new ScheduledBackups(
+        schedule, storage, backup, backupIdentity, clock, metrics.meters("backup"));
   }
 }

@@ -177,7 +177,7 @@ final class StoreOnlyServer implements NodeServer {
       StoreMaintenance maintenance =
           new StoreMaintenance(
               backend,
-              options.maintenance(),
+              options,
               /* etcd= */ Optional.empty(),
               ServerStorage.identity(backend, options),
               clock,

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.backup;
 
+import java.io.InputStream;
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +34,26 @@ class BackupFormTest {
   private static final int SMALL = 1000;
 
   @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSamplesWithTheIdOfAClusterAreRead(boolean encrypted) throws IOException {
+    String name = encrypted ? "with-cluster-encrypted.backup" : "with-cluster.backup";
+    BackupHeader header =
+        new BackupHeader(HEAD.created(), 41, "h2", "1.2.3", Optional.of("the-cluster"));
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    BackupOutput backup = new BackupOutput(written, header, key(encrypted), new Random(3));
+    backup.write(content(8));
+    backup.finish(42);
+
+    try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream(name))) {
+      byte[] sample = file.readAllBytes();
+      BackupInput in = open(sample, key(encrypted));
+      assertThat(in.header()).isEqualTo(header);
+      assertThat(in.readAllBytes()).isEqualTo(content(8));
+      assertThat(written.toByteArray()).isEqualTo(sample);
+    }
+  }
 
   private static BackupKey key(int seed) {
     byte[] bytes = new byte[32];

@@ -62,10 +62,15 @@ class ScheduledBackupsTest {
   }
 
   private ScheduledBackups backups(Path directory, int keep, Optional<BackupKey> key) {
+    return backups(folder, new BackupSchedule(directory, INTERVAL, keep, key, (_, _) -> {}));
+  }
+
+  private ScheduledBackups backups(Path data, BackupSchedule schedule) {
     return new ScheduledBackups(
-        new BackupSchedule(directory, INTERVAL, keep, key),
+        schedule,
         storage,
         new StoreBackup(storage, new ServerIdentity("n", "v", "fake"), clock, new Random(1)),
+        new BackupIdentity(data),
         clock,
         metrics.meters("backup"));
   }
@@ -134,12 +139,18 @@ class ScheduledBackupsTest {
   void theNewestAreKeptAndWhatIsNotItsOwnIsNotTouched() throws Exception {
     Files.createDirectories(folder.resolve("b"));
     List<String> foreign =
-        List.of("binnacle-by-hand.backup", "notes.txt", "x-20200101T000000.000Z.backup");
+        List.of(
+            "binnacle-by-hand.backup",
+            "binnacle-20250101T000000.000Z.backup",
+            "x-20200101T000000.000Z.backup");
     for (String name : foreign) {
       Files.writeString(folder.resolve("b").resolve(name), "mine");
     }
-    Files.writeString(folder.resolve("b/binnacle-20260101T000000.000Z.backup.tmp"), "cut off");
     ScheduledBackups backups = backups(2);
+    backups.backUpIfNeeded();
+    Files.move(
+        folder.resolve("b/binnacle-20260301T230000.000Z.backup"),
+        folder.resolve("b/binnacle-20260101T000000.000Z.backup.tmp"));
     for (int i = 0; i < 4; i++) {
       backups.backUpIfNeeded();
       clock.pass(INTERVAL);
@@ -151,6 +162,43 @@ class ScheduledBackupsTest {
             foreign.get(0),
             foreign.get(1),
             foreign.get(2));
+  }
+
+  @Test
+  void backupsOfAnotherClusterAreNeitherCountedNorDeletedNorOverwritten() throws Exception {
+    backups(3).backUpIfNeeded();
+    Path foreign = folder.resolve("b").resolve(files().getFirst());
+    byte[] content = Files.readAllBytes(foreign);
+    Path unfinished =
+        Files.copy(foreign, foreign.resolveSibling("binnacle-20260101T000000.000Z.backup.tmp"));
+    ScheduledBackups other =
+        backups(
+            Files.createDirectory(folder.resolve("other")),
+            new BackupSchedule(folder.resolve("b"), INTERVAL, 1, Optional.empty(), (_, _) -> {}));
+
+    for (int i = 0; i < 3; i++) {
+      other.backUpIfNeeded();
+      assertThat(files()).hasSize(3);
+      clock.pass(INTERVAL);
+    }
+
+    assertThat(foreign).hasBinaryContent(content);
+    assertThat(unfinished).exists();
+  }
+
+  @Test
+  void theNextLeaderContinuesTheRotation() throws Exception {
+    storage.membership = Optional.of(new FakeMembership());
+    backups(1).backUpIfNeeded();
+    ScheduledBackups next =
+        backups(
+            Files.createDirectory(folder.resolve("next")),
+            new BackupSchedule(folder.resolve("b"), INTERVAL, 1, Optional.empty(), (_, _) -> {}));
+    clock.pass(Duration.ofHours(1));
+    assertThat(next.backUpIfNeeded()).isEqualTo(Duration.ofHours(5));
+    clock.pass(Duration.ofHours(5));
+    next.backUpIfNeeded();
+    assertThat(files()).containsExactly("binnacle-20260302T050000.000Z.backup");
   }
 
   @Test
