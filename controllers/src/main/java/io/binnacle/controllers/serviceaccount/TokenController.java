@@ -139,7 +139,8 @@ final class TokenController implements Controller {
               .filter(reference -> !reference.text("name").equals(Optional.of(secret.name())))
               .<Value>map(reference -> reference)
               .toList();
-      if (others.size() < references.size()) {
+      // The informer also lacks a Secret that cannot be decrypted; reading that one fails.
+      if (others.size() < references.size() && client.get(SECRETS, secret).isEmpty()) {
         var _ = client.update(ACCOUNTS, "", account.with("secrets", new ListValue(others)));
       }
     }

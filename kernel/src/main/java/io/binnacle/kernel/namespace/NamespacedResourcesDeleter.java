@@ -1,9 +1,9 @@
 package io.binnacle.kernel.namespace;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.operation.OperationDispatcher;
@@ -13,6 +13,7 @@ import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -185,7 +187,8 @@ final class NamespacedResourcesDeleter {
     Map<GroupVersionResource, String> failures = new HashMap<>();
     for (ResourceDefinition resource : resources) {
       try {
-        List<ObjectValue> objects = objects(resource, name, new ListVersion.Any());
+        List<ObjectValue> objects =
+            objects(resource, new ListVersion.Any(), all -> all.readableAfter(name, ""));
         // The namespace may have been deleted and created again meanwhile. Objects that were found
         // while this one is still terminating belong to it, and are deleted by uid.
         if (!objects.isEmpty() && isTerminating(name, uid(namespace))) {
@@ -203,7 +206,7 @@ final class NamespacedResourcesDeleter {
       try {
         remaining.add(
             address,
-            objects(resource, name, new ListVersion.NotOlderThan(newest)),
+            objects(resource, new ListVersion.NotOlderThan(newest), all -> all.in(name)),
             failures.getOrDefault(address, ""));
       } catch (ApiException unreadable) {
         remaining.addUnreadable(unreadable.status().message());
@@ -265,14 +268,15 @@ final class NamespacedResourcesDeleter {
     return catalog.get().find(NAMESPACES).orElseThrow(ApiErrors::resourceNotServed);
   }
 
-  /// @throws ApiException if the objects cannot be converted
+  /// @throws ApiException if the objects cannot be converted or decrypted
   private List<ObjectValue> objects(
-      ResourceDefinition resource, String namespace, ListVersion version) {
+      ResourceDefinition resource,
+      ListVersion version,
+      Function<ResourceSnapshot, Iterable<ObjectVersion>> selection) {
     List<ObjectValue> objects = new ArrayList<>();
     try {
-      store
-          .snapshot(resource, version, Deadline.usual())
-          .in(namespace)
+      selection
+          .apply(store.snapshot(resource, version, Deadline.usual()))
           .forEach(object -> objects.add(object.value()));
     } catch (ApiException failed) {
       // The definition of a custom resource may have been deleted meanwhile, with all its objects.

@@ -28,6 +28,7 @@ final class DeleteCollectionOperation implements Operation {
     CollectionOptions options = CollectionOptions.of(target.request().query());
     SelectionPredicate selection = SelectionPredicate.of(target, options);
     DeleteOptions deletion = decoder.deleteOptions(target.request());
+    deletion.requireValidForCollection();
     target.warnings().addAll(target.strategy().deletionWarnings(deletion.hasPropagationPolicy()));
     Page page = lists.page(target, options, selection);
     for (ObjectVersion object : page.objects()) {

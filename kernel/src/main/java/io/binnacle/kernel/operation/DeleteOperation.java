@@ -10,11 +10,17 @@ import io.binnacle.spi.value.Value;
 final class DeleteOperation implements Operation {
   private final ObjectDecoder decoder;
   private final ObjectDeleter deleter;
+  private final UnsafeDeleter unsafeDeleter;
   private final Rendering rendering;
 
-  DeleteOperation(ObjectDecoder decoder, ObjectDeleter deleter, Rendering rendering) {
+  DeleteOperation(
+      ObjectDecoder decoder,
+      ObjectDeleter deleter,
+      UnsafeDeleter unsafeDeleter,
+      Rendering rendering) {
     this.decoder = decoder;
     this.deleter = deleter;
+    this.unsafeDeleter = unsafeDeleter;
     this.rendering = rendering;
   }
 
@@ -22,6 +28,9 @@ final class DeleteOperation implements Operation {
   public Response execute(RequestTarget target) {
     OutputFormat format = Negotiation.outputOfWrite(target);
     DeleteOptions options = decoder.deleteOptions(target.request());
+    if (options.ignoreReadError()) {
+      return rendering.status(format, 200, unsafeDeleter.delete(target));
+    }
     target.warnings().addAll(target.strategy().deletionWarnings(options.hasPropagationPolicy()));
     DeletionResult result = deleter.delete(target, options);
     int code = respondsAccepted(result, options) ? 202 : 200;

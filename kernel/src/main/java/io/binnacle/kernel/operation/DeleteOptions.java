@@ -11,8 +11,10 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// The options of a deletion: `meta/v1 DeleteOptions`.
 ///
@@ -22,13 +24,17 @@ import java.util.OptionalLong;
 /// @param orphanDependents the old form of `propagationPolicy`
 /// @param propagationPolicy the propagation policy; empty for the default of the kind
 /// @param dryRun whether the deletion is only checked and not carried out
+/// @param ignoreReadError whether to delete an object that cannot be decrypted
 record DeleteOptions(
     OptionalLong gracePeriodSeconds,
     Optional<String> uid,
     Optional<String> resourceVersion,
     Optional<Boolean> orphanDependents,
     Optional<String> propagationPolicy,
-    boolean dryRun) {
+    boolean dryRun,
+    boolean ignoreReadError) {
+  static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
+
   private static final GroupVersionKind KIND =
       new GroupVersionKind("meta.k8s.io", "v1", "DeleteOptions");
 
@@ -40,7 +46,8 @@ record DeleteOptions(
         query.first("resourceVersion").filter(v -> !v.isEmpty()),
         QueryParameters.flag(query, "orphanDependents"),
         query.first("propagationPolicy"),
-        query.all("dryRun"));
+        query.all("dryRun"),
+        QueryParameters.flag(query, IGNORE_READ_ERROR).orElse(false));
   }
 
   /// The options in a body.
@@ -57,7 +64,8 @@ record DeleteOptions(
         body.get("orphanDependents")
             .flatMap(v -> v instanceof BoolValue b ? Optional.of(b == BoolValue.TRUE) : none()),
         body.text("propagationPolicy"),
-        dryRun);
+        dryRun,
+        body.flag(IGNORE_READ_ERROR));
   }
 
   private static Optional<Boolean> none() {
@@ -73,7 +81,8 @@ record DeleteOptions(
       Optional<String> resourceVersion,
       Optional<Boolean> orphan,
       Optional<String> policy,
-      List<String> dryRun) {
+      List<String> dryRun,
+      boolean ignoreReadError) {
     List<FieldError> errors = new ArrayList<>();
     if (orphan.isPresent() && policy.isPresent()) {
       errors.add(
@@ -92,10 +101,46 @@ record DeleteOptions(
               List.of("Foreground", "Background", "Orphan", "nil")));
     }
     errors.addAll(QueryParameters.dryRunErrors(dryRun));
+    DeleteOptions options =
+        new DeleteOptions(
+            grace, uid, resourceVersion, orphan, policy, !dryRun.isEmpty(), ignoreReadError);
+    if (ignoreReadError) {
+      for (String field : options.fieldsThatNeedTheObject()) {
+        errors.add(ignoreReadErrorIsInvalid("cannot be set together with ." + field));
+      }
+    }
     if (!errors.isEmpty()) {
       throw ApiErrors.invalid(KIND, "", errors);
     }
-    return new DeleteOptions(grace, uid, resourceVersion, orphan, policy, !dryRun.isEmpty());
+    return options;
+  }
+
+  private List<String> fieldsThatNeedTheObject() {
+    return Stream.of(
+            Map.entry("dryRun", dryRun),
+            Map.entry("propagationPolicy", propagationPolicy.isPresent()),
+            Map.entry("orphanDependents", orphanDependents.isPresent()),
+            Map.entry("gracePeriodSeconds", gracePeriodSeconds.isPresent()),
+            Map.entry("preconditions", uid.isPresent() || resourceVersion.isPresent()))
+        .filter(Map.Entry::getValue)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  static FieldError ignoreReadErrorIsInvalid(String why) {
+    return FieldError.invalid(IGNORE_READ_ERROR, "true", why);
+  }
+
+  /// @throws io.binnacle.apimachinery.error.ApiException 422 if the options are for one object only
+  void requireValidForCollection() {
+    if (ignoreReadError) {
+      throw ApiErrors.invalid(
+          KIND,
+          "",
+          List.of(
+              ignoreReadErrorIsInvalid(
+                  "is not allowed with DELETECOLLECTION, try again after removing the option")));
+    }
   }
 
   /// Whether the client chose a propagation policy, in the new or the old form.
@@ -110,7 +155,8 @@ record DeleteOptions(
         resourceVersion,
         orphanDependents,
         propagationPolicy,
-        dryRun);
+        dryRun,
+        ignoreReadError);
   }
 
   DeleteOptions withUid(String expected) {
@@ -120,7 +166,8 @@ record DeleteOptions(
         resourceVersion,
         orphanDependents,
         propagationPolicy,
-        dryRun);
+        dryRun,
+        ignoreReadError);
   }
 
   DeleteOptions withDryRun() {
@@ -130,7 +177,8 @@ record DeleteOptions(
         resourceVersion,
         orphanDependents,
         propagationPolicy,
-        /* dryRun= */ true);
+        /* dryRun= */ true,
+        ignoreReadError);
   }
 
   DeleteOptions withResourceVersion(String expected) {
@@ -140,12 +188,19 @@ record DeleteOptions(
         Optional.of(expected),
         orphanDependents,
         propagationPolicy,
-        dryRun);
+        dryRun,
+        ignoreReadError);
   }
 
   DeleteOptions withoutResourceVersion() {
     return new DeleteOptions(
-        gracePeriodSeconds, uid, Optional.empty(), orphanDependents, propagationPolicy, dryRun);
+        gracePeriodSeconds,
+        uid,
+        Optional.empty(),
+        orphanDependents,
+        propagationPolicy,
+        dryRun,
+        ignoreReadError);
   }
 
   /// The options as an object for admission.

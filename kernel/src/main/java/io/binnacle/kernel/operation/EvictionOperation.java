@@ -15,9 +15,6 @@ import java.util.Optional;
 /// POST of an Eviction: deletes a pod, for example to drain its node, unless a PodDisruptionBudget
 /// does not allow it at the moment.
 final class EvictionOperation implements Operation {
-  private static final String IGNORE_READ_ERROR =
-      "ignoreStoreReadErrorWithClusterBreakingPotential";
-
   /// The maximum number of attempts at a deletion that conflicts.
   private static final int MAX_ATTEMPTS = 20;
 
@@ -63,13 +60,13 @@ final class EvictionOperation implements Operation {
   private static DeleteOptions deletionOptions(
       RequestTarget target, WriteOptions options, ObjectValue eviction) {
     ObjectValue deleteOptions = eviction.object("deleteOptions").orElse(ObjectValue.empty());
-    if (deleteOptions.flag(IGNORE_READ_ERROR)) {
+    if (deleteOptions.flag(DeleteOptions.IGNORE_READ_ERROR)) {
       throw ApiErrors.invalid(
           target.view().kind(),
           target.key().name(),
           List.of(
               FieldError.invalid(
-                  "deleteOptions." + IGNORE_READ_ERROR,
+                  "deleteOptions." + DeleteOptions.IGNORE_READ_ERROR,
                   "true",
                   "can not be set for pod eviction, try after removing the option")));
     }

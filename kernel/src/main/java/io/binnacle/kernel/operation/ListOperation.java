@@ -7,6 +7,7 @@ import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceSnapshot;
+import io.binnacle.kernel.registry.UnreadableObject;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ final class ListOperation implements Operation {
       SelectionPredicate selection) {
     List<ObjectVersion> objects = new ArrayList<>();
     int examined = 0;
-    Iterator<ObjectVersion> remainingObjects = snapshot.after(namespace, after).iterator();
+    Iterator<ObjectVersion> remainingObjects = snapshot.readableAfter(namespace, after).iterator();
     while (remainingObjects.hasNext() && (limit <= 0 || objects.size() < limit)) {
       ObjectVersion object = remainingObjects.next();
       examined++;
@@ -145,13 +146,22 @@ final class ListOperation implements Operation {
         objects.add(object);
       }
     }
-    if (!remainingObjects.hasNext() || objects.isEmpty()) {
+    // Only a full page that ends before an object that cannot be decrypted is complete.
+    Optional<UnreadableObject> unreadable =
+        snapshot.firstUnreadableAfter(namespace, after, selection);
+    if (unreadable.isPresent()
+        && (limit <= 0
+            || objects.size() < limit
+            || unreadable.get().isBefore(objects.getLast().key()))) {
+      throw unreadable.get().listError();
+    }
+    if (unreadable.isEmpty() && (!remainingObjects.hasNext() || objects.isEmpty())) {
       return new Page(snapshot.revision(), objects, "", OptionalLong.empty(), examined);
     }
     ObjectKey last = objects.getLast().key();
     String relative = namespace.isEmpty() ? last.toString() : last.name();
     OptionalLong remaining =
-        selection.selectsEverything()
+        selection.selectsEverything() && unreadable.isEmpty()
             ? OptionalLong.of(snapshot.countAfter(namespace, last.toString()))
             : OptionalLong.empty();
     return new Page(

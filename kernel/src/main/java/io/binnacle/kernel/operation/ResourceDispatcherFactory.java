@@ -36,6 +36,7 @@ public final class ResourceDispatcherFactory {
   /// @param admission runs the admission plugins
   /// @param families the IP families of Services, the default one first
   /// @param authorizer checks the permission to create on update
+  /// @param verbs checks the permission for an unsafe deletion
   /// @param refusal returns why a user is not authorized; empty when the user is authorized
   /// @param reviewers the reviewers by `resource.group`, e.g. `tokenreviews.authentication.k8s.io`,
   ///   or by `serviceaccounts/token`
@@ -47,6 +48,7 @@ public final class ResourceDispatcherFactory {
       AdmissionControl admission,
       List<IpFamily> families,
       CreateOnUpdateAuthorizer authorizer,
+      VerbAuthorizer verbs,
       Function<ResourceAccess, Optional<String>> refusal,
       Map<String, Reviewer> reviewers,
       Connections connections,
@@ -108,7 +110,9 @@ public final class ResourceDispatcherFactory {
     verbs.put(Verb.UPDATE, new UpdateOperation(decoder, writer, rendering, parts.authorizer()));
     verbs.put(
         Verb.PATCH, new PatchOperation(decoder, writer, steps, rendering, parts.authorizer()));
-    verbs.put(Verb.DELETE, new DeleteOperation(decoder, deleter, rendering));
+    verbs.put(
+        Verb.DELETE,
+        new DeleteOperation(decoder, deleter, new UnsafeDeleter(store, parts.verbs()), rendering));
     verbs.put(Verb.DELETE_COLLECTION, new DeleteCollectionOperation(decoder, list, deleter, lists));
 
     Map<String, Operation> special = new HashMap<>();

@@ -1,9 +1,10 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.kernel.registry.ObjectFilter;
+import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.BoolValue;
@@ -14,11 +15,10 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// Selects objects by the label selector, field selector and name of a request. Immutable and
 /// thread-safe.
-final class SelectionPredicate implements Predicate<ObjectVersion> {
+final class SelectionPredicate implements ObjectFilter {
   private static final String NAME = "metadata.name";
   private static final String NAMESPACE = "metadata.namespace";
 
@@ -97,6 +97,19 @@ final class SelectionPredicate implements Predicate<ObjectVersion> {
   @Override
   public boolean test(ObjectVersion version) {
     return (labels.isEmpty() || labels.matches(version.labels())) && matchesFields(version);
+  }
+
+  @Override
+  public boolean maySelect(ObjectKey key) {
+    return requirements.stream()
+        .allMatch(
+            requirement ->
+                switch (requirement.field()) {
+                  case NAME -> key.name().equals(requirement.value()) == requirement.equal();
+                  case NAMESPACE ->
+                      key.namespace().equals(requirement.value()) == requirement.equal();
+                  default -> true;
+                });
   }
 
   /// Parses the object only for fields that cannot be read without that.

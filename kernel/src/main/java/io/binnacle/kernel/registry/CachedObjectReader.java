@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
@@ -14,6 +14,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -32,6 +33,12 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 10_000;
   private static final long MAX_DELIVERY_SECONDS = 5;
+
+  /// The resources whose observers get the readable objects while others cannot be decrypted. The
+  /// observers of other resources wait instead: to them a missing Pod or PersistentVolumeClaim is a
+  /// reason to create, detach or delete something.
+  private static final Set<GroupVersionResource> FOLLOWED_IN_PART =
+      Set.of(GroupVersionResource.core("secrets"), GroupVersionResource.core("configmaps"));
 
   private final Supplier<ResourceCatalog> catalog;
   private final ServerTime time;
@@ -229,7 +236,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
           try (Watcher watcher = watch(definition.get())) {
             current = watcher;
             failures = 0;
-            follow(watcher);
+            follow(definition.get(), watcher);
           } catch (ApiException unavailable) {
             failures++;
             pause(failures);
@@ -249,16 +256,21 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     }
 
     private Watcher watch(ResourceDefinition definition) {
+      return loadedStore()
+          .watch(
+              definition,
+              ObjectStore.ALL_NAMESPACES,
+              FOLLOWED_IN_PART.contains(resource) ? ObjectFilter.READABLE : _ -> true,
+              new ObjectStore.WatchStart.Everything(new ListVersion.Latest()),
+              Deadline.usual());
+    }
+
+    private ObjectStore loadedStore() {
       ObjectStore loaded = store;
       if (loaded == null) {
         throw StorageErrors.notLoaded();
       }
-      return loaded.watch(
-          definition,
-          ObjectStore.ALL_NAMESPACES,
-          object -> true,
-          new ObjectStore.WatchStart.Everything(new ListVersion.Latest()),
-          Deadline.usual());
+      return loaded;
     }
 
     /// Waits until the store can be read.
@@ -303,11 +315,14 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       return ended || closed;
     }
 
-    private void follow(Watcher watcher) throws InterruptedException {
+    private void follow(ResourceDefinition definition, Watcher watcher)
+        throws InterruptedException {
       boolean first = true;
       while (!isEnded()
           && deliver(watcher.poll(first ? 0 : POLL_SECONDS, TimeUnit.SECONDS), first)) {
         first = false;
+        // Without this, a key that is back is noticed only when a client reads the resource.
+        loadedStore().retryUnreadable(definition);
       }
     }
 

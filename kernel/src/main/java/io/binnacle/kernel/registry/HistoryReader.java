@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.ChangeBatch;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class HistoryReader implements ChangeListener {
   private final String prefix;
   private final StorageConversion conversion;
-  private final Predicate<ObjectVersion> filter;
+  private final ObjectFilter filter;
   private final RepresentationCache representationCache;
   private final List<WatchEvent> events = new ArrayList<>();
   private final CountDownLatch done = new CountDownLatch(1);
@@ -39,7 +39,7 @@ final class HistoryReader implements ChangeListener {
   HistoryReader(
       String prefix,
       StorageConversion conversion,
-      Predicate<ObjectVersion> filter,
+      ObjectFilter filter,
       RepresentationCache representationCache) {
     this.prefix = prefix;
     this.conversion = conversion;
@@ -94,9 +94,10 @@ final class HistoryReader implements ChangeListener {
   /// Adds the events of one commit. All objects, before and after it, are converted together, so
   /// that a webhook is called once.
   private void addEvents(ChangeBatch batch) {
+    List<Event> relevant = batch.events().stream().filter(this::isRelevant).toList();
     List<ObjectVersion> stored = new ArrayList<>();
-    for (Event event : batch.events()) {
-      ObjectKey key = StorageKeys.parse(event.key().utf8().substring(prefix.length()));
+    for (Event event : relevant) {
+      ObjectKey key = keyOf(event);
       entries(event)
           .forEach(
               e ->
@@ -104,7 +105,7 @@ final class HistoryReader implements ChangeListener {
                       ObjectVersion.decode(key, e.modRevision(), e.value(), representationCache)));
     }
     Iterator<ObjectVersion> served = ObjectVersion.toServed(stored, conversion).iterator();
-    for (Event event : batch.events()) {
+    for (Event event : relevant) {
       Optional<ObjectVersion> before = event.previous().map(_ -> served.next());
       Optional<ObjectVersion> after =
           event instanceof Event.Put ? Optional.of(served.next()) : Optional.empty();
@@ -113,6 +114,16 @@ final class HistoryReader implements ChangeListener {
           .eventFor(filter)
           .ifPresent(events::add);
     }
+  }
+
+  /// Leaves out the changes of objects that cannot be decrypted and that the watch does not select.
+  private boolean isRelevant(Event event) {
+    return filter.maySelect(keyOf(event))
+        || entries(event).allMatch(entry -> UnreadableValue.reasonOf(entry.value()).isEmpty());
+  }
+
+  private ObjectKey keyOf(Event event) {
+    return StorageKeys.parse(event.key().utf8().substring(prefix.length()));
   }
 
   /// The entries before and after an event.

@@ -5,6 +5,7 @@ import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -34,7 +35,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// Reads, writes, lists and watches objects of any resource. Failures are [ApiException]s.
 ///
@@ -381,6 +381,36 @@ public final class ObjectStore implements AutoCloseable {
     }
   }
 
+  /// Deletes an object that cannot be decrypted, whatever finalizers it may have.
+  ///
+  /// @return false, and deletes nothing, if the object can be decrypted or does not exist
+  public boolean deleteUnreadable(ResourceDefinition resource, ObjectKey key, Deadline deadline) {
+    Optional<Entry> current = readNewestEntry(resource, key, deadline);
+    while (current.flatMap(entry -> UnreadableValue.reasonOf(entry.value())).isPresent()) {
+      long expected = current.orElseThrow().modRevision();
+      switch (committer.commitDeletion(resource, key, expected, List.of(), deadline)) {
+        case CommitResult.Committed committed -> {
+          // Updates start from the cache, where the object must no longer be unreadable.
+          catchUp(deadline);
+          listener.written(resource.address(), committed.revision());
+          return true;
+        }
+        case CommitResult.Conflict conflict -> current = conflict.current().getFirst();
+      }
+    }
+    return false;
+  }
+
+  /// Loads the objects of a resource again if one that could not be decrypted can be decrypted now.
+  /// Every read does this too.
+  void retryUnreadable(ResourceDefinition resource) {
+    try {
+      cache.retryUnreadable(resource, cache.cacheOf(resource));
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    }
+  }
+
   private static long revision(Optional<ObjectVersion> object) {
     return object.map(ObjectVersion::revision).orElse(ABSENT);
   }
@@ -458,6 +488,11 @@ public final class ObjectStore implements AutoCloseable {
 
   private Optional<ObjectVersion> readNewest(
       ResourceDefinition resource, ObjectKey key, Deadline deadline) {
+    return readNewestEntry(resource, key, deadline).map(entry -> decode(resource, key, entry));
+  }
+
+  private Optional<Entry> readNewestEntry(
+      ResourceDefinition resource, ObjectKey key, Deadline deadline) {
     long began = System.nanoTime();
     try {
       ReadResult result =
@@ -468,7 +503,7 @@ public final class ObjectStore implements AutoCloseable {
       metrics.of(resource.address()).recordRequest("get", System.nanoTime() - began);
       RequestTrace.spent(Latency.STORE, began);
       RequestTrace.completed("read from the store");
-      return result.entry().map(entry -> decode(resource, key, entry));
+      return result.entry();
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
@@ -509,9 +544,10 @@ public final class ObjectStore implements AutoCloseable {
       ResourceDefinition resource, ResourceCache objects, long revision, Deadline deadline)
       throws StorageException {
     if (revision >= maintenance.compactedRevision()) {
+      ImmutableSortedMap<UnreadableObject> unreadable = objects.unreadable().all();
       Optional<ImmutableSortedMap<ObjectVersion>> recent = objects.stateAt(revision);
       if (recent.isPresent()) {
-        return new ResourceSnapshot(revision, recent.get());
+        return new ResourceSnapshot(revision, recent.get(), unreadable);
       }
     }
     String prefix = StorageKeys.prefix(resource);
@@ -525,16 +561,23 @@ public final class ObjectStore implements AutoCloseable {
     long read = System.nanoTime();
     metrics.of(resource.address()).recordStoreList(page.entries().size(), read - began);
     List<ObjectVersion> stored = new ArrayList<>(page.entries().size());
+    ImmutableSortedMap<UnreadableObject> unreadable = ImmutableSortedMap.empty();
     for (Entry entry : page.entries()) {
       ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));
-      stored.add(ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
+      Optional<String> reason = UnreadableValue.reasonOf(entry.value());
+      if (reason.isPresent()) {
+        unreadable = unreadable.with(key, new UnreadableObject(prefix, key, reason.get()));
+      } else {
+        stored.add(
+            ObjectVersion.load(key, entry.modRevision(), entry.value(), representationCache));
+      }
     }
     RequestTrace.spent(Latency.DECODING, read);
     ImmutableSortedMap<ObjectVersion> state = ImmutableSortedMap.empty();
     for (ObjectVersion object : ObjectVersion.toServed(stored, objects.conversion())) {
       state = state.with(object.key(), object);
     }
-    return new ResourceSnapshot(revision, state);
+    return new ResourceSnapshot(revision, state, unreadable);
   }
 
   /// Records a list that was answered from the cache.
@@ -567,7 +610,7 @@ public final class ObjectStore implements AutoCloseable {
   public Watcher watch(
       ResourceDefinition resource,
       String namespace,
-      Predicate<ObjectVersion> filter,
+      ObjectFilter filter,
       WatchStart start,
       Deadline deadline) {
     ListVersion version =
@@ -601,7 +644,7 @@ public final class ObjectStore implements AutoCloseable {
       ResourceDefinition resource,
       ResourceCache objects,
       String namespace,
-      Predicate<ObjectVersion> filter,
+      ObjectFilter filter,
       long revision,
       Deadline deadline)
       throws StorageException {

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
@@ -165,16 +165,15 @@ final class ResourceCache {
   /// Returns all current objects.
   ///
   /// @param applied a revision up to which the changes of all resources have been applied
-  /// @throws ApiException if an object cannot be decrypted
   ResourceSnapshot snapshot(long applied) {
-    unreadable.requireAllReadable();
+    // Read first: an object stops being unreadable only after `state` has its new version.
+    ImmutableSortedMap<UnreadableObject> failed = unreadable.all();
     State current = state;
-    return new ResourceSnapshot(Math.max(applied, current.revision()), current.objects());
+    return new ResourceSnapshot(Math.max(applied, current.revision()), current.objects(), failed);
   }
 
   /// Returns the objects at a revision, if the recent changes reach back so far.
   Optional<ImmutableSortedMap<ObjectVersion>> stateAt(long revision) {
-    unreadable.requireAllReadable();
     lock.lock();
     try {
       if (revision < forgottenRevision) {
@@ -256,7 +255,6 @@ final class ResourceCache {
   ///
   /// @param updates the changes, with objects in the storage version
   void apply(long revision, List<Update> updates) {
-    updates.forEach(update -> unreadable.remove(update.key()));
     if (conversions.isPresent()) {
       conversions.get().commit(revision, updates);
     } else {
@@ -266,6 +264,32 @@ final class ResourceCache {
               ? updates
               : updates.stream().flatMap(update -> toServed(update).stream()).toList());
     }
+    if (!unreadable.isEmpty()) {
+      updates.forEach(update -> forgetUnreadable(revision, update.key()));
+    }
+  }
+
+  /// If an object that could not be decrypted was replaced or deleted, the recent changes no longer
+  /// tell the whole history, so that lists and watches from before must read it from the store.
+  private void forgetUnreadable(long revision, ObjectKey key) {
+    if (unreadable.all().get(key).isEmpty()) {
+      return;
+    }
+    lock.lock();
+    try {
+      recent.clear();
+      forgottenRevision = Math.max(forgottenRevision, revision);
+      unreadable.remove(key);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Records that a commit has written an object that cannot be decrypted, and ends the watches
+  /// that would miss that change.
+  void markUnreadable(ObjectKey key, String reason) {
+    unreadable.add(key, reason);
+    endWatches(watcher -> watcher.maySelect(key));
   }
 
   /// Returns the change in the served version; empty if the object cannot be converted, which then
@@ -372,24 +396,23 @@ final class ResourceCache {
   }
 
   /// Begins a watch whose first events are the current objects, as ADDED.
-  Watcher watchEverything(String namespace, Predicate<ObjectVersion> filter) {
+  Watcher watchEverything(String namespace, ObjectFilter filter) {
     return beginWatch(namespace, filter, /* reportsCurrentObjects= */ true);
   }
 
   /// Begins a watch whose first event is the next change.
-  Watcher watchFromNow(String namespace, Predicate<ObjectVersion> filter) {
+  Watcher watchFromNow(String namespace, ObjectFilter filter) {
     return beginWatch(namespace, filter, /* reportsCurrentObjects= */ false);
   }
 
-  private Watcher beginWatch(
-      String namespace, Predicate<ObjectVersion> filter, boolean reportsCurrentObjects) {
+  private Watcher beginWatch(String namespace, ObjectFilter filter, boolean reportsCurrentObjects) {
     lock.lock();
     try {
       Watcher watcher = addWatcher(namespace, filter);
       List<WatchEvent> events = new ArrayList<>();
       ResourceSnapshot current = snapshot(completeRevision.getAsLong());
       if (reportsCurrentObjects) {
-        for (ObjectVersion object : current.in(namespace)) {
+        for (ObjectVersion object : current.readableAfter(namespace, "")) {
           if (filter.test(object)) {
             events.add(new WatchEvent(WatchEvent.Type.ADDED, object, /* hasManyWatchers= */ false));
           }
@@ -406,7 +429,7 @@ final class ResourceCache {
   ///
   /// @param older events up to that revision that were read from the store
   Optional<Watcher> watchAfter(
-      String namespace, Predicate<ObjectVersion> filter, long revision, List<WatchEvent> older) {
+      String namespace, ObjectFilter filter, long revision, List<WatchEvent> older) {
     lock.lock();
     try {
       if (revision < forgottenRevision) {
@@ -427,8 +450,8 @@ final class ResourceCache {
     }
   }
 
-  private Watcher addWatcher(String namespace, Predicate<ObjectVersion> filter) {
-    unreadable.requireAllReadable();
+  private Watcher addWatcher(String namespace, ObjectFilter filter) {
+    snapshot(0).requireReadable(namespace, filter);
     Watcher[] self = new Watcher[1];
     Watcher watcher =
         new Watcher(
@@ -470,9 +493,14 @@ final class ResourceCache {
   }
 
   void endWatches() {
+    endWatches(_ -> true);
+  }
+
+  private void endWatches(Predicate<Watcher> affected) {
     lock.lock();
     try {
-      List<Watcher> active = watchers.values().stream().flatMap(Set::stream).toList();
+      List<Watcher> active =
+          watchers.values().stream().flatMap(Set::stream).filter(affected).toList();
       active.forEach(Watcher::close);
     } finally {
       lock.unlock();

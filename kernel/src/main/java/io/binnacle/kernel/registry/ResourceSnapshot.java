@@ -2,14 +2,24 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.spi.model.ObjectKey;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 
-/// All objects of a resource at one revision. Immutable.
+/// All objects of a resource at one revision. Only reads that include an object that cannot be
+/// decrypted fail. Immutable.
 public final class ResourceSnapshot {
   private final long revision;
+
+  /// May have the last readable version of an object that is unreadable now.
   private final ImmutableSortedMap<ObjectVersion> objects;
 
-  ResourceSnapshot(long revision, ImmutableSortedMap<ObjectVersion> objects) {
+  private final ImmutableSortedMap<UnreadableObject> unreadable;
+
+  ResourceSnapshot(
+      long revision,
+      ImmutableSortedMap<ObjectVersion> objects,
+      ImmutableSortedMap<UnreadableObject> unreadable) {
     this.revision = revision;
+    this.unreadable = unreadable;
     this.objects = objects;
   }
 
@@ -24,16 +34,50 @@ public final class ResourceSnapshot {
 
   /// The objects of a namespace, or of all namespaces when `namespace` is empty, in order of their
   /// keys.
+  ///
+  /// @throws ApiException if one of them cannot be decrypted
   public Iterable<ObjectVersion> in(String namespace) {
-    return after(namespace, "");
+    requireReadable(namespace, _ -> true);
+    return readableAfter(namespace, "");
   }
 
-  /// The objects of a namespace whose keys come after `key` (in the form of [ObjectKey#toString]).
-  public Iterable<ObjectVersion> after(String namespace, String key) {
-    return objects.range(namespace, firstAfter(key));
+  /// @throws ApiException if the filter may select an object that cannot be decrypted
+  void requireReadable(String namespace, ObjectFilter filter) {
+    Optional<UnreadableObject> first = firstUnreadableAfter(namespace, "", filter);
+    if (first.isPresent()) {
+      throw first.get().listError();
+    }
   }
 
+  /// The objects of a namespace that can be decrypted and whose keys come after `key` (in the form
+  /// of [ObjectKey#toString]).
+  public Iterable<ObjectVersion> readableAfter(String namespace, String key) {
+    Iterable<ObjectVersion> all = objects.range(namespace, firstAfter(key));
+    return unreadable.size() == 0
+        ? all
+        : () ->
+            StreamSupport.stream(all.spliterator(), /* parallel= */ false)
+                .filter(object -> unreadable.get(object.key()).isEmpty())
+                .iterator();
+  }
+
+  /// Returns the first object after `key` that cannot be decrypted and that the filter may select.
+  public Optional<UnreadableObject> firstUnreadableAfter(
+      String namespace, String key, ObjectFilter filter) {
+    for (UnreadableObject object : unreadable.range(namespace, firstAfter(key))) {
+      if (filter.maySelect(object.key())) {
+        return Optional.of(object);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// @throws ApiException if the object cannot be decrypted
   public Optional<ObjectVersion> get(ObjectKey key) {
+    Optional<UnreadableObject> failed = unreadable.get(key);
+    if (failed.isPresent()) {
+      throw failed.get().listError();
+    }
     return objects.get(key);
   }
 

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
 import io.binnacle.kernel.registry.ResourceCache.Update;
@@ -196,8 +196,8 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         || store
             .read(StorageKeys.key(resource, key.get()), ReadOptions.local())
             .entry()
-            .flatMap(entry -> UnreadableValue.reasonOf(entry.value()))
-            .isPresent()) {
+            .filter(entry -> UnreadableValue.reasonOf(entry.value()).isEmpty())
+            .isEmpty()) {
       return;
     }
     String prefix = StorageKeys.prefix(resource);
@@ -504,8 +504,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       if (undecryptable.isPresent() && event instanceof Event.Put put) {
         logUndecryptable(put.entry(), undecryptable.get());
         for (ResourceCache cache : key.get().caches()) {
-          cache.unreadable().add(key.get().objectKey(), undecryptable.get());
-          cache.endWatches();
+          cache.markUnreadable(key.get().objectKey(), undecryptable.get());
         }
         return List.of();
       }

@@ -2,6 +2,7 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
+import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A queue of watch events with one reader. The cache adds events; the reader either waits for them
@@ -28,7 +28,7 @@ public final class Watcher implements AutoCloseable {
   private final Condition changed;
   private final Deque<WatchEvent> queue = new ArrayDeque<>();
   private final String namespace;
-  private final Predicate<ObjectVersion> filter;
+  private final ObjectFilter filter;
 
   /// The revision up to which the cache has passed on all changes.
   private final LongSupplier deliveredRevision;
@@ -54,7 +54,7 @@ public final class Watcher implements AutoCloseable {
 
   Watcher(
       String namespace,
-      Predicate<ObjectVersion> filter,
+      ObjectFilter filter,
       LongSupplier deliveredRevision,
       WatchTimer timer,
       ResourceMeter meter,
@@ -70,6 +70,11 @@ public final class Watcher implements AutoCloseable {
 
   String namespace() {
     return namespace;
+  }
+
+  /// See [ObjectFilter#maySelect].
+  boolean maySelect(ObjectKey key) {
+    return (namespace.isEmpty() || namespace.equals(key.namespace())) && filter.maySelect(key);
   }
 
   /// Adds the initial events: the existing objects, or the changes since the revision from which

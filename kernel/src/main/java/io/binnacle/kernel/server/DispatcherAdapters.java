@@ -54,21 +54,27 @@ final class DispatcherAdapters {
 
   /// Requires the permission to `create`, which an update needs if it creates the object.
   static void requireCreatePermission(AuthorizationChain authorization, OperationRequest request) {
-    authorization.require(createAccess(request));
+    authorization.require(access(request, "create"));
   }
 
   /// Returns why a user lacks the permission to `create` the subresource, which connecting to a pod
   /// by GET requires; empty when the user has it.
   static Optional<String> connectionRefusal(
       AuthorizationChain authorization, OperationRequest request) {
-    Decision decision = authorization.decide(createAccess(request));
+    return refusal(authorization, request, "create");
+  }
+
+  /// Returns why a user may not use a verb on the object of a request; empty when the user may.
+  static Optional<String> refusal(
+      AuthorizationChain authorization, OperationRequest request, String verb) {
+    Decision decision = authorization.decide(access(request, verb));
     return decision instanceof Decision.Allow ? Optional.empty() : Optional.of(decision.reason());
   }
 
-  private static AccessRequest createAccess(OperationRequest request) {
+  private static AccessRequest access(OperationRequest request, String verb) {
     return new AccessRequest.ResourceAccess(
         request.user(),
-        "create",
+        verb,
         request.resource().group(),
         request.resource().version(),
         request.resource().resource(),

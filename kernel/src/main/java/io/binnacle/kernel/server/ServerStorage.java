@@ -233,6 +233,8 @@ final class ServerStorage implements AutoCloseable {
             components.ranges().stream().map(ServiceIpRange::family).toList(),
             request ->
                 DispatcherAdapters.requireCreatePermission(components.authorization(), request),
+            (request, verb) ->
+                DispatcherAdapters.refusal(components.authorization(), request, verb),
             components.authorization()::refusal,
             DispatcherAdapters.reviewers(
                 new AccessReviews(

@@ -1,11 +1,11 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
@@ -70,6 +70,7 @@ public final class EngineFixture implements AutoCloseable {
                 admission,
                 List.of(IpFamily.IPV4),
                 _ -> {},
+                (_, _) -> Optional.empty(),
                 _ -> Optional.empty(),
                 Map.of(),
                 new ResourceDispatcherFactory.Connections(

@@ -134,7 +134,7 @@ class ConsistentReadTest {
 
     List<String> before = List.of("a/1=first", "a/2=first", "a/3=first");
     assertThat(texts(first.in("a"))).isEqualTo(before);
-    assertThat(texts(first.after("a", "a/1"))).containsExactly("a/2=first", "a/3=first");
+    assertThat(texts(first.readableAfter("a", "a/1"))).containsExactly("a/2=first", "a/3=first");
     assertThat(first.countAfter("a", "a/1")).isEqualTo(2);
     assertThat(first.countAfter("", "a/1")).isEqualTo(3);
     assertThat(fixture.list(new ListVersion.Exact(first.revision()), "a")).isEqualTo(before);

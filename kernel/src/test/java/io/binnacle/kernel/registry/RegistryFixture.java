@@ -1,8 +1,8 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageScrape;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
@@ -133,7 +132,7 @@ final class RegistryFixture implements AutoCloseable {
         .orElseThrow();
   }
 
-  Watcher watch(String namespace, Predicate<ObjectVersion> filter, WatchStart start) {
+  Watcher watch(String namespace, ObjectFilter filter, WatchStart start) {
     return store.watch(CONFIG_MAPS, namespace, filter, start, soon());
   }
 

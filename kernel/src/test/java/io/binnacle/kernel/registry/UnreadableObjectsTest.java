@@ -7,6 +7,7 @@ import static io.binnacle.kernel.registry.RegistryFixture.key;
 import static io.binnacle.kernel.registry.RegistryFixture.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.codec.YamlReader;
@@ -15,7 +16,6 @@ import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
 import io.binnacle.kernel.encryption.StorageResources;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.EncryptionMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.metrics.StorageMetrics;
@@ -38,7 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Objects whose key is lost harm nothing but themselves, and lists and watches of their resource.
+/// Objects whose key is lost harm nothing but themselves, and the lists and watches that include
+/// them.
 class UnreadableObjectsTest {
   private static final ResourceDefinition MAPS = RegistryFixture.CONFIG_MAPS;
   private static final ResourceDefinition OTHERS =
@@ -111,7 +112,7 @@ class UnreadableObjectsTest {
   }
 
   private static void list(ObjectStore store, ResourceDefinition resource) {
-    var _ = store.snapshot(resource, new ListVersion.Latest(), soon());
+    var _ = store.snapshot(resource, new ListVersion.Latest(), soon()).in("");
   }
 
   @Test
@@ -134,6 +135,26 @@ class UnreadableObjectsTest {
               failure(() -> store.update(MAPS, key("a/lost"), _ -> new UpdateAction.None(), soon()))
                   .code())
           .isEqualTo(500);
+    }
+  }
+
+  @Test
+  void aWatchFromBeforeTheDeletionFailsOnlyIfItIncludesTheObject() throws Exception {
+    encryption.set(encryption("new"));
+    try (ObjectStore store = open()) {
+      WatchStart before =
+          new WatchStart.After(store.snapshot(MAPS, new ListVersion.Latest(), soon()).revision());
+      assertThat(store.deleteUnreadable(MAPS, key("a/lost"), soon())).isTrue();
+      create(store, MAPS, "a/later");
+      assertThat(store.deleteUnreadable(MAPS, key("a/later"), soon())).isFalse();
+
+      assertThat(failure(() -> store.watch(MAPS, "a", _ -> true, before, soon())).code())
+          .isEqualTo(500);
+      try (Watcher watcher = store.watch(MAPS, "a", ObjectFilter.READABLE, before, soon())) {
+        assertThat(watcher.poll(1, TimeUnit.MINUTES).events())
+            .extracting(event -> event.object().key())
+            .containsExactly(key("a/later"));
+      }
     }
   }
 
@@ -163,8 +184,10 @@ class UnreadableObjectsTest {
     AtomicReference<Encryption> newer = new AtomicReference<>(encryption("new, old"));
     try (ObjectStore store = open();
         Watcher watcher =
+            store.watch(MAPS, "", _ -> true, new WatchStart.Now(new ListVersion.Latest()), soon());
+        Watcher elsewhere =
             store.watch(
-                MAPS, "", _ -> true, new WatchStart.Now(new ListVersion.Latest()), soon())) {
+                MAPS, "b", _ -> true, new WatchStart.Now(new ListVersion.Latest()), soon())) {
       ObjectStore other =
           new ObjectStore(
               new WrappedBackend(backend, new EncryptedStore(backend.store(), newer::get)),
@@ -177,6 +200,7 @@ class UnreadableObjectsTest {
         create(other, MAPS, "a/unknown");
       }
       eventually(() -> hasEnded(watcher));
+      assertThat(hasEnded(elsewhere)).isFalse();
       assertThat(failure(() -> list(store, MAPS)).message()).endsWith(REASON.replace("old", "new"));
     }
   }
