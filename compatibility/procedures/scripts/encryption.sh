@@ -36,6 +36,7 @@ with_file=(dev --data-dir DATA --encryption-provider-config encryption.yaml --en
 quietly binnacle "${with_file[@]}"
 readable stored-after
 quietly binnacle secrets reencrypt --data-dir DATA
+create lost
 
 in_force() { prints "$(sha256sum encryption.yaml | cut -d ' ' -f 1)" kubectl get --raw /metrics; }
 use() { sed "$1" page.yaml > next.yaml && mv next.yaml encryption.yaml && eventually in_force; }
@@ -45,8 +46,11 @@ use "/keys:/a\\      - {name: key2, secret: $key2}"
 # Step 4 before step 3 is the mistake of "When a key is missing".
 use "$only_key2"
 readable stored-after
+prints 'secrets with the secretbox key "key2"' binnacle status --data-dir DATA
 stop
 quietly binnacle "${with_file[@]}"
+run 'kubectl delete --raw' NAMESPACE=default NAME=lost
+printed Success
 page troubleshooting
 explained 'no matching key was found' kubectl get secret stored-after
 printed 'the object is encrypted with the secretbox key "key1"'

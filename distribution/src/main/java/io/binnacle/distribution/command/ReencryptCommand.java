@@ -21,6 +21,7 @@ final class ReencryptCommand {
 
   static int run(Configuration configuration, CommandEnvironment environment) throws SpiException {
     try (ApiClient client = TargetServer.client(configuration, environment)) {
+      requireComparisonOfKeys(client.get("/binnacle/status").object());
       long rewritten = 0;
       Optional<Long> purge = Optional.empty();
       while (purge.isEmpty()) {
@@ -33,6 +34,20 @@ final class ReencryptCommand {
       awaitPurge(client, purge.get());
       environment.out().println("removed from the files of all servers: their earlier values");
       return ExitStatus.CLEAN;
+    }
+  }
+
+  /// A server of release 0.2.0 reports success without checking the keys of the other servers.
+  private static void requireComparisonOfKeys(ObjectValue status) throws StartException {
+    boolean isAlone = status.items("members").size() <= 1 && status.items("servers").size() <= 1;
+    if (!isAlone && !status.has("encryptionKeys")) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "node "
+              + status.text("node").orElse("")
+              + " runs release "
+              + status.text("version").orElse("")
+              + ", which cannot check that all nodes encrypt with the same key; upgrade all nodes first");
     }
   }
 

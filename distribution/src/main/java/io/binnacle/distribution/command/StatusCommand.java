@@ -1,5 +1,6 @@
 package io.binnacle.distribution.command;
 
+import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.distribution.client.ApiClient;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.spi.SpiException;
@@ -70,6 +71,10 @@ final class StatusCommand {
         message.isEmpty() ? "" : ": " + message);
     if (!status.items("featuresInUse").isEmpty()) {
       out.printf("features: %s%n", joined(status, "featuresInUse"));
+    }
+    for (String key :
+        Encryption.describe(status.object("encryptionKeys").orElse(ObjectValue.empty()))) {
+      out.printf("encrypts: %s%n", key);
     }
     printServers(status, out);
     MemberCommands.print(status, out);

@@ -1,31 +1,38 @@
 package io.binnacle.kernel.encryption;
 
-import io.binnacle.kernel.encryption.ValueCipher.Context;
-import io.binnacle.kernel.encryption.ValueCipher.Plaintext;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.encryption.ValueCipher.Context;
+import io.binnacle.kernel.encryption.ValueCipher.Plaintext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /// Encrypts and decrypts objects by an [EncryptionConfiguration]. Thread-safe.
 public final class Encryption {
   private final StorageResources resources;
   private final Map<ResourceName, ValueCipher> ciphers;
   private final List<EnvelopeCipher> envelopes;
+  private final Map<ResourceName, Supplier<String>> writeKeys;
 
   /// The ciphers of the resources that were looked up before.
   private final Map<ResourceName, ValueCipher> found = new ConcurrentHashMap<>();
 
   /// @param envelopes those of the ciphers that use key services
+  /// @param writeKeys describe the key that each cipher encrypts with now
   Encryption(
       StorageResources resources,
       Map<ResourceName, ValueCipher> ciphers,
-      List<EnvelopeCipher> envelopes) {
+      List<EnvelopeCipher> envelopes,
+      Map<ResourceName, Supplier<String>> writeKeys) {
+    this.writeKeys = Map.copyOf(writeKeys);
     this.resources = resources;
     this.ciphers = Map.copyOf(ciphers);
     this.envelopes = List.copyOf(envelopes);
@@ -33,12 +40,29 @@ public final class Encryption {
 
   /// Stores everything as it is, and reads nothing that is encrypted.
   public static Encryption none(StorageResources resources) {
-    return new Encryption(resources, Map.of(), List.of());
+    return new Encryption(resources, Map.of(), List.of(), Map.of());
   }
 
   /// Whether no resource has a rule, so that all values stay as they are.
   public boolean isOff() {
     return ciphers.isEmpty();
+  }
+
+  /// Describes the key that new values are encrypted with, for each resource that has a rule. Two
+  /// servers have equal descriptions only if they use the same keys. Reveals no secret.
+  public ObjectValue writeKeys() {
+    Map<String, String> sorted = new TreeMap<>();
+    writeKeys.forEach((resource, key) -> sorted.put(resource.toString(), key.get()));
+    ObjectValue.Builder keys = ObjectValue.builder();
+    sorted.forEach(keys::put);
+    return keys.build();
+  }
+
+  /// Returns a phrase for each resource in a result of [#writeKeys].
+  public static List<String> describe(ObjectValue writeKeys) {
+    return writeKeys.names().stream()
+        .map(resource -> resource + " with " + writeKeys.text(resource).orElse(""))
+        .toList();
   }
 
   /// Whether key services are used.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.encryption;
 
+import java.util.function.Supplier;
 import io.binnacle.kernel.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.kernel.encryption.EncryptionProvider.NamedKey;
 import io.binnacle.kernel.metrics.EncryptionMetrics;
@@ -43,6 +44,7 @@ public final class EncryptionFactory {
   public Encryption create(EncryptionConfiguration configuration) throws SpiException {
     Map<ResourceName, List<PrefixedCiphers.Entry>> byResource = new HashMap<>();
     List<EnvelopeCipher> envelopes = new ArrayList<>();
+    Map<ResourceName, Supplier<String>> writeKeys = new HashMap<>();
     for (Rule rule : configuration.rules()) {
       List<PrefixedCiphers.Entry> ciphers =
           rule.providers().stream().map(provider -> cipher(provider, envelopes)).toList();
@@ -55,6 +57,8 @@ public final class EncryptionFactory {
           }
         }
         byResource.computeIfAbsent(resource, _ -> new ArrayList<>()).addAll(ciphers);
+        writeKeys.putIfAbsent(
+            resource, writeKey(rule.providers().getFirst(), ciphers.getFirst().cipher()));
       }
     }
     Map<ResourceName, ValueCipher> ciphers = new HashMap<>();
@@ -63,7 +67,20 @@ public final class EncryptionFactory {
             ciphers.put(
                 resource, new PrefixedCiphers(entries, "no matching prefix found", metrics)));
     envelopes.forEach(EnvelopeCipher::check);
-    return new Encryption(resources, ciphers, envelopes);
+    return new Encryption(resources, ciphers, envelopes, writeKeys);
+  }
+
+  private static Supplier<String> writeKey(EncryptionProvider provider, ValueCipher cipher) {
+    if (cipher instanceof EnvelopeCipher envelope) {
+      return envelope::describeCurrentKey;
+    }
+    String description =
+        provider
+                instanceof
+                EncryptionProvider.LocalKeys(EncryptionAlgorithm algorithm, List<NamedKey> keys)
+            ? StoredKeyName.ofLocalKey(algorithm, keys.getFirst())
+            : "no key (identity)";
+    return () -> description;
   }
 
   private PrefixedCiphers.Entry cipher(

@@ -102,6 +102,11 @@ final class EnvelopeCipher implements ValueCipher {
     return problem;
   }
 
+  String describeCurrentKey() {
+    return StoredKeyName.ofKmsKey(
+        name, Optional.ofNullable(current).map(seed -> seed.wrapped().keyId()));
+  }
+
   /// Asks the service for its key, and makes a new seed if that has changed.
   void check() {
     try {

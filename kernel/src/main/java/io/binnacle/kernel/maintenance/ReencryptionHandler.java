@@ -1,7 +1,7 @@
 package io.binnacle.kernel.maintenance;
 
-import io.binnacle.kernel.encryption.Reencryption;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.encryption.Reencryption;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
@@ -15,15 +15,18 @@ import java.util.Optional;
 /// Handles `/binnacle/reencrypt`. A POST writes objects again with the current key for some
 /// seconds, and is repeated until the response has `purge`: the number of the request by which all
 /// servers remove the earlier values from their files. `/binnacle/reencrypt/NUMBER` tells which
-/// have not yet, and which cannot be certain of it. Thread-safe.
+/// have not yet, and which cannot be certain of it. A POST fails unless all servers encrypt with
+/// the same keys. Thread-safe.
 public final class ReencryptionHandler implements PathHandler {
   private static final String PATH = "/binnacle/reencrypt";
 
   private final Reencryption reencryption;
+  private final ClusterWriteKeys keys;
   private final HistoryPurge purge;
 
-  public ReencryptionHandler(Reencryption reencryption, HistoryPurge purge) {
+  public ReencryptionHandler(Reencryption reencryption, ClusterWriteKeys keys, HistoryPurge purge) {
     this.reencryption = reencryption;
+    this.keys = keys;
     this.purge = purge;
   }
 
@@ -43,6 +46,9 @@ public final class ReencryptionHandler implements PathHandler {
       throw StorageErrors.translate(e);
     } catch (SpiException e) {
       throw ApiErrors.internal(String.valueOf(e.getMessage()), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ApiErrors.internal("interrupted while waiting for the other servers", e);
     }
   }
 
@@ -52,10 +58,12 @@ public final class ReencryptionHandler implements PathHandler {
     }
   }
 
-  private Response reencrypt() throws SpiException {
+  private Response reencrypt() throws SpiException, InterruptedException {
+    ObjectValue keysBefore = keys.requireSame();
     Reencryption.Pass pass = reencryption.run();
     ObjectValue.Builder response = ObjectValue.builder().put("rewritten", pass.rewritten());
-    if (pass.isComplete()) {
+    // A server may have loaded another configuration during the pass.
+    if (pass.isComplete() && keys.requireSame().equals(keysBefore)) {
       response.put("purge", purge.request());
     }
     return JsonResponses.of(response.build());

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,13 +36,20 @@ public final class StoreMaintenanceHandler implements PathHandler {
   private final StorageQuota quota;
   private final StoreBackup backup;
   private final ServerIdentity identity;
+  private final Supplier<ObjectValue> writeKeys;
 
+  /// @param writeKeys describes the keys that this server encrypts with, by resource
   public StoreMaintenanceHandler(
-      StorageBackend storage, StorageQuota quota, StoreBackup backup, ServerIdentity identity) {
+      StorageBackend storage,
+      StorageQuota quota,
+      StoreBackup backup,
+      ServerIdentity identity,
+      Supplier<ObjectValue> writeKeys) {
     this.storage = storage;
     this.quota = quota;
     this.backup = backup;
     this.identity = identity;
+    this.writeKeys = writeKeys;
   }
 
   @Override
@@ -81,6 +89,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
     }
     response
         .put("store", store.build())
+        .put("encryptionKeys", writeKeys.get())
         .put(
             "health",
             ObjectValue.builder()

@@ -125,6 +125,7 @@ final class ServerStorage implements AutoCloseable {
             storage,
             dependencies.options(),
             etcd,
+            dependencies.encryption(),
             identity(),
             dependencies.time().clock(),
             dependencies.random(),
@@ -133,7 +134,7 @@ final class ServerStorage implements AutoCloseable {
     operatorHandlers =
         List.of(
             current.requestHandler(),
-            current.reencryptionHandler(dependencies.encryption()),
+            current.reencryptionHandler(),
             new MembershipHandler(storage));
     // From here on a quorum is needed. Operators and metrics can tell by now that there is none.
     if (hadStore) {
@@ -145,7 +146,7 @@ final class ServerStorage implements AutoCloseable {
               () -> ClusterDefault.CONTROLLERS.enableIfNew(storage.store()));
       components.nodeAuthorization().followCluster(storage.store());
     }
-    ObjectStore store = startObjectStore(current.storageForObjects(dependencies.encryption()));
+    ObjectStore store = startObjectStore(current.storageForObjects());
     servedDefinitions = serveDefinitions(store);
     OperationDispatcher dispatcher = dispatcher(store, components);
     operations =

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.maintenance.ClusterWriteKeys;
+import java.time.Duration;
 import io.binnacle.kernel.maintenance.BackupIdentity;
 import io.binnacle.kernel.encryption.EncryptedStore;
 import io.binnacle.kernel.encryption.Encryption;
@@ -31,6 +33,7 @@ import java.util.random.RandomGenerator;
 /// Runs the maintenance of the store: its quota, scheduled backups and metrics. Confined to the
 /// thread that starts and stops the server.
 final class StoreMaintenance {
+  private static final Duration KEY_REPORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final StorageBackend storage;
   private final MaintenanceOptions options;
@@ -38,15 +41,19 @@ final class StoreMaintenance {
   private final Clock clock;
   private final Metrics metrics;
   private final HistoryPurge historyPurge;
+  private final Supplier<Encryption> encryption;
+  private final ClusterWriteKeys writeKeys;
   private final StoreBackup backup;
   private final BackupIdentity backupIdentity;
   private final ServerIdentity identity;
   private final Optional<LeaderChangeCounter> leaderChanges;
 
+  /// @param encryption returns the current encryption
   StoreMaintenance(
       StorageBackend storage,
       ServerOptions server,
       Optional<EtcdQuota> etcd,
+      Supplier<Encryption> encryption,
       ServerIdentity identity,
       Clock clock,
       RandomGenerator random,
@@ -59,6 +66,8 @@ final class StoreMaintenance {
     this.metrics = metrics;
     this.identity = identity;
     this.historyPurge = new HistoryPurge(storage, identity.node());
+    this.encryption = encryption;
+    this.writeKeys = new ClusterWriteKeys(storage, identity.node(), encryption, KEY_REPORT_TIMEOUT);
     this.backup = new StoreBackup(storage, identity, clock, random);
     StoreMetrics.register(
         storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);
@@ -76,9 +85,7 @@ final class StoreMaintenance {
 
   /// Returns the store for API objects, which encrypts them and refuses writes beyond the storage
   /// quota.
-  ///
-  /// @param encryption returns the current encryption
-  StorageBackend storageForObjects(Supplier<Encryption> encryption) {
+  StorageBackend storageForObjects() {
     StorageBackend encrypted =
         new WrappedBackend(storage, new EncryptedStore(storage.store(), encryption));
     return new WrappedBackend(encrypted, new QuotaStore(encrypted, quota, System::nanoTime));
@@ -86,14 +93,14 @@ final class StoreMaintenance {
 
   /// Returns the handler of the paths for operators, such as backups.
   PathHandler requestHandler() {
-    return new StoreMaintenanceHandler(storage, quota, backup, identity);
+    return new StoreMaintenanceHandler(
+        storage, quota, backup, identity, () -> encryption.get().writeKeys());
   }
 
   /// Returns the handler that encrypts stored objects again.
-  ///
-  /// @param encryption returns the current encryption
-  PathHandler reencryptionHandler(Supplier<Encryption> encryption) {
-    return new ReencryptionHandler(new Reencryption(storage.store(), encryption), historyPurge);
+  PathHandler reencryptionHandler() {
+    return new ReencryptionHandler(
+        new Reencryption(storage.store(), encryption), writeKeys, historyPurge);
   }
 
   /// Starts the background tasks; closing the result ends them.
@@ -104,6 +111,9 @@ final class StoreMaintenance {
     quota.applyAndCheck();
     tasks.start("storage-quota", quota::run);
     tasks.start("history-purge", historyPurge::run);
+    if (storage.leadership().isPresent()) {
+      tasks.start("write-keys", writeKeys::run);
+    }
     leaderChanges.ifPresent(changes -> tasks.start("leader-changes", changes::run));
     options
         .backups()

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.encryption.Encryption;
+import io.binnacle.kernel.encryption.StorageResources;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.client.LoopbackClient;
 import io.binnacle.kernel.cluster.JoinHandler;
@@ -179,6 +181,7 @@ final class StoreOnlyServer implements NodeServer {
               backend,
               options,
               /* etcd= */ Optional.empty(),
+              () -> Encryption.none(new StorageResources(Map.of())),
               ServerStorage.identity(backend, options),
               clock,
               random,

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.maintenance;
 
+import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
@@ -25,6 +26,7 @@ final class FakeBackend implements StorageBackend, Maintenance {
   final AtomicInteger statusAsked = new AtomicInteger();
 
   Optional<Membership> membership = Optional.empty();
+  Optional<Leadership> shared = Optional.empty();
   byte[] snapshot = new byte[0];
   volatile Optional<StorageException> failure = Optional.empty();
   int defragmented;
@@ -60,6 +62,11 @@ final class FakeBackend implements StorageBackend, Maintenance {
   @Override
   public Optional<Membership> membership() {
     return membership;
+  }
+
+  @Override
+  public Optional<Leadership> leadership() {
+    return shared.or(StorageBackend.super::leadership);
   }
 
   @Override

@@ -3,9 +3,9 @@ package io.binnacle.kernel.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.backup.BackupInput;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -47,7 +47,11 @@ class StoreMaintenanceHandlerTest {
   private final StorageQuota quota = new StorageQuota(storage, new QuotaSetting.Fixed(QUOTA));
   private final PathHandler store =
       new StoreMaintenanceHandler(
-          storage, quota, new StoreBackup(storage, IDENTITY, CLOCK, new Random(1)), IDENTITY);
+          storage,
+          quota,
+          new StoreBackup(storage, IDENTITY, CLOCK, new Random(1)),
+          IDENTITY,
+          ObjectValue::empty);
   private final PathHandler members = new MembershipHandler(storage);
 
   private static RawRequest request(String method, String path, String body) {
@@ -249,7 +253,8 @@ class StoreMaintenanceHandlerTest {
             storage.sound,
             quota,
             new StoreBackup(storage.sound, IDENTITY, CLOCK, new Random(1)),
-            IDENTITY);
+            IDENTITY,
+            ObjectValue::empty);
     refused(
         memory,
         "GET",
