@@ -25,8 +25,10 @@ final class InPlaceRestoreRemains {
   List<Path> files() throws StartException {
     try {
       List<Path> files = new ArrayList<>(DurableDirectory.list(OfflineStore.directory(data)));
-      if (!files.stream().allMatch(InPlaceRestoreRemains::isUnfinished)) {
-        return List.of();
+      for (Path file : files) {
+        if (!isUnfinished(file)) {
+          return List.of();
+        }
       }
       Stream.of("import.backup", "import.backup.new")
           .map(data::resolve)
@@ -38,9 +40,8 @@ final class InPlaceRestoreRemains {
     }
   }
 
-  private static boolean isUnfinished(Path file) {
-    return file.endsWith("restore.tmp")
-        || (file.endsWith("tables.mv.db") && file.toFile().length() == 0);
+  private static boolean isUnfinished(Path file) throws IOException {
+    return file.endsWith("restore.tmp") || (file.endsWith("tables.mv.db") && Files.size(file) == 0);
   }
 
   void delete() throws IOException, StartException {

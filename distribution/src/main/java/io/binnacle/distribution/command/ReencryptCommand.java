@@ -47,7 +47,8 @@ final class ReencryptCommand {
               + status.text("node").orElse("")
               + " runs release "
               + status.text("version").orElse("")
-              + ", which cannot check that all nodes encrypt with the same key; upgrade all nodes first");
+              + ", which cannot check that all nodes encrypt with the same key; upgrade all"
+              + " nodes first");
     }
   }
 

@@ -45,13 +45,13 @@ class UndecryptableSecretTest {
         "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata, verbs: [delete]}]}");
     server = start("old");
     for (String namespace : List.of("shop", "doomed")) {
-      create(NAMESPACES, namespace, "");
-      create(NAMESPACES + "/" + namespace + "/secrets", "lost", "");
+      create(NAMESPACES, namespace);
+      create(NAMESPACES + "/" + namespace + "/secrets", "lost");
     }
     server.close();
     server = start("new");
     for (String name : List.of("a", "b", "z")) {
-      create(SHOP, name, "");
+      create(SHOP, name);
     }
   }
 
@@ -90,15 +90,13 @@ class UndecryptableSecretTest {
     return server.admin().get(path);
   }
 
-  /// @param fields JSON with single quotes that follows the name within `metadata`, whose brace it
-  ///   may close
-  private static void create(String collection, String name, String fields) throws Exception {
-    ApiResponse response =
-        send(
-            "POST",
-            collection,
-            ("{'metadata': {'name': '" + name + "'" + fields + "}}").replace('\'', '"'));
-    assertThat(response.status()).as(name).isEqualTo(201);
+  private static void create(String collection, String name) throws Exception {
+    post(collection, "{metadata: {name: " + name + "}}");
+  }
+
+  private static void post(String collection, String yaml) throws Exception {
+    ApiResponse response = server.admin().send("POST", collection, "application/yaml", yaml);
+    assertThat(response.status()).as(yaml).isEqualTo(201);
   }
 
   @ParameterizedTest
@@ -137,21 +135,26 @@ class UndecryptableSecretTest {
   @Test
   void controllersKeepWorking() throws Exception {
     String other = NAMESPACES + "/other";
-    create(NAMESPACES, "other", "");
-    create(other + "/serviceaccounts", "robot", "");
-    create(
+    create(NAMESPACES, "other");
+    create(other + "/serviceaccounts", "robot");
+    post(
         other + "/secrets",
-        "token",
-        ", 'annotations': {'kubernetes.io/service-account.name': 'robot'}}, 'type': 'kubernetes.io/service-account-token', 'data': {");
+        """
+        metadata: {name: token, annotations: {kubernetes.io/service-account.name: robot}}
+        type: kubernetes.io/service-account-token
+        """);
     eventually(() -> get(other + "/secrets/token").object().text("data", "token").isPresent());
 
-    create(
+    post(
         other + "/secrets",
-        "orphan",
-        ", 'ownerReferences': [{'apiVersion': 'v1', 'kind': 'Secret', 'name': 'gone', 'uid': '1'}]");
+        """
+        metadata:
+          name: orphan
+          ownerReferences: [{apiVersion: v1, kind: Secret, name: gone, uid: gone}]
+        """);
     eventually(() -> get(other + "/secrets/orphan").status() == 404);
 
-    create(other + "/resourcequotas", "quota", "}, 'spec': {'hard': {'secrets': '5'}");
+    post(other + "/resourcequotas", "{metadata: {name: quota}, spec: {hard: {secrets: 5}}}");
     eventually(() -> usedSecrets(other).equals("1"));
     assertThat(send("DELETE", other + "/secrets", "").status()).isEqualTo(200);
     eventually(() -> usedSecrets(other).equals("0"));
@@ -170,7 +173,7 @@ class UndecryptableSecretTest {
   @Test
   void itsNamespaceIsDeletedAfterAnAuditedUnsafeDeletion() throws Exception {
     String doomed = NAMESPACES + "/doomed";
-    create(doomed + "/secrets", "readable", "");
+    create(doomed + "/secrets", "readable");
     assertThat(send("DELETE", doomed, "").status()).isEqualTo(200);
     eventually(() -> JsonWriter.text(get(doomed).object()).contains("secrets/doomed/lost"));
     assertThat(get(doomed + "/secrets/readable").status()).isEqualTo(404);
@@ -205,20 +208,19 @@ class UndecryptableSecretTest {
   @Test
   void anUnsafeDeletionNeedsItsOwnVerb() throws Exception {
     String rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/shop";
-    assertThat(
-            send(
-                    "POST",
-                    rbac + "/roles",
-                    """
-        {"metadata": {"name": "delete"},
-         "rules": [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["delete"]}]}
-        """)
-                .status())
-        .isEqualTo(201);
-    create(
+    post(
+        rbac + "/roles",
+        """
+        metadata: {name: delete}
+        rules: [{apiGroups: [""], resources: [secrets], verbs: [delete]}]
+        """);
+    post(
         rbac + "/rolebindings",
-        "delete",
-        "}, 'subjects': [{'kind': 'User', 'name': 'ann'}], 'roleRef': {'kind': 'Role', 'name': 'delete'");
+        """
+        metadata: {name: delete}
+        subjects: [{kind: User, name: ann}]
+        roleRef: {kind: Role, name: delete}
+        """);
     Path kubeconfig = folder.resolve("ann.kubeconfig");
     ServerHere.run(
         "kubeconfig",

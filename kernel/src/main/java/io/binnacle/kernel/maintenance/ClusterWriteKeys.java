@@ -62,7 +62,8 @@ public final class ClusterWriteKeys {
       ObjectValue keys = awaitKeys(server, request, deadline);
       if (!keys.equals(own)) {
         throw conflict(
-            "node %s encrypts %s, but node %s encrypts %s; put the same key first on all nodes, then run the command again"
+            ("node %s encrypts %s, but node %s encrypts %s; put the same key first on all nodes,"
+                    + " then run the command again")
                 .formatted(server, describe(keys), node, describe(own)));
       }
     }
@@ -76,7 +77,8 @@ public final class ClusterWriteKeys {
     List<String> servers = storage.leadership().map(Leadership::servers).orElse(List.of(node));
     if (servers.isEmpty()) {
       throw conflict(
-          "the store does not list its servers now, so their encryption keys are unknown; try again later");
+          "the store does not list its servers now, so their encryption keys are unknown; try"
+              + " again later");
     }
     return servers;
   }
@@ -92,7 +94,9 @@ public final class ClusterWriteKeys {
         throw conflict(
             "node "
                 + server
-                + " does not report its encryption keys, so it may still write with an old key: it is down, unreachable, or runs release 0.2.0 or earlier. Start, upgrade or remove it, then run the command again");
+                + " does not report its encryption keys, so it may still write with an old"
+                + " key: it is down, unreachable, or runs release 0.2.0 or earlier. Start,"
+                + " upgrade or remove it, then run the command again");
       }
       Thread.sleep(RESPONSE_POLL_INTERVAL);
     }

@@ -44,7 +44,8 @@ final class UnsafeDeleter {
           name,
           List.of(
               DeleteOptions.ignoreReadErrorIsInvalid(
-                  "is exclusively used to delete corrupt object(s), try again by removing this option")));
+                  "is exclusively used to delete corrupt object(s), try again by removing this"
+                      + " option")));
     }
     LOG.atWarn()
         .addKeyValue("key", ObjectStore.keyOf(target.definition(), target.key()))

@@ -93,7 +93,8 @@ class ClusterWriteKeysTest {
                 .value()
                 .utf8())
         .isEqualTo(
-            "{\"request\":2,\"keys\":{\"secrets\":\"the aesgcm key \\\"one\\\" (fingerprint 63056a1c516f)\"}}");
+            "{\"request\":2,\"keys\":"
+                + "{\"secrets\":\"the aesgcm key \\\"one\\\" (fingerprint 63056a1c516f)\"}}");
   }
 
   @ParameterizedTest
