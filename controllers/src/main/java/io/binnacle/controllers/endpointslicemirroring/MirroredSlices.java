@@ -1,7 +1,7 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
-import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.controllers.meta.FieldValues;
+import io.binnacle.controllers.meta.IpText;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.EndpointSubsets;
@@ -58,7 +58,9 @@ record MirroredSlices(List<ObjectValue> slices, int skipped) {
   private static ObjectValue endpoint(ObjectValue address, boolean isReady) {
     ObjectValue.Builder endpoint =
         ObjectValue.builder()
-            .put("addresses", ListValue.of(Value.of(canonical(address.text("ip").orElse("")))))
+            .put(
+                "addresses",
+                ListValue.of(Value.of(IpText.canonical(address.text("ip").orElse("")))))
             .put("conditions", ObjectValue.of("ready", Value.of(isReady)));
     for (String field : new String[] {"hostname", "targetRef", "nodeName"}) {
       address.get(field).ifPresent(value -> endpoint.put(field, value));
@@ -109,13 +111,5 @@ record MirroredSlices(List<ObjectValue> slices, int skipped) {
             "ownerReferences",
             ListValue.of(OwnerReference.controller(ENDPOINTS, endpoints).toValue()))
         .build();
-  }
-
-  /// EndpointSlices require the canonical form of IPv6 addresses (RFC 5952); Endpoints do not.
-  private static String canonical(String address) {
-    return IpAddress.parse(address)
-        .filter(parsed -> !parsed.isIpv4())
-        .map(IpAddress::toString)
-        .orElse(address);
   }
 }
