@@ -1,5 +1,9 @@
 package io.binnacle.backend.h2.sql;
 
+import java.nio.file.FileSystemException;
+import java.util.Arrays;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import io.binnacle.backend.h2.log.DamagedFileException;
 import io.binnacle.backend.h2.log.Journal;
 import java.io.IOException;
@@ -175,6 +179,10 @@ final class H2Database {
   }
 
   private void shutDown(String statement) throws IOException {
+    // Callers abandon the file after any failure, also one during or after `close`.
+    if (thread.isShutdown()) {
+      return;
+    }
     try {
       run(
           () -> {
@@ -226,12 +234,28 @@ final class H2Database {
             + (mayCreate ? "" : ";IFEXISTS=TRUE");
     Connection connection = new Driver().connect(url, new Properties());
     try {
+      awaitIdleWriter(directory.resolve(name + SUFFIX).toAbsolutePath());
       connection.setAutoCommit(true);
       schema.prepare(connection);
       return connection;
     } catch (SQLException | DamagedFileException | RuntimeException e) {
       closeAtOnce(connection, e);
       throw e;
+    }
+  }
+
+  /// Waits until the background writer that H2 has just started for a file is asleep. Before that
+  /// it can miss the signal to stop, and H2 then waits for a third of [#WRITE_DELAY_MILLIS].
+  private static void awaitIdleWriter(Path file) {
+    Thread[] threads = new Thread[2 * Thread.activeCount()];
+    int count = Thread.enumerate(threads);
+    for (Thread writer : Arrays.copyOf(threads, count)) {
+      if (writer.getName().startsWith("MVStore background writer")
+          && writer.getName().endsWith(file.toString())) {
+        while (writer.isAlive() && writer.getState() != Thread.State.TIMED_WAITING) {
+          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+      }
     }
   }
 
@@ -319,7 +343,7 @@ final class H2Database {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
       }
-      throw new IOException(file() + ": " + e.getCause(), e);
+      throw new IOException(file() + ": " + failedWrite(e).orElse(e.getCause()), e);
     }
   }
 
@@ -346,8 +370,18 @@ final class H2Database {
       }
       throw reportsDamage(e)
           ? new DamagedFileException(file(), String.valueOf(e.getMessage()), e)
-          : new IOException(file() + ": " + e.getMessage(), e);
+          : new IOException(file() + ": " + reason(e), e);
     }
+  }
+
+  /// H2's message for a file that it cannot open or create lacks the operating system's reason.
+  private static String reason(SQLException failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof FileSystemException refused && refused.getReason() != null) {
+        return refused.getReason();
+      }
+    }
+    return String.valueOf(failure.getMessage());
   }
 
   /// Returns whether H2 reports a damaged file.
@@ -364,7 +398,7 @@ final class H2Database {
 
   /// Returns why H2 could not write, if that is what failed. For such an error, H2 has the same
   /// code as for a damaged file.
-  private static Optional<Throwable> failedWrite(SQLException failure) {
+  private static Optional<Throwable> failedWrite(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof MVStoreException storeFailure
           && storeFailure.getErrorCode() == DataUtils.ERROR_WRITING_FAILED) {
