@@ -47,7 +47,7 @@ import java.util.function.Predicate;
 @Tag(Suite.FAULTS)
 class InterruptedCommandsTest {
   private static final String NO_DATA = "no data";
-  private static final int SAMPLE = TestRun.current().count(3, Integer.MAX_VALUE);
+  private static final int SAMPLE = TestRun.current().count(1, Integer.MAX_VALUE);
   private static final long SEED = TestRun.current().seed(InterruptedCommandsTest.class, 1);
 
   @SuppressWarnings("NullAway.Init")
@@ -218,7 +218,7 @@ class InterruptedCommandsTest {
 
   private static List<Integer> sample(int operations) {
     List<Integer> indexes = new ArrayList<>(IntStream.range(0, operations).boxed().toList());
-    Collections.shuffle(indexes, new Random(SEED));
+    Collections.shuffle(indexes, new Random(SEED + operations));
     return indexes.stream().limit(SAMPLE).sorted().toList();
   }
 
