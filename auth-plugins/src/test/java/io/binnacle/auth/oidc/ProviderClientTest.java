@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ProviderClientTest {
   @Test
   void closesTheConnectionToAProviderThatHangs() throws Exception {
-    try (ServerSocket provider = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket provider = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       String url = "https://127.0.0.1:" + provider.getLocalPort() + "/keys";
 
       assertThatThrownBy(() -> new ProviderClient(Optional.empty()).get(url, ""))

@@ -22,7 +22,7 @@ final class HttpExchange {
   private static final int MAX_HEADER_BYTES = 1 << 20;
 
   /// A short header takes about 30 times as much heap as it takes on the wire.
-  private static final int MAX_HEADERS = 1_000;
+  private static final int MAX_HEADERS = 2_000;
 
   private static final int CHUNK = 32 << 10;
   private static final Pattern STATUS_CODE = Pattern.compile("[1-5]\\d\\d");

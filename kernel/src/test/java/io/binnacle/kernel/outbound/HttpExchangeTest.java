@@ -88,13 +88,13 @@ class HttpExchangeTest {
                 Duration.ofSeconds(10),
                 _ -> {});
         Socket accepted = backend.accept()) {
-      String response = "HTTP/1.1 200 OK\n" + "a:\n".repeat(1_001) + "\n";
+      String response = "HTTP/1.1 200 OK\n" + "a:\n".repeat(2_001) + "\n";
       accepted.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
       RequestMessage request =
           new RequestMessage("GET", "/", List.of(), InputStream.nullInputStream(), 0);
 
       assertThatThrownBy(() -> HttpExchange.send(request, connection))
-          .hasMessage("the response has more than 1000 headers");
+          .hasMessage("the response has more than 2000 headers");
     }
   }
 }
