@@ -98,7 +98,7 @@ class ConfigCommandsTest {
             "--store h2: filled holds a store", "--data-dir", "filled", "--store", "h2"),
         new RefusedStart(
             "--ephemeral: --data-dir filled holds", "--data-dir", "filled", "--ephemeral"),
-        new RefusedStart("filled/pki/ca.crt: the certificate cannot", "--data-dir", "filled"),
+        new RefusedStart("filled/pki/ca.crt: contains no certificate", "--data-dir", "filled"),
         new RefusedStart(
             "--service-account-max-token-expiration: must be at least",
             "--service-account-max-token-expiration",

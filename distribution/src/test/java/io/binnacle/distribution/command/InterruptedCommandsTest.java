@@ -62,13 +62,13 @@ class InterruptedCommandsTest {
 
   /// Describes what a server would find in a data directory.
   @FunctionalInterface
-  private interface StateReader {
+  interface StateReader {
     String read(Path data) throws Exception;
   }
 
   /// @param initial the directory below `folder` that is copied before each run
   /// @param crossesFileSystems the renames that fail because `DATA/store` is a mount point
-  private record Scenario(
+  record Scenario(
       String name,
       String initial,
       StateReader state,
