@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks;
 
 import io.binnacle.benchmarks.load.PodManifests;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 /// Pods for the JMH benchmarks, of the same size as those of `load`.
 final class Pods {
   static final ResourceDefinition DEFINITION =
-      ResourceCatalog.builtIn().find(new GroupVersionResource("", "v1", "pods")).orElseThrow();
+      BuiltInApis.catalog().find(new GroupVersionResource("", "v1", "pods")).orElseThrow();
 
   private static final PodManifests MANIFESTS = PodManifests.withStoredSize(String::length);
 

@@ -1,7 +1,7 @@
 package io.binnacle.distribution.embedded;
 
 import io.binnacle.embedded.ObjectChange;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.registry.StorageKeys;
@@ -130,7 +130,7 @@ final class ObjectHistory {
     String namespace = isInNamespace ? rest.get(1) + "/" : "";
     String resource = rest.get(isInNamespace ? 2 : 0);
     String directory =
-        ResourceCatalog.builtIn()
+        BuiltInApis.catalog()
             .find(new GroupVersionResource(group, version, resource))
             .map(definition -> definition.storagePath())
             .orElse(group + "/" + resource);

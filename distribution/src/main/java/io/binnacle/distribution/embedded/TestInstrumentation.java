@@ -5,7 +5,7 @@ import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.ObjectChange;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.StatusRendering;
@@ -36,7 +36,7 @@ final class TestInstrumentation implements RequestInterceptor {
   private final FaultRules faults = new FaultRules();
   private final ObjectHistory history = new ObjectHistory();
   private final Timeline timeline = new Timeline();
-  private final StatusRendering statuses = new StatusRendering(ResourceCatalog.builtIn().schemas());
+  private final StatusRendering statuses = new StatusRendering(BuiltInApis.catalog().schemas());
 
   TestInstrumentation() {
     this(Duration.ZERO);

@@ -1,7 +1,7 @@
 package io.binnacle.distribution.jvm;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.bootstrap.FlowControlObjects;
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.http.HttpPreload;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.tls.TlsPreload;
@@ -34,7 +34,7 @@ public final class ServerPreload {
   }
 
   private static void loadTables() {
-    var _ = ResourceCatalog.builtIn();
+    var _ = BuiltInApis.catalog();
     var _ = new FlowControlObjects().bootstrapObjects();
     new Metrics().close();
   }

@@ -1,8 +1,5 @@
 package io.binnacle.distribution.fuzz;
 
-import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.kernel.catalog.ServedResource;
 import static io.binnacle.distribution.fuzz.Internals.call;
 import static io.binnacle.distribution.fuzz.Parser.same;
 import static io.binnacle.distribution.fuzz.Parser.surely;
@@ -10,9 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.Manifest;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.apply.FieldSet;
 import io.binnacle.kernel.apply.FieldsV1;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.cel.Compilation;
 import io.binnacle.kernel.cel.DeclaredType;
 import io.binnacle.kernel.cel.Environment;
@@ -37,6 +35,8 @@ import io.binnacle.kernel.patch.MergePatch;
 import io.binnacle.kernel.patch.StrategicMergePatch;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -99,7 +99,7 @@ final class DocumentParsers {
   }
 
   private static StructSchema schema(String group, String kind) {
-    return ResourceCatalog.builtIn()
+    return BuiltInApis.catalog()
         .ofKind(new GroupVersionKind(group, "v1", kind))
         .orElseThrow()
         .schema();
@@ -171,9 +171,7 @@ final class DocumentParsers {
   /// What `import` reads from etcd: decoded by the schema, and with its defaults.
   private static Parser stored(ObjectValue pod) {
     ServedResource pods =
-        ResourceCatalog.builtIn()
-            .findServed(new GroupVersionResource("", "v1", "pods"))
-            .orElseThrow();
+        BuiltInApis.catalog().findServed(new GroupVersionResource("", "v1", "pods")).orElseThrow();
     StructSchema schema = pods.definition().schema();
     return Parser.ofBytes(
             "imported-object",

@@ -1,5 +1,6 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -23,7 +24,7 @@ final class Seeds {
   /// An object and the resource that it is of.
   record Seed(ResourceDefinition resource, ObjectValue object) {}
 
-  final ResourceCatalog catalog = ResourceCatalog.builtIn();
+  final ResourceCatalog catalog = BuiltInApis.catalog();
   final List<ResourceDefinition> resources = List.copyOf(catalog.all());
   final List<Seed> all = new ArrayList<>();
 

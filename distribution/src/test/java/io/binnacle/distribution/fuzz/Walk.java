@@ -1,5 +1,6 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// that all have the names of namespaces. No node, pod or service among them has an address, so
 /// that nothing is ever connected to.
 final class Walk {
-  static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
+  static final ResourceCatalog CATALOG = BuiltInApis.catalog();
 
   private static final String POD =
       "'spec':{'containers':[{'name':'c','image':'i'}],'terminationGracePeriodSeconds':0}";

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.access;
 
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.outbound.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +28,7 @@ sealed interface WebSocketToken {
 
   static WebSocketToken of(RawRequest request) {
     if (!request.headers().first("upgrade").orElse("").equalsIgnoreCase("websocket")
-        || !Proxy.requestsUpgrade(request)) {
+        || !request.headers().requestUpgrade()) {
       return new Absent();
     }
     List<String> protocols =

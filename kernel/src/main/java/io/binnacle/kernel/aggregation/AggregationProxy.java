@@ -7,7 +7,6 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.outbound.OutboundException;
 import io.binnacle.kernel.outbound.PersistentProxy;
-import io.binnacle.kernel.outbound.Proxy;
 import io.binnacle.kernel.request.AggregatedApiFinder;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.webhook.WebhookException;
@@ -89,7 +88,7 @@ final class AggregationProxy implements AggregatedApiFinder {
       return error(503, "service unavailable");
     }
     RawRequest request = request(call.raw());
-    return Proxy.requestsUpgrade(request)
+    return request.headers().requestUpgrade()
         ? upgrade(server, request, address, call)
         : forward(server, request, address, apiService, call);
   }

@@ -10,6 +10,15 @@ public sealed interface ResetFields {
   /// Resets nothing.
   ResetFields NONE = new ResetOnly(FieldSet.EMPTY);
 
+  /// Returns the filter that resets these fields, each written like `metadata.labels`.
+  static ResetFields only(String... paths) {
+    FieldSet fields = FieldSet.EMPTY;
+    for (String path : paths) {
+      fields = fields.union(FieldSet.ofNames(path.split("\\.", -1)));
+    }
+    return new ResetOnly(fields);
+  }
+
   /// Returns the fields of a set that the endpoint does not reset.
   FieldSet filter(FieldSet set);
 

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// The audit log of a server: decides by its policy what is recorded, and hands the events to all
 /// backends. Thread-safe.
-public final class AuditLog implements AutoCloseable {
+public final class AuditLog implements Auditor, AutoCloseable {
   private final AuditPolicy policy;
   private final List<ConnectedBackend> backends;
   private final AuditMetrics metrics;
@@ -30,11 +30,7 @@ public final class AuditLog implements AutoCloseable {
     this.clock = clock;
   }
 
-  /// Begins the trail of a request that has just been received.
-  ///
-  /// @param access what the request does; its user is not known yet
-  /// @param isLongRunning whether the response goes on until one side ends it
-  /// @param trace tells how long the request took
+  @Override
   public AuditTrail begin(
       RawRequest request,
       String auditId,

@@ -19,7 +19,7 @@ import java.util.function.Function;
 /// Thread-safe.
 public final class FieldManagers {
   /// The types of the built-in kinds, which all resources share.
-  static final TypeDefs BUILT_IN_TYPES = new TypeDefs();
+  public static final TypeDefs BUILT_IN_TYPES = new TypeDefs();
 
   private final VersionConverter versions;
   private final GroupVersionKind kind;
@@ -65,7 +65,7 @@ public final class FieldManagers {
   }
 
   /// Returns an object of a built-in type as Go writes it when no field is set.
-  static ObjectValue zero(GroupVersionKind type, StructSchema schema) {
+  public static ObjectValue zero(GroupVersionKind type, StructSchema schema) {
     ObjectValue typed =
         ObjectValue.builder()
             .put("kind", Value.of(type.kind()))

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.catalog;
 
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -13,14 +14,6 @@ public final class KindSchemas {
     return catalog
         .ofKind(kind)
         .map(ResourceDefinition::schema)
-        .orElseGet(() -> catalog.schemas().get(name(kind)));
-  }
-
-  /// OpenAPI's name of a built-in type: `io.k8s.api.autoscaling.v1.Scale`.
-  private static String name(GroupVersionKind kind) {
-    String group = kind.group().isEmpty() ? "core" : kind.group();
-    int dot = group.indexOf('.');
-    String directory = dot < 0 ? group : group.substring(0, dot);
-    return "io.k8s.api." + directory + "." + kind.version() + "." + kind.kind();
+        .orElseGet(() -> catalog.schemas().get(BuiltInSchemas.nameOf(kind)));
   }
 }

@@ -18,8 +18,7 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
   /// Discovery goes on without a quorum.
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
-  private final AtomicReference<ResourceCatalog> current =
-      new AtomicReference<>(ResourceCatalog.builtIn());
+  private final AtomicReference<ResourceCatalog> current;
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -28,6 +27,10 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
 
   /// Open unless a resource may be served whose definition is not yet established in the store.
   private volatile CountDownLatch established = new CountDownLatch(0);
+
+  public LiveCatalog(ResourceCatalog initial) {
+    this.current = new AtomicReference<>(initial);
+  }
 
   /// Returns the current catalog.
   @Override

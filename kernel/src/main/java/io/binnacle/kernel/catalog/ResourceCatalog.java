@@ -1,12 +1,7 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.kernel.defaults.BuiltInDefaults;
-import io.binnacle.kernel.printing.BuiltInPrinterColumns;
-import io.binnacle.kernel.resource.BuiltInResourceDefinitions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.SchemaSet;
-import io.binnacle.kernel.strategy.BuiltInStrategies;
-import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.ArrayList;
@@ -17,14 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// The resources that the server serves. Immutable: a change of the custom resources makes a new
 /// catalog of the next generation. Documents that are made from a catalog are cached by its
 /// generation. [LiveCatalog] has the current catalog.
 public final class ResourceCatalog {
   private final long generation;
+  private final SchemaSet schemas;
   private final List<ServedResource> builtIn;
   private final Map<GroupVersionResource, ServedResource> byAddress;
   private final Map<GroupVersionKind, ServedResource> byKind;
@@ -35,9 +29,11 @@ public final class ResourceCatalog {
 
   private ResourceCatalog(
       long generation,
+      SchemaSet schemas,
       List<ServedResource> builtIn,
       Collection<? extends ServedResource> customResources) {
     this.generation = generation;
+    this.schemas = schemas;
     this.builtIn = builtIn;
     List<ServedResource> all = new ArrayList<>(builtIn);
     all.addAll(customResources);
@@ -66,41 +62,18 @@ public final class ResourceCatalog {
     byGroup.forEach((group, versions) -> groups.put(group, List.copyOf(versions.keySet())));
   }
 
-  /// Made on first use: all servers in a process share it.
-  private static final class BuiltIn {
-    static final ResourceCatalog CATALOG = readBuiltIn();
-  }
-
-  /// Returns the catalog of the built-in resources.
-  public static ResourceCatalog builtIn() {
-    return BuiltIn.CATALOG;
-  }
-
-  /// Reads the tables of the built-in resources from files in the jar.
-  private static ResourceCatalog readBuiltIn() {
-    List<ResourceDefinition> definitions = BuiltInResourceDefinitions.all();
-    Map<GroupVersionKind, BuiltInResource> byKind = new HashMap<>();
-    BuiltInResource.Tables tables =
-        new BuiltInResource.Tables(
-            new BuiltInStrategies(ServiceAddressRules::errors),
-            new BuiltInDefaults(),
-            BuiltInPrinterColumns.printers(),
-            definitions.stream()
-                .collect(Collectors.toMap(ResourceDefinition::address, Function.identity())),
-            byKind);
-    List<ServedResource> resources = new ArrayList<>();
-    for (ResourceDefinition definition : definitions) {
-      BuiltInResource resource = new BuiltInResource(definition, tables);
-      byKind.putIfAbsent(definition.kind(), resource);
-      resources.add(resource);
-    }
-    return new ResourceCatalog(0, List.copyOf(resources), List.of());
+  /// Returns the first catalog of a server, which has no custom resources.
+  ///
+  /// @param builtIn the resources in discovery order
+  /// @param schemas the schemas of their kinds, and those of `meta.k8s.io`
+  public static ResourceCatalog of(List<? extends ServedResource> builtIn, SchemaSet schemas) {
+    return new ResourceCatalog(0, schemas, List.copyOf(builtIn), List.of());
   }
 
   /// Returns the next catalog, with the built-in resources and these custom ones, which are in
   /// discovery order.
   ResourceCatalog withCustomResources(Collection<? extends ServedResource> customResources) {
-    return new ResourceCatalog(generation + 1, builtIn, customResources);
+    return new ResourceCatalog(generation + 1, schemas, builtIn, customResources);
   }
 
   /// Returns a number that each change raises.
@@ -155,6 +128,6 @@ public final class ResourceCatalog {
 
   /// Returns the schemas of the built-in kinds and the types in them.
   public SchemaSet schemas() {
-    return BuiltInResourceDefinitions.schemas();
+    return schemas;
   }
 }

@@ -7,8 +7,6 @@ import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.schema.OmittedEmptyFields;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.kernel.strategy.WriteContext;
-import io.binnacle.kernel.structural.ScaleSubresource;
 import io.binnacle.kernel.table.TablePrinter;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
@@ -34,7 +32,8 @@ public interface ServedResource {
   /// Returns the CustomResourceDefinition; empty for built-in resources.
   Optional<StoredDefinition> customResourceDefinition();
 
-  /// Returns the rules for writing objects that are particular to the kind.
+  /// Returns the rules for writing objects that are particular to the kind. A server may replace it
+  /// by one that can look up other objects: operations use the strategy of their request.
   Strategy strategy();
 
   /// Returns the Go type of its objects; empty for custom resources, which have no protobuf format
@@ -78,7 +77,9 @@ public interface ServedResource {
   /// Validates a new object.
   ///
   /// @param shown the object as error messages print it
-  List<FieldError> validateCreate(ObjectValue object, ObjectValue shown, WriteContext context);
+  /// @param strategyErrors the errors that the strategy has found
+  List<FieldError> validateCreate(
+      ObjectValue object, ObjectValue shown, List<FieldError> strategyErrors);
 
   /// Validates the name of a new object, after all other rules have passed.
   List<FieldError> validateNameAfterOtherRules(ObjectValue object);
@@ -116,9 +117,8 @@ public interface ServedResource {
   /// @throws ApiException 400 if selectors cannot use the field
   String selectableField(String label);
 
-  /// Returns the subresource `scale` of a custom resource; empty if it has none, and for built-in
-  /// workloads, whose Scales have a common form.
-  Optional<ScaleSubresource> customScale();
+  /// Returns the conversion for the subresource `scale`; empty if the resource has none.
+  Optional<ScaleConversion> scale();
 
   /// Returns the conversion between this version and the stored one.
   StorageConversion storageConversion();

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 
 /// Converts HorizontalPodAutoscalers between `autoscaling/v1` and `v2`. Version 1 has fields for
 /// CPU utilization only. Everything else that version 2 has is kept in upstream's annotations.
-final class AutoscalerConversion implements Conversion {
+public final class AutoscalerConversion implements Conversion {
   private static final String PREFIX = "autoscaling.alpha.kubernetes.io/";
 
   // The paths of the annotations.

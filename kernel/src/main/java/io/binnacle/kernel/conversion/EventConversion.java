@@ -6,7 +6,7 @@ import io.binnacle.spi.value.Value;
 
 /// Converts Events between `events.k8s.io/v1` and the core group, which has the same fields under
 /// older names.
-final class EventConversion implements Conversion {
+public final class EventConversion implements Conversion {
   private static final FieldPathMapping FIELDS =
       FieldPathMapping.of(
           "metadata",

@@ -1,13 +1,13 @@
 package io.binnacle.kernel.customresource;
 
-import io.binnacle.kernel.apply.FieldSet;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.apply.ResetFields;
 import io.binnacle.kernel.catalog.FieldManagers;
 import io.binnacle.kernel.catalog.ObjectUpdate;
+import io.binnacle.kernel.catalog.ScaleConversion;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.catalog.StoredDefinition;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.lazy.Lazy;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
@@ -17,7 +17,6 @@ import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.schema.OmittedEmptyFields;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.kernel.structural.CustomResourceStrategy;
 import io.binnacle.kernel.structural.PrinterColumns;
 import io.binnacle.kernel.structural.ScaleSubresource;
@@ -121,10 +120,8 @@ final class CustomResource implements ServedResource {
   /// @param subresource the subresource in the path; empty for the object itself
   private static ResetFields resetFields(String subresource, boolean hasStatus) {
     return switch (subresource) {
-      case "" ->
-          hasStatus ? new ResetFields.ResetOnly(FieldSet.ofNames("status")) : ResetFields.NONE;
-      case "status" ->
-          new ResetFields.ResetOnly(FieldSet.ofNames("metadata").union(FieldSet.ofNames("spec")));
+      case "" -> hasStatus ? ResetFields.only("status") : ResetFields.NONE;
+      case "status" -> ResetFields.only("metadata", "spec");
       default -> ResetFields.NONE;
     };
   }
@@ -202,7 +199,7 @@ final class CustomResource implements ServedResource {
 
   @Override
   public List<FieldError> validateCreate(
-      ObjectValue object, ObjectValue shown, WriteContext context) {
+      ObjectValue object, ObjectValue shown, List<FieldError> strategyErrors) {
     return resourceStrategy.get().validate(object);
   }
 
@@ -268,8 +265,8 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
-  public Optional<ScaleSubresource> customScale() {
-    return scale;
+  public Optional<ScaleConversion> scale() {
+    return scale.map(paths -> new CustomScale(definition.address(), paths));
   }
 
   @Override

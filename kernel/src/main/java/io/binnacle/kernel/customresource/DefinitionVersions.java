@@ -1,10 +1,11 @@
 package io.binnacle.kernel.customresource;
 
+import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.kernel.catalog.StoredDefinition;
 import io.binnacle.kernel.lazy.Lazy;
-import io.binnacle.apimachinery.name.ApiVersionOrder;
-import io.binnacle.kernel.resource.BuiltInResourceDefinitions;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.resource.SubresourceDefinition;
 import io.binnacle.kernel.schema.Field;
 import io.binnacle.kernel.schema.StructSchema;
@@ -73,7 +74,7 @@ final class DefinitionVersions {
 
   private static StructSchema anyObject() {
     List<Field> fields =
-        BuiltInResourceDefinitions.schemas().get("io.k8s.api.core.v1.Namespace").fields().stream()
+        BuiltInSchemas.all().get("io.k8s.api.core.v1.Namespace").fields().stream()
             .filter(field -> List.of("apiVersion", "kind", "metadata").contains(field.name()))
             .toList();
     return new StructSchema(
@@ -180,7 +181,8 @@ final class DefinitionVersions {
         texts("categories"),
         subresources,
         ANY_OBJECT,
-        group() + "/" + plural);
+        group() + "/" + plural,
+        StorageTraits.DEFAULT);
   }
 
   /// @param type the kind that requests and responses have

@@ -1,22 +1,20 @@
 package io.binnacle.kernel.defaults;
 
-import static io.binnacle.kernel.defaults.BuiltInDefaults.isZero;
-import static io.binnacle.kernel.defaults.CoreDefaults.mapObjects;
+import static io.binnacle.kernel.defaults.MissingFields.isZero;
+import static io.binnacle.kernel.defaults.MissingFields.mapObjects;
+import static io.binnacle.kernel.defaults.TypeDefault.computed;
+import static io.binnacle.kernel.defaults.TypeDefault.constant;
 
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Sets those defaults of pods, containers and pod volumes that depend on other fields.
-final class PodDefaults {
-  private static final String CORE = "io.k8s.api.core.v1.";
+/// The defaults of pods, pod templates, containers and pod volumes.
+public final class PodDefaults {
   private static final List<String> CONTAINER_LISTS = List.of("containers", "initContainers");
   private static final List<String> INIT_CONTAINER_ANNOTATIONS =
       List.of(
@@ -34,16 +32,50 @@ final class PodDefaults {
 
   private PodDefaults() {}
 
-  static Map<String, UnaryOperator<ObjectValue>> rules() {
-    Map<String, UnaryOperator<ObjectValue>> rules = new HashMap<>();
-    rules.put(CORE + "Container", PodDefaults::withPullPolicy);
-    rules.put(CORE + "EphemeralContainer", PodDefaults::withPullPolicy);
-    rules.put(CORE + "Volume", PodDefaults::withVolumeDefaults);
-    rules.put(CORE + "PodSpec", PodDefaults::withMatchingServiceAccounts);
-    rules.put(CORE + "Pod", PodDefaults::withPodDefaults);
-    rules.put(CORE + "PodTemplateSpec", PodDefaults::withoutInitContainerAnnotations);
-    rules.put(CORE + "PodStatus", PodDefaults::withMatchingPodIps);
-    return rules;
+  public static List<TypeDefault> all() {
+    return List.of(
+        constant("core.v1.Container", "terminationMessagePath", "/dev/termination-log"),
+        constant("core.v1.Container", "terminationMessagePolicy", "File"),
+        constant("core.v1.EphemeralContainer", "terminationMessagePath", "/dev/termination-log"),
+        constant("core.v1.EphemeralContainer", "terminationMessagePolicy", "File"),
+        constant("core.v1.ContainerPort", "protocol", "TCP"),
+        constant("core.v1.Probe", "timeoutSeconds", 1),
+        constant("core.v1.Probe", "periodSeconds", 10),
+        constant("core.v1.Probe", "successThreshold", 1),
+        constant("core.v1.Probe", "failureThreshold", 3),
+        constant("core.v1.HTTPGetAction", "path", "/"),
+        constant("core.v1.HTTPGetAction", "scheme", "HTTP"),
+        constant("core.v1.GRPCAction", "service", ""),
+        constant("core.v1.FileKeySelector", "optional", Value.of(false)),
+        constant("core.v1.ObjectFieldSelector", "apiVersion", "v1"),
+        constant("core.v1.PodSpec", "dnsPolicy", "ClusterFirst"),
+        constant("core.v1.PodSpec", "restartPolicy", "Always"),
+        constant("core.v1.PodSpec", "terminationGracePeriodSeconds", 30),
+        constant("core.v1.PodSpec", "schedulerName", "default-scheduler"),
+        constant("core.v1.PodSpec", "securityContext", ObjectValue.empty()),
+        constant("core.v1.SecretVolumeSource", "defaultMode", 420),
+        constant("core.v1.ConfigMapVolumeSource", "defaultMode", 420),
+        constant("core.v1.DownwardAPIVolumeSource", "defaultMode", 420),
+        constant("core.v1.ProjectedVolumeSource", "defaultMode", 420),
+        constant("core.v1.ServiceAccountTokenProjection", "expirationSeconds", 3600),
+        constant("core.v1.HostPathVolumeSource", "type", ""),
+        constant("core.v1.ISCSIVolumeSource", "iscsiInterface", "default"),
+        constant("core.v1.RBDVolumeSource", "pool", "rbd"),
+        constant("core.v1.RBDVolumeSource", "user", "admin"),
+        constant("core.v1.RBDVolumeSource", "keyring", "/etc/ceph/keyring"),
+        constant("core.v1.AzureDiskVolumeSource", "cachingMode", "ReadWrite"),
+        constant("core.v1.AzureDiskVolumeSource", "kind", "Shared"),
+        constant("core.v1.AzureDiskVolumeSource", "fsType", "ext4"),
+        constant("core.v1.AzureDiskVolumeSource", "readOnly", Value.of(false)),
+        constant("core.v1.ScaleIOVolumeSource", "storageMode", "ThinProvisioned"),
+        constant("core.v1.ScaleIOVolumeSource", "fsType", "xfs"),
+        computed("core.v1.Container", PodDefaults::withPullPolicy),
+        computed("core.v1.EphemeralContainer", PodDefaults::withPullPolicy),
+        computed("core.v1.Volume", PodDefaults::withVolumeDefaults),
+        computed("core.v1.PodSpec", PodDefaults::withMatchingServiceAccounts),
+        computed("core.v1.Pod", PodDefaults::withPodDefaults),
+        computed("core.v1.PodTemplateSpec", PodDefaults::withoutInitContainerAnnotations),
+        computed("core.v1.PodStatus", PodDefaults::withMatchingPodIps));
   }
 
   private static ObjectValue withPullPolicy(ObjectValue container) {

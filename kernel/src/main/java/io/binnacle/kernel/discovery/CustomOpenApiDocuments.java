@@ -63,7 +63,7 @@ final class CustomOpenApiDocuments {
     for (ServedResource resource : resources) {
       CustomResourceOpenApi published = openApiOf(resource);
       paths.putAll(paths(resource, published));
-      if (resource.customScale().isPresent()) {
+      if (resource.scale().isPresent()) {
         schemas.putAll(scaleSchemas);
       }
       schemas.put(published.name(), published.schema(Format.V3));

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.discovery;
 
-import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ final class SchemaDescriptions {
   /// Returns the descriptions of the types and fields whose names match.
   static SchemaDescriptions load(Predicate<String> nameFilter) {
     Map<String, String> texts = new HashMap<>();
-    InputStream stream = ResourceDefinition.class.getResourceAsStream("descriptions.txt");
+    InputStream stream = BuiltInSchemas.class.getResourceAsStream("descriptions.txt");
     if (stream == null) {
       throw new IllegalStateException("the jar lacks descriptions.txt");
     }

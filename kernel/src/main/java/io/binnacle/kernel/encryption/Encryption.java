@@ -1,9 +1,9 @@
 package io.binnacle.kernel.encryption;
 
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.encryption.ValueCipher.Context;
 import io.binnacle.kernel.encryption.ValueCipher.Plaintext;
+import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -155,7 +155,7 @@ public final class Encryption {
     byte[] stored = entry.value().unsafeArray();
     try {
       Bytes plain = decrypt(cipher, stored, context).value();
-      return IdentityCipher.isEncrypted(stored)
+      return EncryptedValue.isEncrypted(stored)
           ? withValue(entry, plaintext(entry.value(), plain, cipher, context))
           : entry;
     } catch (SpiException e) {
@@ -169,7 +169,8 @@ public final class Encryption {
     try {
       return cipher.decrypt(stored, 0, context);
     } catch (SpiException e) {
-      throw new EncryptionException(StoredKeyName.addTo(String.valueOf(e.getMessage()), stored), e);
+      throw new EncryptionException(
+          EncryptedValue.withKeyName(String.valueOf(e.getMessage()), stored), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.encryption;
 
-import java.util.function.Supplier;
+import io.binnacle.apimachinery.crypto.Sha256;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.kernel.encryption.EncryptionProvider.NamedKey;
 import io.binnacle.kernel.metrics.EncryptionMetrics;
@@ -8,12 +9,16 @@ import io.binnacle.kernel.metrics.EnvelopeMetrics;
 import io.binnacle.spi.SpiException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Creates the ciphers of an [EncryptionConfiguration]. Thread-safe.
 public final class EncryptionFactory {
+  private static final int FINGERPRINT_DIGITS = 12;
+
   private final StorageResources resources;
   private final EncryptionMetrics metrics;
   private final EnvelopeMetrics envelopeMetrics;
@@ -78,7 +83,7 @@ public final class EncryptionFactory {
         provider
                 instanceof
                 EncryptionProvider.LocalKeys(EncryptionAlgorithm algorithm, List<NamedKey> keys)
-            ? StoredKeyName.ofLocalKey(algorithm, keys.getFirst())
+            ? describeKey(algorithm, keys.getFirst())
             : "no key (identity)";
     return () -> description;
   }
@@ -108,5 +113,16 @@ public final class EncryptionFactory {
         yield PrefixedCiphers.Entry.of("k8s:enc:kms:v2:" + service.name() + ":", cipher);
       }
     };
+  }
+
+  /// Describes a key of the configuration. The fingerprint tells apart keys with the same name.
+  private static String describeKey(
+      EncryptionAlgorithm algorithm, EncryptionProvider.NamedKey key) {
+    String hash =
+        Sha256.hex(
+            "binnacle key fingerprint " + HexFormat.of().formatHex(key.secret().unsafeArray()));
+    return "the %s key %s (fingerprint %s)"
+        .formatted(
+            algorithm.field(), FieldError.quote(key.name()), hash.substring(0, FINGERPRINT_DIGITS));
   }
 }

@@ -6,6 +6,7 @@ import io.binnacle.kernel.encryption.KeyService.EncryptedKey;
 import io.binnacle.kernel.metrics.EncryptionMetrics;
 import io.binnacle.kernel.metrics.EncryptionMetrics.Direction;
 import io.binnacle.kernel.metrics.EnvelopeMetrics;
+import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import java.security.GeneralSecurityException;
@@ -103,7 +104,7 @@ final class EnvelopeCipher implements ValueCipher {
   }
 
   String describeCurrentKey() {
-    return StoredKeyName.ofKmsKey(
+    return EncryptedValue.describeKmsKey(
         name, Optional.ofNullable(current).map(seed -> seed.wrapped().keyId()));
   }
 
@@ -214,15 +215,6 @@ final class EnvelopeCipher implements ValueCipher {
 
   private static ProtobufMessage read(byte[] encrypted, int start) throws MalformedException {
     return ProtobufMessage.read(Arrays.copyOfRange(encrypted, start, encrypted.length));
-  }
-
-  /// Returns the id of the service's key in a stored value; empty if the value is damaged.
-  static Optional<String> keyIdOf(byte[] encrypted, int start) {
-    try {
-      return Optional.of(read(encrypted, start).text(KEY_ID));
-    } catch (MalformedException damaged) {
-      return Optional.empty();
-    }
   }
 
   private Bytes unwrap(EncryptedKey wrapped, boolean mayWait) throws SpiException {

@@ -1,18 +1,19 @@
 package io.binnacle.kernel.encryption;
 
+import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.value.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// The value that [EncryptedStore] returns instead of one that it cannot decrypt: a reason, which
-/// no JSON is mistaken for. So one object does not make a list or a watch of all others fail. An
-/// encrypted value is unreadable as well: it belongs to a resource without a rule. Pure.
+/// The value that an encrypting store returns instead of one that it cannot decrypt: a reason,
+/// which no JSON is mistaken for. So one object does not make a list or a watch of all others fail.
+/// An encrypted value is unreadable as well: it belongs to a resource without a rule. Pure.
 public final class UnreadableValue {
   private static final Bytes MARK = Bytes.utf8("!unreadable ");
 
   private UnreadableValue() {}
 
-  static Bytes of(String reason) {
+  public static Bytes of(String reason) {
     return Bytes.utf8(MARK.utf8() + reason);
   }
 
@@ -21,8 +22,9 @@ public final class UnreadableValue {
     if (value.length() == 0 || value.at(0) == '{') {
       return Optional.empty();
     }
-    if (IdentityCipher.isEncrypted(value.unsafeArray())) {
-      return Optional.of(StoredKeyName.addTo(IdentityCipher.REFUSAL, value.unsafeArray()));
+    if (EncryptedValue.isEncrypted(value.unsafeArray())) {
+      return Optional.of(
+          EncryptedValue.withKeyName(EncryptedValue.UNEXPECTED, value.unsafeArray()));
     }
     int start = MARK.length();
     return value.startsWith(MARK)

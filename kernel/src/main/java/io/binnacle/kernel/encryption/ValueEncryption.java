@@ -1,6 +1,7 @@
 package io.binnacle.kernel.encryption;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -19,12 +20,12 @@ public final class ValueEncryption {
   }
 
   public static boolean isEncrypted(Bytes value) {
-    return IdentityCipher.isEncrypted(value.unsafeArray());
+    return EncryptedValue.isEncrypted(value.unsafeArray());
   }
 
   /// Adds the key that has encrypted a value to the reason why it cannot be read.
   public static String withKeyName(String reason, Bytes value) {
-    return StoredKeyName.addTo(reason, value.unsafeArray());
+    return EncryptedValue.withKeyName(reason, value.unsafeArray());
   }
 
   /// Returns the plain value of an object.

@@ -40,4 +40,10 @@ public record Headers(Map<String, List<String>> byName) {
     }
     return this;
   }
+
+  /// Returns whether `Connection` asks for another protocol, such as WebSocket or SPDY.
+  public boolean requestUpgrade() {
+    return all("connection").stream()
+        .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
+  }
 }

@@ -2,7 +2,6 @@ package io.binnacle.kernel.metadata;
 
 import io.binnacle.apimachinery.name.NameRules;
 import java.util.List;
-import java.util.Map;
 
 /// The rule for the names of a kind's objects.
 public enum ObjectNameRule {
@@ -20,31 +19,6 @@ public enum ObjectNameRule {
   /// The kind's own rules do not validate metadata. The metadata is checked last, if there are no
   /// other errors.
   CHECKED_LAST;
-
-  /// The built-in resources that have another rule than [#DNS_SUBDOMAIN], by `resource.group`.
-  private static final Map<String, ObjectNameRule> SPECIAL =
-      Map.ofEntries(
-          Map.entry("namespaces", DNS_LABEL),
-          Map.entry("services", DNS_LABEL),
-          Map.entry("statefulsets.apps", DNS_LABEL),
-          Map.entry("replicationcontrollers", DECLARED_SUBDOMAIN),
-          Map.entry("deviceclasses.resource.k8s.io", DECLARED_SUBDOMAIN),
-          Map.entry("events", CHECKED_LAST),
-          Map.entry("poddisruptionbudgets.policy", CHECKED_LAST),
-          Map.entry("certificatesigningrequests.certificates.k8s.io", BY_KIND_RULES),
-          Map.entry("ipaddresses.networking.k8s.io", BY_KIND_RULES),
-          Map.entry("apiservices.apiregistration.k8s.io", PATH_SEGMENT),
-          Map.entry("roles.rbac.authorization.k8s.io", PATH_SEGMENT),
-          Map.entry("rolebindings.rbac.authorization.k8s.io", PATH_SEGMENT),
-          Map.entry("clusterroles.rbac.authorization.k8s.io", PATH_SEGMENT),
-          Map.entry("clusterrolebindings.rbac.authorization.k8s.io", PATH_SEGMENT));
-
-  /// Returns the rule of a built-in resource.
-  ///
-  /// @param qualifiedResource the resource with its group, e.g. `pods` or `deployments.apps`
-  public static ObjectNameRule of(String qualifiedResource) {
-    return SPECIAL.getOrDefault(qualifiedResource, DNS_SUBDOMAIN);
-  }
 
   /// Returns the errors of a name; none if it is valid.
   public List<String> errors(String name) {

@@ -1,13 +1,16 @@
 package io.binnacle.kernel.migration;
 
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.kind.KindDefinition;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
-import io.binnacle.kernel.strategy.AllocationSources;
 import io.binnacle.kernel.strategy.ClusterLookups;
+import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.kernel.structural.StructuralSchema;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -17,25 +20,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /// Validates stored objects by the rules for new ones, without those about other objects or about
 /// who writes. Confined to one thread.
 final class ImportValidation {
   private final Instant now;
-  private final ClusterLookups lookups;
+  private final Map<GroupVersionResource, Strategy> strategies = new HashMap<>();
 
   /// By the name of the definition and the version.
   private final Map<List<String>, StructuralSchema> schemas = new HashMap<>();
 
   ImportValidation(Instant now, RandomGenerator random) {
     this.now = now;
-    this.lookups =
-        new ClusterLookups(
-            new AllocationSources(List.of(), _ -> List.of(), (_, _) -> false, random),
-            _ -> true,
-            _ -> Optional.empty());
+    ClusterLookups lookups = ClusterLookups.permissive(random);
+    for (KindDefinition kind : BuiltInApis.kinds()) {
+      strategies.put(kind.resource().address(), kind.strategy().apply(lookups));
+    }
   }
 
   List<FieldError> ofBuiltIn(ServedResource resource, ObjectValue stored) {
@@ -51,9 +53,10 @@ final class ImportValidation {
             now,
             /* dryRun= */ true,
             _ -> {},
-            ObjectValue.empty(),
-            lookups);
-    List<FieldError> errors = resource.validateCreate(object, object, context);
+            ObjectValue.empty());
+    Strategy strategy = Objects.requireNonNull(strategies.get(resource.definition().address()));
+    List<FieldError> errors =
+        resource.validateCreate(object, object, strategy.validate(object, context));
     return errors.isEmpty() ? resource.validateNameAfterOtherRules(object) : errors;
   }
 

@@ -1,16 +1,19 @@
 package io.binnacle.kernel.migration;
 
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.core.service.ServiceKind;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.encryption.ValueEncryption;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.migration.UpstreamDecoder.BuiltInObject;
 import io.binnacle.kernel.operation.AllocationObjects;
 import io.binnacle.kernel.registry.ClusterDefault;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.strategy.Allocation;
+import io.binnacle.kernel.strategy.ServiceAllocations;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Entry;
@@ -84,7 +87,7 @@ public final class ObjectImport {
       ClusterSettings settings) {}
 
   private ObjectImport(ValueEncryption encryption, Clock clock, RandomGenerator random) {
-    ResourceCatalog catalog = ResourceCatalog.builtIn();
+    ResourceCatalog catalog = BuiltInApis.catalog();
     this.encryption = encryption;
     this.validation = new ImportValidation(clock.instant(), random);
     this.allocationObjects = new AllocationObjects(catalog, clock, random);
@@ -186,7 +189,9 @@ public final class ObjectImport {
         new ObjectKey(
             object.text("metadata", "namespace").orElse(""),
             object.text("metadata", "name").orElse(""));
-    resource.strategy().allocations(object).forEach(item -> allocations.putIfAbsent(item, name));
+    if (resource.definition().equals(ServiceKind.DEFINITION.resource())) {
+      ServiceAllocations.of(object).forEach(item -> allocations.putIfAbsent(item, name));
+    }
     if (key.startsWith(DEFINITIONS)) {
       String group = object.text("spec", "group").orElse("");
       String plural = object.text("spec", "names", "plural").orElse("");

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.migration;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.codec.CborReader;
 import io.binnacle.kernel.codec.JsonReader;
@@ -134,7 +134,7 @@ final class UpstreamDecoder {
       throws MalformedException {
     boolean isEarlier =
         SAME_FIELDS.contains(stored.apiVersion()) || SAME_FIELDS.contains(stored.toString());
-    for (ServedResource served : ResourceCatalog.builtIn().equivalents(resource.definition())) {
+    for (ServedResource served : BuiltInApis.catalog().equivalents(resource.definition())) {
       GroupVersionKind kind = served.definition().kind();
       boolean fits =
           isEarlier

@@ -1,10 +1,10 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.ParsedDocument;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.WriteOptions.FieldValidation;
 import io.binnacle.kernel.schema.JsonTypeName;
@@ -14,17 +14,11 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Server-side apply: PATCH with an apply configuration, of an object or a subresource. Creates a
 /// missing object.
 final class ApplyOperation {
   static final String MEDIA_TYPE = "application/apply-patch+yaml";
-
-  /// The status subresources for which an apply creates a missing object, as upstream does by
-  /// accident.
-  private static final Set<String> CREATED_BY_STATUS =
-      Set.of("validatingadmissionpolicies.admissionregistration.k8s.io/status");
 
   private final ObjectDecoder decoder;
   private final ObjectWriter writer;
@@ -50,8 +44,6 @@ final class ApplyOperation {
     target.request().audit().patched(body);
     ObjectView view = target.view();
     String subresource = target.request().subresource();
-    String qualifiedSubresource =
-        target.definition().address().qualifiedResource() + "/" + subresource;
     ApplyConfiguration configuration = new ApplyConfiguration(body);
     ObjectWriter.Update update =
         new ObjectWriter.Update(
@@ -64,7 +56,7 @@ final class ApplyOperation {
             ObjectWriter.Update.ANY_UID,
             subresource.isEmpty()
                 || target.strategy().traits().has(StrategyOption.CREATES_ON_UPDATE)
-                || CREATED_BY_STATUS.contains(qualifiedSubresource));
+                || target.strategy().traits().has(StrategyOption.CREATES_ON_STATUS_APPLY));
     WriteResult written = writer.update(target, options.as(WriteOptions.Kind.UPDATE), update);
     return rendering.writeResult(target, view, format, written);
   }

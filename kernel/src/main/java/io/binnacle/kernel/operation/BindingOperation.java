@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// POST of a Binding: assigns a pod to a node.
-final class BindingOperation implements Operation {
+public final class BindingOperation implements Operation {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource BINDINGS = GroupVersionResource.core("pods/binding");
 
@@ -28,7 +28,7 @@ final class BindingOperation implements Operation {
   private final WriteSteps steps;
   private final Rendering rendering;
 
-  BindingOperation(
+  public BindingOperation(
       Supplier<ResourceCatalog> catalog,
       ObjectDecoder decoder,
       ObjectStore store,

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /// GET of `componentstatuses`, which are not stored. The only component that the API server can
 /// check is its store.
-final class ComponentStatusOperation implements Operation {
+public final class ComponentStatusOperation implements Operation {
   private static final String STORE = "etcd-0";
 
   private final Rendering rendering;
@@ -18,7 +18,7 @@ final class ComponentStatusOperation implements Operation {
 
   /// @param storeProblem the current error of the store, if any
   /// @param verb GET or LIST
-  ComponentStatusOperation(
+  public ComponentStatusOperation(
       Rendering rendering, Supplier<Optional<String>> storeProblem, Verb verb) {
     this.rendering = rendering;
     this.storeProblem = storeProblem;

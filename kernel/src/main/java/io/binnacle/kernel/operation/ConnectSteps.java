@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /// The common steps of all requests that connect to a pod, a node or a service. Thread-safe.
 ///
 /// @param admission runs the admission plugins, with the operation CONNECT
-record ConnectSteps(
+public record ConnectSteps(
     Supplier<ResourceCatalog> catalog, ObjectStore store, AdmissionControl admission) {
   private static final Pattern DIGITS = Pattern.compile("[0-9]+");
   private static final Pattern AT_MOST_FIVE_DIGITS = Pattern.compile("0*+[0-9]{0,5}");

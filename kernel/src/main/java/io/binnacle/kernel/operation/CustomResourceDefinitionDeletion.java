@@ -1,7 +1,5 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -11,22 +9,16 @@ import java.util.List;
 
 /// Decides what the first deletion of a CustomResourceDefinition does: the definition becomes
 /// Terminating and gets a finalizer, so that it stays until its objects are deleted. Pure.
-final class CustomResourceDefinitionDeletion {
+public final class CustomResourceDefinitionDeletion implements Deletion {
   private static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
-  private CustomResourceDefinitionDeletion() {}
-
-  static boolean appliesTo(ResourceDefinition definition, ObjectValue object) {
-    return definition
-            .address()
-            .qualifiedResource()
-            .equals("customresourcedefinitions.apiextensions.k8s.io")
-        && !Metadata.isBeingDeleted(object);
-  }
-
-  static DeletionPlan plan(
-      ObjectValue definition, GroupVersionResource resource, DeleteOptions options, Instant now) {
-    PreconditionErrors.throwIfUnmet(definition, resource, options);
+  @Override
+  public DeletionPlan plan(
+      RequestTarget target, ObjectValue definition, DeleteOptions options, Instant now) {
+    if (Metadata.isBeingDeleted(definition)) {
+      return Deletion.super.plan(target, definition, options, now);
+    }
+    PreconditionErrors.throwIfUnmet(definition, target.definition().address(), options);
     List<String> finalizers = new ArrayList<>(Metadata.finalizers(definition));
     if (!finalizers.contains(FINALIZER)) {
       finalizers.add(FINALIZER);

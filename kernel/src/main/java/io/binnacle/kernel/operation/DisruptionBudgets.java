@@ -1,19 +1,19 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.registry.ListVersion;
-import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 /// Checks whether the PodDisruptionBudget of a pod allows an eviction, and decrements its
 /// `disruptionsAllowed`, as `pkg/registry/core/pod/storage/eviction.go` of Kubernetes 1.36 does.
 /// Thread-safe.
-final class DisruptionBudgets {
+public final class DisruptionBudgets {
   private static final GroupVersionResource BUDGETS =
       new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
 
@@ -52,7 +52,7 @@ final class DisruptionBudgets {
   private final ObjectStore store;
   private final WriteSteps steps;
 
-  DisruptionBudgets(Supplier<ResourceCatalog> catalog, ObjectStore store, WriteSteps steps) {
+  public DisruptionBudgets(Supplier<ResourceCatalog> catalog, ObjectStore store, WriteSteps steps) {
     this.catalog = catalog;
     this.store = store;
     this.steps = steps;
@@ -200,7 +200,12 @@ final class DisruptionBudgets {
             RequestBody.none(),
             deadline,
             new Warnings());
-    return new RequestTarget(request, budgets, key, new ObjectView.WholeObject(budgets));
+    return new RequestTarget(
+        request,
+        budgets,
+        ResourceHandlers.generic(budgets),
+        key,
+        new ObjectView.WholeObject(budgets));
   }
 
   private static String whyNoneAllowed(ObjectValue budget, String name) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// POST of an Eviction: deletes a pod, for example to drain its node, unless a PodDisruptionBudget
 /// does not allow it at the moment.
-final class EvictionOperation implements Operation {
+public final class EvictionOperation implements Operation {
   /// The maximum number of attempts at a deletion that conflicts.
   private static final int MAX_ATTEMPTS = 20;
 
@@ -25,7 +25,7 @@ final class EvictionOperation implements Operation {
   private final WriteSteps steps;
   private final Rendering rendering;
 
-  EvictionOperation(
+  public EvictionOperation(
       ObjectDecoder decoder,
       ObjectStore store,
       DisruptionBudgets budgets,
@@ -134,7 +134,7 @@ final class EvictionOperation implements Operation {
   /// Sets the condition `DisruptionTarget`, then deletes the pod.
   private void delete(RequestTarget target, DeleteOptions options) {
     if (options.dryRun()) {
-      deleter.deleteEvicted(target, options);
+      deleter.deleteAdmitted(target, options);
       return;
     }
     ObjectValue marked =
@@ -146,7 +146,7 @@ final class EvictionOperation implements Operation {
                 target.request().deadline())
             .map(ObjectVersion::value)
             .orElseThrow();
-    deleter.deleteEvicted(
+    deleter.deleteAdmitted(
         target,
         options.resourceVersion().isPresent()
             ? options.withResourceVersion(Metadata.text(marked, "resourceVersion"))

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /// Finds the address and port of a node's kubelet. Thread-safe.
-record KubeletLocator(ConnectSteps steps, List<String> addressTypes) {
+public record KubeletLocator(ConnectSteps steps, List<String> addressTypes) {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final int DEFAULT_PORT = 10_250;
 

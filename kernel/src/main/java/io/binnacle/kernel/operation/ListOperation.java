@@ -97,11 +97,11 @@ final class ListOperation implements Operation {
   }
 
   /// Returns the maximum number of objects; 0 for no maximum. Upstream's watch cache ignores
-  /// `limit` for resourceVersion `0`, except for Events, which it does not cache.
+  /// `limit` for resourceVersion `0`, but upstream does not cache every resource.
   private static long limit(RequestTarget target, CollectionOptions options) {
     boolean ignoresLimit =
         options.resourceVersion().equals("0")
-            && !target.definition().address().resource().equals("events");
+            && !target.definition().storage().bypassesWatchCache();
     return ignoresLimit ? 0 : options.limit();
   }
 

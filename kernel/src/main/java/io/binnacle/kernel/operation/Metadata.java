@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /// Reads and changes `metadata` of objects. Pure.
-final class Metadata {
+public final class Metadata {
   /// The characters of generated names: without vowels and look-alikes
   /// (`k8s.io/apimachinery/util/rand`).
   private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
@@ -30,15 +30,15 @@ final class Metadata {
     return object.object("metadata").orElse(ObjectValue.empty());
   }
 
-  static String text(ObjectValue object, String name) {
+  public static String text(ObjectValue object, String name) {
     return object.text("metadata", name).orElse("");
   }
 
-  static String name(ObjectValue object) {
+  public static String name(ObjectValue object) {
     return text(object, "name");
   }
 
-  static String uid(ObjectValue object) {
+  public static String uid(ObjectValue object) {
     return text(object, "uid");
   }
 
@@ -93,7 +93,7 @@ final class Metadata {
   /// another one.
   ///
   /// @param namespace the namespace; empty for cluster-scoped kinds
-  static ObjectValue inNamespace(ObjectValue object, String namespace) {
+  public static ObjectValue inNamespace(ObjectValue object, String namespace) {
     String sent = text(object, "namespace");
     if (sent.equals(namespace)) {
       return object;

@@ -1,28 +1,21 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
 
 /// Decides what the deletion of a Namespace does: the Namespace becomes Terminating and stays until
 /// the namespace controller has deleted its objects. Pure.
-final class NamespaceDeletion {
-  private NamespaceDeletion() {}
+public final class NamespaceDeletion implements Deletion {
 
-  static boolean appliesTo(ResourceDefinition definition) {
-    return definition.address().qualifiedResource().equals("namespaces");
-  }
-
-  static DeletionPlan plan(
-      ObjectValue namespace, GroupVersionResource resource, DeleteOptions options, Instant now) {
-    PreconditionErrors.throwIfUnmet(namespace, resource, options);
+  @Override
+  public DeletionPlan plan(
+      RequestTarget target, ObjectValue namespace, DeleteOptions options, Instant now) {
+    PreconditionErrors.throwIfUnmet(namespace, target.definition().address(), options);
     if (Metadata.isBeingDeleted(namespace)) {
       boolean hasFinalizers =
-          !namespace.items("spec", "finalizers").isEmpty()
-              || !Metadata.finalizers(namespace).isEmpty();
+          hasOwnFinalizers(namespace) || !Metadata.finalizers(namespace).isEmpty();
       return hasFinalizers ? new DeletionPlan.Mark(namespace) : new DeletionPlan.Remove(namespace);
     }
     ObjectValue terminating =
@@ -33,5 +26,16 @@ final class NamespaceDeletion {
         GarbageCollectionFinalizers.finalizers(terminating, options, DefaultPropagation.BACKGROUND)
             .map(f -> Metadata.withFinalizers(terminating, f))
             .orElse(terminating));
+  }
+
+  @Override
+  public boolean hasOwnFinalizers(ObjectValue namespace) {
+    return !namespace.items("spec", "finalizers").isEmpty();
+  }
+
+  /// As upstream, the options always have the UID as a precondition.
+  @Override
+  public DeleteOptions optionsForAdmission(ObjectValue namespace, DeleteOptions options) {
+    return options.uid().isEmpty() ? options.withUid(Metadata.uid(namespace)) : options;
   }
 }

@@ -1,5 +1,8 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.GoValues;
 import io.binnacle.kernel.codec.JsonReader;
@@ -7,9 +10,6 @@ import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.ParsedDocument;
 import io.binnacle.kernel.codec.ProtobufReader;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.operation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.WriteOptions.FieldValidation;
 import io.binnacle.kernel.schema.IllTypedException;
@@ -19,7 +19,6 @@ import io.binnacle.kernel.schema.ObjectNormalizer;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.schema.TypeMetaErrors;
 import io.binnacle.kernel.schema.UnstructuredConversionErrors;
-import io.binnacle.kernel.structural.CustomResourceStrategy;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -145,7 +144,7 @@ final class ObjectDecoder {
   }
 
   private static void requireType(ObjectValue object, GroupVersionKind expected) {
-    List<FieldError> errors = CustomResourceStrategy.typeErrors(object, expected);
+    List<FieldError> errors = TypeMetaErrors.mismatches(object, expected);
     if (!errors.isEmpty()) {
       throw ApiErrors.invalid(typeOf(object, expected), Metadata.name(object), errors);
     }

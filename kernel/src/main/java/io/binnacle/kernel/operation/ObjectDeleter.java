@@ -5,20 +5,16 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 
 /// Deletes objects of any kind, or marks them as being deleted. Thread-safe.
 final class ObjectDeleter {
   private final ObjectStore store;
   private final WriteSteps steps;
-  private final StoredAllocations allocations;
 
-  ObjectDeleter(ObjectStore store, WriteSteps steps, StoredAllocations allocations) {
+  ObjectDeleter(ObjectStore store, WriteSteps steps) {
     this.store = store;
     this.steps = steps;
-    this.allocations = allocations;
   }
 
   /// The result of a deletion.
@@ -32,8 +28,9 @@ final class ObjectDeleter {
     return delete(target, options, /* needsAdmission= */ true);
   }
 
-  /// Deletes an object without asking the admission plugins: they have admitted the eviction.
-  DeletionResult deleteEvicted(RequestTarget target, DeleteOptions options) {
+  /// Deletes an object without calling the admission plugins, for a subresource whose own request
+  /// they have admitted.
+  DeletionResult deleteAdmitted(RequestTarget target, DeleteOptions options) {
     return delete(target, options, /* needsAdmission= */ false);
   }
 
@@ -48,6 +45,7 @@ final class ObjectDeleter {
   /// The attempts of one deletion. Confined to the request's thread.
   private final class Attempts {
     private final RequestTarget target;
+    private final Deletion deletion;
     private final DeleteOptions options;
     private final boolean needsAdmission;
     private ObjectValue result = ObjectValue.empty();
@@ -57,6 +55,7 @@ final class ObjectDeleter {
 
     Attempts(RequestTarget target, DeleteOptions options, boolean needsAdmission) {
       this.target = target;
+      this.deletion = target.handlers().deletion();
       this.options = options;
       this.needsAdmission = needsAdmission;
     }
@@ -67,9 +66,10 @@ final class ObjectDeleter {
       }
       ObjectValue object = current.get().value();
       // Like upstream, checks the preconditions before admission.
-      DeletionPlan plan = plan(object);
+      DeletionPlan plan = deletion.plan(target, object, options, steps.now());
       if (needsAdmission && !isUnderWay(plan, object)) {
-        steps.admitDeletion(target, admittedOptions(object), Optional.of(object));
+        steps.admitDeletion(
+            target, deletion.optionsForAdmission(object, options), Optional.of(object));
       }
       removed = false;
       return switch (plan) {
@@ -81,12 +81,7 @@ final class ObjectDeleter {
           yield options.dryRun()
               ? new UpdateAction.None()
               : new UpdateAction.Delete(
-                  removal.last(),
-                  allocations.changes(
-                      target.key(),
-                      target.strategy().allocations(object),
-                      Set.of(),
-                      current.get().revision()));
+                  removal.last(), target.relatedWrites(current, Optional.empty()));
         }
         case DeletionPlan.Mark mark -> {
           result = mark.object();
@@ -109,28 +104,7 @@ final class ObjectDeleter {
     /// that it needs no admission.
     private boolean isUnderWay(DeletionPlan plan, ObjectValue object) {
       return plan instanceof DeletionPlan.NoChange
-          || (NamespaceDeletion.appliesTo(target.definition())
-              && Metadata.isBeingDeleted(object)
-              && !object.items("spec", "finalizers").isEmpty());
-    }
-
-    /// Returns the options that admission plugins see. Those for a Namespace always name its uid.
-    private DeleteOptions admittedOptions(ObjectValue object) {
-      return NamespaceDeletion.appliesTo(target.definition()) && options.uid().isEmpty()
-          ? options.withUid(Metadata.uid(object))
-          : options;
-    }
-
-    private DeletionPlan plan(ObjectValue object) {
-      Instant now = steps.now();
-      if (NamespaceDeletion.appliesTo(target.definition())) {
-        return NamespaceDeletion.plan(object, target.definition().address(), options, now);
-      }
-      if (CustomResourceDefinitionDeletion.appliesTo(target.definition(), object)) {
-        return CustomResourceDefinitionDeletion.plan(
-            object, target.definition().address(), options, now);
-      }
-      return DeletionPlan.of(object, target.definition().kind(), target.strategy(), options, now);
+          || (Metadata.isBeingDeleted(object) && deletion.hasOwnFinalizers(object));
     }
 
     DeletionResult result(Optional<ObjectVersion> version) {

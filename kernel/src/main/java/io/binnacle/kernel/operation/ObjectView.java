@@ -1,8 +1,9 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.apply.FieldManager;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.apply.FieldManager;
+import io.binnacle.kernel.catalog.ScaleConversion;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.schema.ObjectNormalizer;
@@ -116,6 +117,30 @@ interface ObjectView {
     }
   }
 
-  /// An object of another type that requests to a subresource send, such as a Binding.
+  /// An object of another type that requests to a subresource send.
   record OtherType(GroupVersionKind kind, StructSchema schema) implements ObjectView {}
+
+  /// What the subresource `scale` shows.
+  record Scale(GroupVersionKind kind, StructSchema schema, ScaleConversion conversion)
+      implements ObjectView {
+    @Override
+    public ObjectValue show(ObjectValue stored) {
+      return conversion.show(stored);
+    }
+
+    @Override
+    public ObjectValue showWithFieldManagers(ObjectValue stored) {
+      return conversion.showWithFieldManagers(stored);
+    }
+
+    @Override
+    public ObjectValue merge(ObjectValue shown, ObjectValue stored) {
+      return conversion.merge(shown, stored);
+    }
+
+    @Override
+    public boolean isWholeObject() {
+      return false;
+    }
+  }
 }

@@ -1,17 +1,15 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.codec.NestingDepth;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.codec.NestingDepth;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceVersions;
-import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.strategy.Allocation;
 import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -20,7 +18,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -30,17 +27,12 @@ final class ObjectWriter {
   /// Upstream's `maxNameGenerationCreateAttempts`.
   private static final int NAME_TRIES = 8;
 
-  /// The revision that stands for an object that is not stored yet.
-  private static final long NOT_STORED = 0;
-
   private final ObjectStore store;
   private final WriteSteps steps;
-  private final StoredAllocations allocations;
 
-  ObjectWriter(ObjectStore store, WriteSteps steps, StoredAllocations allocations) {
+  ObjectWriter(ObjectStore store, WriteSteps steps) {
     this.store = store;
     this.steps = steps;
-    this.allocations = allocations;
   }
 
   /// Creates an object.
@@ -57,7 +49,7 @@ final class ObjectWriter {
           ObjectValue identified = steps.withIdentity(attempt, admitted);
           ObjectValue prepared =
               steps.prepareForCreate(attempt.withName(Metadata.name(identified)), identified);
-          // The strategy of LimitRanges gives a name to those without one.
+          // A strategy may name an object that has no name.
           WriteRequest named = attempt.withName(Metadata.name(prepared));
           steps.validateCreate(named, prepared);
           steps.runValidatingAdmission(named, prepared);
@@ -107,8 +99,7 @@ final class ObjectWriter {
               target.definition(),
               target.key(),
               object,
-              allocations.changes(
-                  target.key(), Set.of(), target.strategy().allocations(object), NOT_STORED),
+              target.relatedWrites(Optional.empty(), Optional.of(object)),
               target.request().deadline())
           .map(version -> new WriteResult.Stored(version, /* created= */ true));
     } catch (ApiException failed) {
@@ -244,7 +235,7 @@ final class ObjectWriter {
       ObjectValue old = write.old();
       ObjectValue object =
           write.creates() ? converted : steps.ignoringTimestampChanges(write, converted);
-      boolean deletes = !write.creates() && completesDeletion(target.definition(), object, old);
+      boolean deletes = !write.creates() && completesDeletion(target, object, old);
       created = write.creates();
       notPersisted =
           options.dryRun()
@@ -255,11 +246,8 @@ final class ObjectWriter {
       if (options.dryRun() || (!deletes && !isOutdated && object.equals(old))) {
         return new UpdateAction.None();
       }
-      Set<Allocation> before = write.creates() ? Set.of() : target.strategy().allocations(old);
-      Set<Allocation> after = deletes ? Set.of() : target.strategy().allocations(object);
       List<RelatedWrite> related =
-          allocations.changes(
-              target.key(), before, after, current.map(ObjectVersion::revision).orElse(NOT_STORED));
+          target.relatedWrites(current, deletes ? Optional.empty() : Optional.of(object));
       return deletes
           ? new UpdateAction.Delete(object, related)
           : new UpdateAction.Put(object, related);
@@ -307,11 +295,10 @@ final class ObjectWriter {
 
   /// Whether the update removes the last finalizer of an object that is being deleted.
   private static boolean completesDeletion(
-      ResourceDefinition definition, ObjectValue object, ObjectValue old) {
+      RequestTarget target, ObjectValue object, ObjectValue old) {
     return Metadata.isBeingDeleted(old)
         && Metadata.finalizers(object).isEmpty()
-        && (!NamespaceDeletion.appliesTo(definition)
-            || object.items("spec", "finalizers").isEmpty())
+        && !target.handlers().deletion().hasOwnFinalizers(object)
         && old.integer("metadata", "deletionGracePeriodSeconds").orElse(0L) == 0;
   }
 }

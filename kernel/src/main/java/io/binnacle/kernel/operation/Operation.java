@@ -3,7 +3,7 @@ package io.binnacle.kernel.operation;
 import io.binnacle.kernel.exchange.Response;
 
 /// Handles the requests of one verb. Thread-safe.
-interface Operation {
+public interface Operation {
 
   /// Handles a request, after the dispatcher has checked that the resource supports its verb and
   /// path.

@@ -18,7 +18,7 @@ import java.util.List;
 
 /// GET of a container's log, streamed from the kubelet of the pod's node. Empty for a pod without a
 /// node. Thread-safe.
-final class PodLogOperation implements Operation {
+public final class PodLogOperation implements Operation {
   /// The read timeout. With `follow` a much longer one applies.
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
@@ -28,7 +28,7 @@ final class PodLogOperation implements Operation {
   private final KubeletLocator kubelets;
   private final Proxy proxy;
 
-  PodLogOperation(ConnectSteps steps, KubeletLocator kubelets, Proxy proxy) {
+  public PodLogOperation(ConnectSteps steps, KubeletLocator kubelets, Proxy proxy) {
     this.steps = steps;
     this.kubelets = kubelets;
     this.proxy = proxy;

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /// Handles `exec`, `attach` and `portforward`: proxies the upgraded connection to the kubelet of
 /// the pod's node. Thread-safe.
-final class PodStreamOperation implements Operation {
+public final class PodStreamOperation implements Operation {
   private final ConnectSteps steps;
   private final KubeletLocator kubelets;
   private final Proxy proxy;
@@ -21,7 +21,7 @@ final class PodStreamOperation implements Operation {
   private final String path;
 
   /// @param path the first part of the kubelet's path, e.g. `exec`
-  PodStreamOperation(
+  public PodStreamOperation(
       ConnectSteps steps,
       KubeletLocator kubelets,
       Proxy proxy,
@@ -59,7 +59,7 @@ final class PodStreamOperation implements Operation {
     }
     Destination kubelet = kubelets.locate(target, node);
     RawRequest raw = request.raw();
-    if (!Proxy.requestsUpgrade(raw)) {
+    if (!raw.headers().requestUpgrade()) {
       throw ApiErrors.badRequest("Upgrade request required");
     }
     return proxy.tunnel(

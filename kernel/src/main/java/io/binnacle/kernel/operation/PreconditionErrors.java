@@ -10,7 +10,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
 /// The errors for failed preconditions, as upstream's store words them.
-final class PreconditionErrors {
+public final class PreconditionErrors {
   private PreconditionErrors() {}
 
   /// Returns the error for a stored object with another uid or resourceVersion than required.
@@ -54,7 +54,7 @@ final class PreconditionErrors {
     }
   }
 
-  static String difference(String what, String expected, String actual) {
+  public static String difference(String what, String expected, String actual) {
     return "Precondition failed: "
         + what
         + " in precondition: "

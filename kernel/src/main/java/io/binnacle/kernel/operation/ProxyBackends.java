@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 /// names it by `NAME`, `NAME:PORT` or `SCHEME:NAME:PORT`. Thread-safe.
 ///
 /// @param random chooses among the endpoints of a service
-record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerator random) {
+public record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerator random) {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
 
@@ -51,7 +51,7 @@ record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerato
   }
 
   /// A node's kubelet, or another port of the node.
-  Destination node(RequestTarget target) {
+  public Destination node(RequestTarget target) {
     BackendName backend = parseName(target, "node");
     Destination kubelet = kubelets.locate(target, backend.name());
     requireAllowed(kubelet.host());
@@ -62,7 +62,7 @@ record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerato
   }
 
   /// A port of a pod, by default the first that it declares.
-  Destination pod(RequestTarget target) {
+  public Destination pod(RequestTarget target) {
     BackendName backend = parseName(target, "pod");
     ObjectValue pod =
         steps.readObject(target, PODS, new ObjectKey(target.key().namespace(), backend.name()));
@@ -101,7 +101,7 @@ record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerato
   }
 
   /// An endpoint of a service: a pod in its namespace.
-  Destination service(RequestTarget target) {
+  public Destination service(RequestTarget target) {
     BackendName backend = parseName(target, "service");
     ObjectKey key = new ObjectKey(target.key().namespace(), backend.name());
     String portName =

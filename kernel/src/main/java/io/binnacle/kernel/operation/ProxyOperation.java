@@ -9,18 +9,18 @@ import io.binnacle.kernel.outbound.UrlPath;
 import java.util.List;
 
 /// Proxies requests to a node, a pod or a service. Thread-safe.
-final class ProxyOperation implements Operation {
+public final class ProxyOperation implements Operation {
   private final ConnectSteps steps;
   private final Proxy proxy;
   private final BackendLocator backends;
 
   /// Finds the backend that a request is for.
   @FunctionalInterface
-  interface BackendLocator {
+  public interface BackendLocator {
     Destination locate(RequestTarget target);
   }
 
-  ProxyOperation(ConnectSteps steps, Proxy proxy, BackendLocator backends) {
+  public ProxyOperation(ConnectSteps steps, Proxy proxy, BackendLocator backends) {
     this.steps = steps;
     this.proxy = proxy;
     this.backends = backends;
@@ -32,7 +32,7 @@ final class ProxyOperation implements Operation {
     Destination backend = backends.locate(target);
     RawRequest request = target.request().raw();
     String path = UrlPath.clean(ConnectSteps.subpath(target.request()));
-    if (Proxy.requestsUpgrade(request)) {
+    if (request.headers().requestUpgrade()) {
       // As upstream, an upgrade request reaches the backend without its query.
       return proxy.tunnel(request, backend, path, /* query= */ "");
     }

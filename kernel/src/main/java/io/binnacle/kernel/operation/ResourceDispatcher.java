@@ -1,13 +1,13 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.catalog.KindSchemas;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -26,16 +26,17 @@ import java.util.Optional;
 final class ResourceDispatcher implements OperationDispatcher {
   private final LiveCatalog catalog;
   private final Map<Verb, Operation> verbs;
-  private final Map<String, Operation> special;
+  private final Map<GroupVersionResource, ResourceHandlers> handlers;
 
   /// @param verbs the operation for each verb of stored resources
-  /// @param special other operations, by verb and `resource.group` or `resource.group/subresource`,
-  ///   e.g. `create pods/binding`
+  /// @param handlers the handlers of the resources that need more than the generic ones
   ResourceDispatcher(
-      LiveCatalog catalog, Map<Verb, Operation> verbs, Map<String, Operation> special) {
+      LiveCatalog catalog,
+      Map<Verb, Operation> verbs,
+      Map<GroupVersionResource, ResourceHandlers> handlers) {
     this.catalog = catalog;
     this.verbs = Map.copyOf(verbs);
-    this.special = Map.copyOf(special);
+    this.handlers = Map.copyOf(handlers);
   }
 
   @Override
@@ -99,10 +100,9 @@ final class ResourceDispatcher implements OperationDispatcher {
           : ApiErrors.methodNotAllowed();
     }
     RequestTarget target = target(request, resource, key, new ObjectView.WholeObject(resource));
-    Operation specialOperation =
-        special.get(verb.word() + " " + definition.address().qualifiedResource());
-    if (specialOperation != null) {
-      return specialOperation.execute(target);
+    Optional<Operation> own = target.handlers().operationFor(request);
+    if (own.isPresent()) {
+      return own.get().execute(target);
     }
     if (!definition.isStored()) {
       throw ApiErrors.resourceNotServed();
@@ -149,10 +149,9 @@ final class ResourceDispatcher implements OperationDispatcher {
           : ApiErrors.methodNotAllowed();
     }
     RequestTarget target = target(request, resource, key, view(resource, subresource, served));
-    String name = definition.address().qualifiedResource() + "/" + subresource.name();
-    Operation specialOperation = special.get(request.verb().word() + " " + name);
-    if (specialOperation != null) {
-      return specialOperation.execute(target);
+    Optional<Operation> own = target.handlers().operationFor(request);
+    if (own.isPresent()) {
+      return own.get().execute(target);
     }
     if (request.verb() == Verb.CREATE) {
       throw ApiErrors.resourceNotServed();
@@ -167,14 +166,9 @@ final class ResourceDispatcher implements OperationDispatcher {
       return new ObjectView.WholeObject(resource);
     }
     StructSchema schema = KindSchemas.of(served, subresource.kind());
-    if (!subresource.name().equals("scale")) {
-      return new ObjectView.OtherType(subresource.kind(), schema);
-    }
-    GroupVersionResource address = resource.definition().address();
-    return resource
-        .customScale()
-        .<ObjectView>map(scale -> new CustomScaleView(subresource.kind(), schema, address, scale))
-        .orElseGet(() -> new ScaleView(subresource.kind(), schema, address));
+    return subresource.name().equals("scale")
+        ? new ObjectView.Scale(subresource.kind(), schema, resource.scale().orElseThrow())
+        : new ObjectView.OtherType(subresource.kind(), schema);
   }
 
   private Operation operation(Verb verb) {
@@ -185,7 +179,7 @@ final class ResourceDispatcher implements OperationDispatcher {
     return operation;
   }
 
-  private static RequestTarget target(
+  private RequestTarget target(
       OperationRequest request, ServedResource resource, ObjectKey key, ObjectView view) {
     resource
         .deprecationWarning()
@@ -194,7 +188,9 @@ final class ResourceDispatcher implements OperationDispatcher {
               request.warnings().add(warning);
               request.audit().annotate("k8s.io/deprecated", "true");
             });
-    return new RequestTarget(request, resource, key, view);
+    ResourceHandlers bound = handlers.get(resource.definition().address());
+    return new RequestTarget(
+        request, resource, bound == null ? ResourceHandlers.generic(resource) : bound, key, view);
   }
 
   /// The key of the object in the path. The request was authorized in the namespace of its path, so

@@ -1,12 +1,13 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.strategy.Allocation;
 import io.binnacle.kernel.strategy.AllocationLookup;
@@ -33,9 +34,9 @@ import java.util.random.RandomGenerator;
 /// the same keys, on the condition that there is none, so that members of different releases never
 /// allocate anything twice. Earlier releases create them before the Service: when such a member is
 /// killed in between, the allocation leaks until [ServiceAllocationRepair] removes it. Thread-safe.
-final class StoredAllocations implements AllocationLookup {
+public final class StoredAllocations implements AllocationLookup, RelatedWrites {
   /// The resource of allocated node ports. Its kind cannot be renamed: stored objects contain it.
-  static final ResourceDefinition NODE_PORTS =
+  public static final ResourceDefinition NODE_PORTS =
       new ResourceDefinition(
           GroupVersionResource.core("nodeports"),
           new GroupVersionKind("", "v1", "NodePortClaim"),
@@ -47,7 +48,8 @@ final class StoredAllocations implements AllocationLookup {
           List.of(),
           List.of(),
           new StructSchema("io.binnacle.NodePortClaim", /* atomic= */ false, List::of),
-          "nodeports");
+          "nodeports",
+          StorageTraits.DEFAULT);
 
   static final String SERVICES = "services";
 
@@ -57,7 +59,7 @@ final class StoredAllocations implements AllocationLookup {
   private final ObjectStore store;
   private final AllocationObjects objects;
 
-  StoredAllocations(
+  public StoredAllocations(
       ObjectStore store, ResourceCatalog catalog, Clock clock, RandomGenerator random) {
     this.store = store;
     this.objects = new AllocationObjects(catalog, clock, random);
@@ -80,6 +82,16 @@ final class StoredAllocations implements AllocationLookup {
   /// @param version the resourceVersion for [ObjectStore#get]
   private Optional<ObjectVersion> find(Allocation allocation, String version) {
     return store.get(resource(allocation.type()), key(allocation), version, Deadline.usual());
+  }
+
+  @Override
+  public List<RelatedWrite> of(
+      ObjectKey service, Optional<ObjectVersion> before, Optional<ObjectValue> after) {
+    return changes(
+        service,
+        before.map(stored -> ServiceAllocations.of(stored.value())).orElse(Set.of()),
+        after.map(ServiceAllocations::of).orElse(Set.of()),
+        before.map(ObjectVersion::revision).orElse(ABSENT));
   }
 
   /// Returns the writes of allocations to commit together with a Service.

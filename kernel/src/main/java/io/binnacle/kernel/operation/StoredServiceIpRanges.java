@@ -15,14 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Reads the ranges of ServiceCIDRs that are ready. Thread-safe.
-final class StoredServiceIpRanges implements ServiceIpRanges {
+public final class StoredServiceIpRanges implements ServiceIpRanges {
   /// ServiceCIDRs are in no namespace.
   private static final String NO_NAMESPACE = "";
 
   private final ObjectStore store;
   private final ResourceDefinition serviceCidrs;
 
-  StoredServiceIpRanges(ObjectStore store, ResourceCatalog catalog) {
+  public StoredServiceIpRanges(ObjectStore store, ResourceCatalog catalog) {
     this.store = store;
     this.serviceCidrs =
         catalog

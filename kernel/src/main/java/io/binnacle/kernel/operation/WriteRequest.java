@@ -1,7 +1,6 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.strategy.ClusterLookups;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -14,14 +13,12 @@ import java.util.Optional;
 /// @param submitted the object that the client wants to write
 /// @param old the stored object; empty when the object is created
 /// @param now the time of the attempt, to the second
-/// @param cluster what strategies look up outside the object
 record WriteRequest(
     RequestTarget target,
     WriteOptions options,
     SubmittedObject submitted,
     ObjectValue old,
-    Instant now,
-    ClusterLookups cluster) {
+    Instant now) {
 
   boolean creates() {
     return old.isEmpty();
@@ -29,12 +26,12 @@ record WriteRequest(
 
   /// Returns the same write for an object whose name has been generated.
   WriteRequest withName(String name) {
-    return new WriteRequest(target.withName(name), options, submitted, old, now, cluster);
+    return new WriteRequest(target.withName(name), options, submitted, old, now);
   }
 
   /// Returns the same write at a later time: mutating admission may have taken long.
   WriteRequest withTime(Instant time) {
-    return new WriteRequest(target, options, submitted, old, time, cluster);
+    return new WriteRequest(target, options, submitted, old, time);
   }
 
   ServedResource resource() {
@@ -49,8 +46,7 @@ record WriteRequest(
         now,
         options.dryRun(),
         target.warnings()::add,
-        submitted.original(),
-        cluster);
+        submitted.original());
   }
 
   /// Returns the request for the admission plugins.

@@ -1,17 +1,17 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.kernel.apply.FieldManager;
 import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.kernel.schema.OmittedEmptyFields;
-import io.binnacle.kernel.strategy.ClusterLookups;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
 import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
 import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.kernel.strategy.UpdateStrategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -29,14 +29,11 @@ import java.util.random.RandomGenerator;
 /// kube-apiserver. Thread-safe.
 final class WriteSteps {
   private final AdmissionControl admission;
-  private final ClusterLookups cluster;
   private final Clock clock;
   private final RandomGenerator random;
 
-  WriteSteps(
-      AdmissionControl admission, ClusterLookups cluster, Clock clock, RandomGenerator random) {
+  WriteSteps(AdmissionControl admission, Clock clock, RandomGenerator random) {
     this.admission = admission;
-    this.cluster = cluster;
     this.clock = clock;
     this.random = random;
   }
@@ -49,7 +46,7 @@ final class WriteSteps {
   /// @param old the stored object; empty when there is none
   WriteRequest writeRequest(
       RequestTarget target, WriteOptions options, SubmittedObject submitted, ObjectValue old) {
-    return new WriteRequest(target, options, submitted, old, now(), cluster);
+    return new WriteRequest(target, options, submitted, old, now());
   }
 
   /// Sets the defaults of the submitted object and normalizes it. Leaves an object of another type
@@ -197,7 +194,9 @@ final class WriteSteps {
     WriteContext context = write.context();
     ObjectValue forMessages = write.submitted().emptyFields().restoreForMessages(object);
     ServedResource resource = write.resource();
-    throwIfAny(target, resource.validateCreate(object, forMessages, context));
+    throwIfAny(
+        target,
+        resource.validateCreate(object, forMessages, target.strategy().validate(object, context)));
     throwIfAny(target, resource.validateNameAfterOtherRules(object));
     target.warnings().addAll(target.strategy().warnings(object, context));
     target.warnings().addAll(resource.createWarnings(object));
@@ -270,7 +269,7 @@ final class WriteSteps {
     return target.resource().alignNotation(write.old(), changeable);
   }
 
-  /// Lets the mutating admission plugins change a new object that is not stored, such as a Binding.
+  /// Lets the mutating admission plugins change a new object that is not stored.
   ObjectValue mutateUnstored(RequestTarget target, WriteOptions options, ObjectValue object) {
     return admission
         .mutate(creationOfUnstored(target, options, object), target.request())
@@ -327,22 +326,6 @@ final class WriteSteps {
   private static void throwIfAny(RequestTarget target, List<FieldError> errors) {
     if (!errors.isEmpty()) {
       throw ApiErrors.invalid(target.resource().validatedKind(), target.key().name(), errors);
-    }
-  }
-
-  /// Prepares and validates updates through one path, as upstream's update strategy of a resource
-  /// or subresource does.
-  interface UpdateStrategy {
-    /// Returns the object to store, with only those changes that the path allows.
-    ObjectValue prepare(ObjectValue object, ObjectValue old, WriteContext context);
-
-    default List<FieldError> validate(ObjectValue object, ObjectValue old, WriteContext context) {
-      return List.of();
-    }
-
-    /// Whether the update is treated as one of the object itself, with allocations and warnings.
-    default boolean usesMainStrategy() {
-      return false;
     }
   }
 }

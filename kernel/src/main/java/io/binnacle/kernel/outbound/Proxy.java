@@ -19,11 +19,6 @@ public final class Proxy {
     this.outbound = outbound;
   }
 
-  /// Whether a request asks to upgrade the connection to another protocol.
-  public static boolean requestsUpgrade(RawRequest request) {
-    return ProxyHeaders.requestsUpgrade(request.headers().byName());
-  }
-
   /// Proxies a request to upgrade the connection, and then the bytes of the upgraded connection.
   ///
   /// @param path the path at the backend, decoded

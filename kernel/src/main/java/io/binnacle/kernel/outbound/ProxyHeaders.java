@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -160,10 +159,5 @@ final class ProxyHeaders {
       }
     }
     return dropped;
-  }
-
-  static boolean requestsUpgrade(Map<String, List<String>> byName) {
-    return byName.getOrDefault("connection", List.of()).stream()
-        .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
   }
 }

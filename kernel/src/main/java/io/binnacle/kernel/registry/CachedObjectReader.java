@@ -14,7 +14,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -33,12 +32,6 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 10_000;
   private static final long MAX_DELIVERY_SECONDS = 5;
-
-  /// The resources whose observers get the readable objects while others cannot be decrypted. The
-  /// observers of other resources wait instead: to them a missing Pod or PersistentVolumeClaim is a
-  /// reason to create, detach or delete something.
-  private static final Set<GroupVersionResource> FOLLOWED_IN_PART =
-      Set.of(GroupVersionResource.core("secrets"), GroupVersionResource.core("configmaps"));
 
   private final Supplier<ResourceCatalog> catalog;
   private final ServerTime time;
@@ -260,7 +253,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
           .watch(
               definition,
               ObjectStore.ALL_NAMESPACES,
-              FOLLOWED_IN_PART.contains(resource) ? ObjectFilter.READABLE : _ -> true,
+              definition.storage().observedInPart() ? ObjectFilter.READABLE : _ -> true,
               new ObjectStore.WatchStart.Everything(new ListVersion.Latest()),
               Deadline.usual());
     }

@@ -95,7 +95,7 @@ final class ObjectCommitter {
     Deadline deadline = StoreTimeouts.forCommit(requestDeadline);
     pending.begin(key, encoded.write());
     try {
-      Duration ttl = StorageKeys.timeToLive(encoded.resource());
+      Duration ttl = encoded.resource().storage().timeToLive();
       if (ttl.isZero()) {
         return put(encoded, expected, NO_LEASE, deadline);
       }

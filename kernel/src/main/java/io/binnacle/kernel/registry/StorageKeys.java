@@ -4,14 +4,11 @@ import io.binnacle.kernel.codec.JsonNameCache;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
-import java.time.Duration;
 
 /// The keys of objects in the store: kube-apiserver's layout, so that a copy of its data can be
 /// read.
 public final class StorageKeys {
   public static final String ROOT = "/registry/";
-
-  private static final Duration EVENT_TTL = Duration.ofHours(1);
 
   private StorageKeys() {}
 
@@ -58,10 +55,5 @@ public final class StorageKeys {
 
   static Bytes key(ResourceDefinition resource, ObjectKey key) {
     return Bytes.utf8(prefix(resource) + relative(key));
-  }
-
-  /// Returns the time after which objects of the resource expire; zero for never.
-  static Duration timeToLive(ResourceDefinition resource) {
-    return resource.storagePath().equals("events") ? EVENT_TTL : Duration.ZERO;
   }
 }

@@ -6,8 +6,8 @@ import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
-import io.binnacle.kernel.audit.AuditLog;
 import io.binnacle.kernel.audit.AuditTrail;
+import io.binnacle.kernel.audit.Auditor;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.exchange.Header;
@@ -68,7 +68,7 @@ public final class RequestPipeline {
   private final RequestMeter meter;
   private final Metrics metrics;
   private final AuditIds auditIds;
-  private final Optional<AuditLog> auditLog;
+  private final Optional<? extends Auditor> auditor;
   private final ErrorResponses errorResponses;
   private final LimitedRequests limited;
   private final RequestInterceptor interceptor;
@@ -105,7 +105,7 @@ public final class RequestPipeline {
       Supplier<ResourceCatalog> catalog,
       Metrics metrics,
       AuditIds auditIds,
-      Optional<AuditLog> auditLog,
+      Optional<? extends Auditor> auditor,
       StatusRendering statuses,
       RequestLimiter limiter,
       RequestInterceptor interceptor,
@@ -122,7 +122,7 @@ public final class RequestPipeline {
     this.metrics = metrics;
     this.limited = new LimitedRequests(limiter, metrics);
     this.auditIds = auditIds;
-    this.auditLog = auditLog;
+    this.auditor = auditor;
     this.errorResponses = new ErrorResponses(statuses);
     this.interceptor = interceptor;
     this.tracer = tracer;
@@ -223,8 +223,8 @@ public final class RequestPipeline {
   }
 
   private AuditTrail beginAudit(ResolvedRequest request, String auditId, RequestTrace trace) {
-    return auditLog.isPresent()
-        ? auditLog
+    return auditor.isPresent()
+        ? auditor
             .get()
             .begin(
                 request.raw(),

@@ -20,6 +20,7 @@ import java.util.Optional;
 /// @param schema the Go type of its objects; for custom resources it has only the fields that all
 ///   objects have
 /// @param storagePath the place of its objects in the store, below `/registry/`
+/// @param storage how its objects are stored and watched
 public record ResourceDefinition(
     GroupVersionResource address,
     GroupVersionKind kind,
@@ -31,7 +32,8 @@ public record ResourceDefinition(
     List<String> categories,
     List<SubresourceDefinition> subresources,
     StructSchema schema,
-    String storagePath) {
+    String storagePath,
+    StorageTraits storage) {
   public ResourceDefinition {
     verbs = List.copyOf(verbs);
     shortNames = List.copyOf(shortNames);

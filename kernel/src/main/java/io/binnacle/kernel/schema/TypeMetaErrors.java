@@ -1,9 +1,13 @@
 package io.binnacle.kernel.schema;
 
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The errors for documents whose `apiVersion` or `kind` cannot be read, in the words of
@@ -42,5 +46,22 @@ public final class TypeMetaErrors {
         + JsonTypeName.of(value)
         + " into Go value of type "
         + TYPE_META;
+  }
+
+  /// Returns errors if `apiVersion` or `kind` of an object is not that of its resource: a patch or
+  /// admission may have changed them.
+  public static List<FieldError> mismatches(ObjectValue object, GroupVersionKind kind) {
+    List<FieldError> errors = new ArrayList<>();
+    checkText(object, "kind", kind.kind(), errors);
+    checkText(object, "apiVersion", kind.apiVersion(), errors);
+    return errors;
+  }
+
+  private static void checkText(
+      ObjectValue object, String name, String expected, List<FieldError> errors) {
+    String text = object.text(name).orElse("");
+    if (!text.equals(expected)) {
+      errors.add(FieldError.invalid(name, FieldError.quote(text), "must be " + expected));
+    }
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
@@ -161,7 +161,7 @@ final class ConfiguredEncryption {
   /// The keys of built-in resources in the store.
   static StorageResources builtInResources() {
     Map<String, String> names = new HashMap<>();
-    for (ServedResource served : ResourceCatalog.builtIn().allServed()) {
+    for (ServedResource served : BuiltInApis.catalog().allServed()) {
       ResourceDefinition resource = served.definition();
       // Events have two groups; the core one comes first, and its name counts.
       if (resource.isStored()) {

@@ -1,7 +1,8 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -24,7 +25,7 @@ final class CustomResourceGate implements OperationDispatcher {
 
   private final OperationDispatcher next;
   private final ClusterFeatures features;
-  private final ResourceCatalog builtIn = ResourceCatalog.builtIn();
+  private final ResourceCatalog builtIn = BuiltInApis.catalog();
   private final RecentAnswer<Optional<String>> refusalOfMembers;
   private volatile boolean isOpen;
 

@@ -1,29 +1,21 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.access.AccessReviews;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.EscalationCheck;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.RequestScope;
 import io.binnacle.kernel.operation.AdmissionControl;
 import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.Reviewer;
-import io.binnacle.kernel.request.RequestNotes;
-import io.binnacle.kernel.token.TokenRequests;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Decision;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Adapts admission, authorization and reviews to the interfaces of `kernel.operation`.
+/// Adapts admission and authorization to the interfaces of `kernel.operation`.
 final class DispatcherAdapters {
-  /// The namespace for reviews that are not limited to one.
-  private static final String ANY_NAMESPACE = "";
 
   private DispatcherAdapters() {}
 
@@ -81,30 +73,5 @@ final class DispatcherAdapters {
         request.subresource(),
         request.namespace(),
         request.name());
-  }
-
-  /// The reviewers by resource.
-  static Map<String, Reviewer> reviewers(AccessReviews reviews, TokenRequests tokens) {
-    return Map.of(
-        "selfsubjectreviews.authentication.k8s.io",
-        (request, review) -> reviews.answerSelfSubjectReview(request.user(), review),
-        "tokenreviews.authentication.k8s.io",
-        (request, review) ->
-            // As in kube-apiserver, the warnings for the token's user are dropped.
-            reviews.answerTokenReview(review, new RequestNotes()),
-        "selfsubjectaccessreviews.authorization.k8s.io",
-        (request, review) -> reviews.answerSelfSubjectAccessReview(request.user(), review),
-        "selfsubjectrulesreviews.authorization.k8s.io",
-        (request, review) -> reviews.answerSelfSubjectRulesReview(request.user(), review),
-        "subjectaccessreviews.authorization.k8s.io",
-        (request, review) -> reviews.answerSubjectAccessReview(ANY_NAMESPACE, review),
-        "localsubjectaccessreviews.authorization.k8s.io",
-        (request, review) -> reviews.answerSubjectAccessReview(request.namespace(), review),
-        "serviceaccounts/token",
-        (request, review) ->
-            tokens.answer(
-                new ObjectKey(request.namespace(), request.name()),
-                review,
-                new RequestNotes(request.warnings(), request.audit())));
   }
 }

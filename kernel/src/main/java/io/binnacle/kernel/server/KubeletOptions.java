@@ -1,6 +1,6 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.operation.ResourceDispatcherFactory;
+import io.binnacle.kernel.apis.proxy.Connections;
 import io.binnacle.kernel.tls.OutboundTls;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.spi.SpiException;
@@ -27,10 +27,7 @@ public record KubeletOptions(
 
   /// The defaults of kube-apiserver.
   public static KubeletOptions defaults() {
-    return new KubeletOptions(
-        ResourceDispatcherFactory.Connections.USUAL_ADDRESS_TYPES,
-        Optional.empty(),
-        Optional.empty());
+    return new KubeletOptions(Connections.USUAL_ADDRESS_TYPES, Optional.empty(), Optional.empty());
   }
 
   /// Checks that the files can be read, without connecting.

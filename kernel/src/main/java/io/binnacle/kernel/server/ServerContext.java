@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.client.LoopbackClient;
@@ -49,7 +50,7 @@ record ServerContext(
     Metrics metrics = new Metrics();
     metrics.showVersion(ServerVersion.labels());
     FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
-    LiveCatalog catalog = new LiveCatalog();
+    LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());
     CachedObjectReader objects = new CachedObjectReader(catalog, environment.time());
     catalog.onChange(objects::wakeWatches);
     LoopbackClient client = new LoopbackClient(objects);

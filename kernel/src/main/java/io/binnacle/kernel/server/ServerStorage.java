@@ -3,6 +3,9 @@ package io.binnacle.kernel.server;
 import io.binnacle.kernel.access.AccessReviews;
 import io.binnacle.kernel.access.EscalationCheck;
 import io.binnacle.kernel.access.PolicyParameterCheck;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.kind.ApiDependencies;
+import io.binnacle.kernel.apis.proxy.Connections;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -20,7 +23,7 @@ import io.binnacle.kernel.maintenance.ServerIdentity;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.operation.ResourceDispatcherFactory;
+import io.binnacle.kernel.operation.ResourceEngine;
 import io.binnacle.kernel.outbound.OutboundClient;
 import io.binnacle.kernel.outbound.Proxy;
 import io.binnacle.kernel.registry.CachedObjectReader;
@@ -28,7 +31,6 @@ import io.binnacle.kernel.registry.ClusterDefault;
 import io.binnacle.kernel.registry.MasterLeases;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceSnapshot;
-import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.release.ClusterFeatures;
 import io.binnacle.kernel.release.ThisRelease;
 import io.binnacle.kernel.request.PathHandler;
@@ -194,12 +196,12 @@ final class ServerStorage implements AutoCloseable {
 
   private ObjectStore startObjectStore(StorageBackend backend)
       throws SpiException, InterruptedException {
-    List<StoredResource> resources = new ArrayList<>(ResourceDispatcherFactory.internalResources());
-    dependencies.catalog().get().allServed().stream()
-        .map(StoredResource::of)
-        .forEach(resources::add);
     ObjectStore store =
-        new ObjectStore(backend, resources, dependencies.metrics().storage(), dependencies.time());
+        new ObjectStore(
+            backend,
+            BuiltInApis.storedResources(),
+            dependencies.metrics().storage(),
+            dependencies.time());
     objectStore = store;
     StoreRetries.whileUnavailable(
         () -> {
@@ -212,8 +214,8 @@ final class ServerStorage implements AutoCloseable {
 
   private OperationDispatcher dispatcher(ObjectStore store, RequestComponents components) {
     ServerOptions options = dependencies.options();
-    return ResourceDispatcherFactory.of(
-        new ResourceDispatcherFactory.Parts(
+    ResourceEngine engine =
+        ResourceEngine.of(
             dependencies.catalog(),
             store,
             DispatcherAdapters.admissionControl(
@@ -231,25 +233,29 @@ final class ServerStorage implements AutoCloseable {
                                     .ofKind(kind)
                                     .map(ResourceDefinition::address))
                         ::check)),
-            components.ranges().stream().map(ServiceIpRange::family).toList(),
             request ->
                 DispatcherAdapters.requireCreatePermission(components.authorization(), request),
             (request, verb) ->
                 DispatcherAdapters.refusal(components.authorization(), request, verb),
+            dependencies.time().clock(),
+            dependencies.random());
+    return BuiltInApis.dispatcher(
+        new ApiDependencies(
+            engine,
+            components.ranges().stream().map(ServiceIpRange::family).toList(),
             components.authorization()::refusal,
-            DispatcherAdapters.reviewers(
-                new AccessReviews(
-                    components.authentication(),
-                    components.authorization(),
-                    options.tokens().audiences(),
-                    dependencies.time().clock()),
-                new TokenRequests(
-                    options.tokens(),
-                    components.keys().tokenSigner(),
-                    dependencies.objects(),
-                    dependencies.time().clock(),
-                    dependencies.random())),
-            new ResourceDispatcherFactory.Connections(
+            new AccessReviews(
+                components.authentication(),
+                components.authorization(),
+                options.tokens().audiences(),
+                dependencies.time().clock()),
+            new TokenRequests(
+                options.tokens(),
+                components.keys().tokenSigner(),
+                dependencies.objects(),
+                dependencies.time().clock(),
+                dependencies.random()),
+            new Connections(
                 new Proxy(new OutboundClient(components.keys().outboundTls())),
                 options.kubelets().addressTypes(),
                 request ->

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.cluster.JoinHandler;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.cluster.JoinHandler;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthEndpoint;
@@ -27,7 +27,7 @@ final class StoreOnlyRequests implements RequestHandler {
   private final PathHandler healthAndMetrics;
   private final PathHandler processPaths;
   private final StartupErrors startupErrors;
-  private final StatusRendering statuses = new StatusRendering(ResourceCatalog.builtIn().schemas());
+  private final StatusRendering statuses = new StatusRendering(BuiltInApis.catalog().schemas());
   private volatile List<PathHandler> storeHandlers = List.of();
 
   StoreOnlyRequests(

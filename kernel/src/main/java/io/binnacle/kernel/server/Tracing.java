@@ -37,6 +37,6 @@ final class Tracing {
     }
     SpanExporter exporter = new SpanExporter(configuration.collector(), serverId);
     tasks.start("trace-export", exporter::run);
-    return RequestTracer.of(configuration, exporter, clock, random);
+    return new RequestTracer(configuration.samplingRatePerMillion(), exporter::add, clock, random);
   }
 }

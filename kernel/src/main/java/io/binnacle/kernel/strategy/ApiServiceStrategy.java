@@ -5,7 +5,7 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// The strategy for APIServices: an APIService without `spec.service` is served by this server and
 /// becomes `Available` on creation.
-record ApiServiceStrategy(KindTraits traits) implements Strategy {
+public record ApiServiceStrategy(KindTraits traits) implements Strategy {
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
     ObjectValue apiService = traits.beginGeneration(traits.dropStatus(object));

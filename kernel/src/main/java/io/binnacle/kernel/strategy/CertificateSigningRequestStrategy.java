@@ -1,15 +1,18 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.value.ObjectValues;
+import static io.binnacle.kernel.value.ObjectValues.copyMember;
+
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Optional;
 
 /// The strategy for CertificateSigningRequests: the server records the requesting user, and the
 /// specification cannot be updated.
-record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy {
+public record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
@@ -41,7 +44,7 @@ record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy 
 
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
-    return traits.keepStatus(ObjectValues.copyMember(object, old, "spec"), old);
+    return traits.keepStatus(copyMember(object, old, "spec"), old);
   }
 
   @Override
@@ -49,5 +52,24 @@ record CertificateSigningRequestStrategy(KindTraits traits) implements Strategy 
     ObjectValue kept = Strategy.super.prepareForStatus(object, old, context);
     return CertificateRequestConditions.withTimes(
         CertificateRequestConditions.withStoredDecisions(kept, old), old, context.now());
+  }
+
+  @Override
+  public Optional<UpdateStrategy> updateThrough(String subresource) {
+    return subresource.equals("approval")
+        ? Optional.of(CertificateSigningRequestStrategy::withApproval)
+        : Optional.empty();
+  }
+
+  /// `/approval` changes only the conditions of a CertificateSigningRequest, and sets their times.
+  private static ObjectValue withApproval(
+      ObjectValue object, ObjectValue old, WriteContext context) {
+    List<Value> conditions =
+        CertificateRequestConditions.withTimes(object, old, context.now())
+            .items("status", "conditions");
+    ObjectValue kept = copyMember(copyMember(object, old, "spec"), old, "status");
+    return conditions.isEmpty()
+        ? kept.withoutAt("status", "conditions")
+        : kept.withAt(new ListValue(conditions), "status", "conditions");
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// The strategy for CustomResourceDefinitions: `status.storedVersions` lists every version that was
 /// ever the storage version.
-record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
+public record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {

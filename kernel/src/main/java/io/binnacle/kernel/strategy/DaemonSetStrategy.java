@@ -6,7 +6,7 @@ import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
 /// The strategy for DaemonSets: an annotation counts the changes of the pod template.
-record DaemonSetStrategy(KindTraits traits) implements Strategy {
+public record DaemonSetStrategy(KindTraits traits) implements Strategy {
   private static final String[] TEMPLATE_GENERATION = {
     "metadata", "annotations", "deprecated.daemonset.template.generation"
   };

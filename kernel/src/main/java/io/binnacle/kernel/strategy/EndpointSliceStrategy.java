@@ -11,7 +11,7 @@ import java.util.Set;
 /// The strategy for EndpointSlices: `deprecatedTopology`, which is read-only in
 /// `discovery.k8s.io/v1`, is dropped when the endpoints are created or changed. A node name that
 /// the stored object already had there is moved to `nodeName`.
-record EndpointSliceStrategy(KindTraits traits) implements Strategy {
+public record EndpointSliceStrategy(KindTraits traits) implements Strategy {
   private static final String TOPOLOGY = "deprecatedTopology";
   private static final String NODE = "nodeName";
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The strategy for Events: field selectors find the reporter and the involved object in the fields
 /// of either API group.
-record EventStrategy(KindTraits traits) implements Strategy {
+public record EventStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public Optional<String> selectableField(ObjectValue object, String field) {

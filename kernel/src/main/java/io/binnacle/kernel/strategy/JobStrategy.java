@@ -7,7 +7,7 @@ import java.util.List;
 
 /// The strategy for Jobs: the server generates a unique selector and its labels unless
 /// `manualSelector` is set.
-record JobStrategy(KindTraits traits) implements Strategy {
+public record JobStrategy(KindTraits traits) implements Strategy {
   private static final String PODS_PRESERVED_WARNING =
       "child pods are preserved by default when jobs are deleted; set"
           + " propagationPolicy=Background to remove them or set propagationPolicy=Orphan to"

@@ -58,6 +58,9 @@ public record KindTraits(
     SETS_FIRST_GENERATION,
     /// A PUT of an object that does not exist creates it.
     CREATES_ON_UPDATE,
+    /// An apply to `/status` of an object that does not exist creates it, as upstream does by
+    /// accident.
+    CREATES_ON_STATUS_APPLY,
     /// A PUT must contain `metadata.resourceVersion`.
     REQUIRES_RESOURCE_VERSION,
     /// The response to a deletion is the object rather than a Status.
@@ -119,6 +122,10 @@ public record KindTraits(
 
   public KindTraits withCreateOnUpdate() {
     return with(StrategyOption.CREATES_ON_UPDATE);
+  }
+
+  public KindTraits withCreateOnStatusApply() {
+    return with(StrategyOption.CREATES_ON_STATUS_APPLY);
   }
 
   public KindTraits withResourceVersionRequired() {

@@ -4,7 +4,7 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// The strategy for Leases: the fields of coordinated leader election, which is off by default in
 /// Kubernetes 1.36, are dropped unless the stored Lease has them.
-record LeaseStrategy(KindTraits traits) implements Strategy {
+public record LeaseStrategy(KindTraits traits) implements Strategy {
   private static final String STRATEGY = "strategy";
   private static final String PREFERRED = "preferredHolder";
 

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /// The strategy for LimitRanges: a LimitRange without a name gets a unique name.
-record LimitRangeStrategy(KindTraits traits) implements Strategy {
+public record LimitRangeStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {

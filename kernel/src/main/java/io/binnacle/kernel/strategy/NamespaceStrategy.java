@@ -7,10 +7,11 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The strategy for Namespaces: `spec.finalizers` is set on creation and changes only through
 /// `/finalize`.
-record NamespaceStrategy(KindTraits traits) implements Strategy {
+public record NamespaceStrategy(KindTraits traits) implements Strategy {
   private static final Value KUBERNETES = Value.of("kubernetes");
   static final String NAME_LABEL = "kubernetes.io/metadata.name";
 
@@ -69,5 +70,12 @@ record NamespaceStrategy(KindTraits traits) implements Strategy {
               "may only be 'Terminating' if `deletionTimestamp` is not empty"));
     }
     return List.of();
+  }
+
+  @Override
+  public Optional<UpdateStrategy> updateThrough(String subresource) {
+    return subresource.equals("finalize")
+        ? Optional.of((object, old, _) -> ObjectValues.copyMember(object, old, "status"))
+        : Optional.empty();
   }
 }

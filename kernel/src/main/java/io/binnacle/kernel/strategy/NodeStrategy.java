@@ -4,7 +4,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
 /// The strategy for Nodes: field selectors can use `spec.unschedulable`.
-record NodeStrategy(KindTraits traits) implements Strategy {
+public record NodeStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public Optional<String> selectableField(ObjectValue object, String field) {

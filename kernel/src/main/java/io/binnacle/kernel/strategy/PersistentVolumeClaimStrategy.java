@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The strategy for PersistentVolumeClaims: a new claim is Pending, and `dataSource` and
 /// `dataSourceRef` are kept equal.
-record PersistentVolumeClaimStrategy(KindTraits traits) implements Strategy {
+public record PersistentVolumeClaimStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {

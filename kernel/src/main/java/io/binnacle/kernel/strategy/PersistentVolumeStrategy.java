@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The strategy for PersistentVolumes: a new volume is Pending, and the server records when the
 /// phase last changed.
-record PersistentVolumeStrategy(KindTraits traits) implements Strategy {
+public record PersistentVolumeStrategy(KindTraits traits) implements Strategy {
   private static final String[] TRANSITION_TIME = {"status", "lastPhaseTransitionTime"};
 
   @Override

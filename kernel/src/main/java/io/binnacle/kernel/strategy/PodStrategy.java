@@ -1,16 +1,22 @@
 package io.binnacle.kernel.strategy;
 
+import static io.binnacle.kernel.value.ObjectValues.copyMember;
+
+import io.binnacle.kernel.apply.ManagedFields;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The strategy for Pods: a new pod is Pending and has a QoS class; a scheduled pod is deleted
 /// gracefully.
-record PodStrategy(KindTraits traits) implements Strategy {
+public record PodStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
@@ -76,5 +82,70 @@ record PodStrategy(KindTraits traits) implements Strategy {
                   .orElse(""));
       default -> Optional.empty();
     };
+  }
+
+  @Override
+  public Optional<UpdateStrategy> updateThrough(String subresource) {
+    return switch (subresource) {
+      case "ephemeralcontainers" ->
+          Optional.of(
+              (object, old, _) ->
+                  raiseGenerationIfSpecChanged(withEphemeralContainers(object, old), old));
+      case "resize" ->
+          Optional.of(
+              (object, old, _) -> raiseGenerationIfSpecChanged(withNewSizes(object, old), old));
+      default -> Optional.empty();
+    };
+  }
+
+  /// `/ephemeralcontainers` changes only the ephemeral containers of a pod.
+  private static ObjectValue withEphemeralContainers(ObjectValue object, ObjectValue old) {
+    Optional<Value> containers = object.at("spec", "ephemeralContainers");
+    ObjectValue pod = withFieldManagersOf(old, object);
+    return containers.isPresent()
+        ? pod.withAt(containers.get(), "spec", "ephemeralContainers")
+        : pod.withoutAt("spec", "ephemeralContainers");
+  }
+
+  /// Returns the stored object with the field managers of the changed one.
+  private static ObjectValue withFieldManagersOf(ObjectValue old, ObjectValue changed) {
+    return ManagedFields.withEntries(old, new ListValue(ManagedFields.entries(changed)));
+  }
+
+  /// `/resize` changes only the `resources` of a pod, and `resources` and `resizePolicy` of its
+  /// containers. Other containers than the pod has are left for validation to refuse.
+  private static ObjectValue withNewSizes(ObjectValue object, ObjectValue old) {
+    ObjectValue spec = old.object("spec").orElse(ObjectValue.empty());
+    ObjectValue changed = object.object("spec").orElse(ObjectValue.empty());
+    for (String list : List.of("containers", "initContainers")) {
+      if (!namesOf(changed, list).equals(namesOf(spec, list))) {
+        return object;
+      }
+      List<Value> containers = new ArrayList<>();
+      for (int i = 0; i < spec.items(list).size(); i++) {
+        ObjectValue container = (ObjectValue) spec.items(list).get(i);
+        ObjectValue wanted = (ObjectValue) changed.items(list).get(i);
+        containers.add(
+            copyMember(copyMember(container, wanted, "resources"), wanted, "resizePolicy"));
+      }
+      if (!containers.isEmpty()) {
+        spec = spec.with(list, new ListValue(containers));
+      }
+    }
+    return withFieldManagersOf(old, object).with("spec", copyMember(spec, changed, "resources"));
+  }
+
+  private static List<Optional<Value>> namesOf(ObjectValue spec, String list) {
+    return spec.items(list).stream()
+        .map(container -> ((ObjectValue) container).get("name"))
+        .toList();
+  }
+
+  private static ObjectValue raiseGenerationIfSpecChanged(ObjectValue pod, ObjectValue old) {
+    if (pod.get("spec").equals(old.get("spec"))) {
+      return pod;
+    }
+    long generation = old.integer("metadata", "generation").orElse(0L);
+    return pod.withAt(NumberValue.of(generation + 1), "metadata", "generation");
   }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// Authorizes changes in the status of ResourceClaims, in addition to the permission for `/status`
 /// (KEP-4817): changing the scheduler's allocation needs permission for `resourceclaims/binding` in
@@ -26,14 +27,17 @@ final class ResourceClaimStatusAuthorization {
   private static final String ANY_NAME = "";
   private static final String NODE_NAME_KEY = "authentication.kubernetes.io/node-name";
 
-  private ResourceClaimStatusAuthorization() {}
+  private final Function<ResourceAccess, Optional<String>> denialReason;
 
-  static List<FieldError> errors(ObjectValue claim, ObjectValue old, WriteContext context) {
+  /// @param denialReason returns why a user is not authorized; empty when the user is authorized
+  ResourceClaimStatusAuthorization(Function<ResourceAccess, Optional<String>> denialReason) {
+    this.denialReason = denialReason;
+  }
+
+  List<FieldError> errors(ObjectValue claim, ObjectValue old, WriteContext context) {
     List<FieldError> errors = new ArrayList<>();
     if (hasChanged(claim, old, "allocation") || hasChanged(claim, old, "reservedFor")) {
-      context
-          .lookups()
-          .denialReason()
+      denialReason
           .apply(access(context, context.verb(), "binding", WHOLE_CLUSTER, ANY_NAME))
           .map(
               reason ->
@@ -56,7 +60,7 @@ final class ResourceClaimStatusAuthorization {
     return !KindTraits.semanticDeepEqual(claim.at("status", member), old.at("status", member));
   }
 
-  private static void checkDrivers(
+  private void checkDrivers(
       ObjectValue claim, ObjectValue old, WriteContext context, List<FieldError> errors) {
     List<String> verbs = new ArrayList<>();
     if (runsOnAllocatedNode(context.user(), claim)) {
@@ -66,9 +70,7 @@ final class ResourceClaimStatusAuthorization {
     for (String driver : changedDrivers(claim, old)) {
       List<String> refusals = new ArrayList<>();
       for (String verb : verbs) {
-        context
-            .lookups()
-            .denialReason()
+        denialReason
             .apply(access(context, verb, "driver", context.key().namespace(), driver))
             .ifPresent(refusals::add);
       }

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// devices that are in use, so only namespaces with a certain label allow it (KEP-5018).
 ///
 /// @param requestsPath the path of the requests for devices
-record ResourceClaimStrategy(KindTraits traits, List<String> requestsPath) implements Strategy {
+public record ResourceClaimStrategy(
+    KindTraits traits, ClusterLookups cluster, List<String> requestsPath) implements Strategy {
   @Override
   public List<FieldError> validate(ObjectValue object, WriteContext context) {
     // Upstream reports the errors of a ResourceClaimTemplate with the paths of a ResourceClaim.
@@ -68,7 +69,8 @@ record ResourceClaimStrategy(KindTraits traits, List<String> requestsPath) imple
               "status.allocation.devices.results",
               context));
     }
-    errors.addAll(ResourceClaimStatusAuthorization.errors(object, old, context));
+    errors.addAll(
+        new ResourceClaimStatusAuthorization(cluster.denialReason()).errors(object, old, context));
     return errors;
   }
 
@@ -76,10 +78,10 @@ record ResourceClaimStrategy(KindTraits traits, List<String> requestsPath) imple
     return claim.items("status", "allocation", "devices", "results");
   }
 
-  private static List<FieldError> adminAccessErrors(
+  private List<FieldError> adminAccessErrors(
       List<Value> items, List<String> flag, String path, WriteContext context) {
     return indexOfFirstFlagged(items, flag)
-        .filter(_ -> !context.lookups().allowsAdminAccess().test(context.key().namespace()))
+        .filter(_ -> !cluster.allowsAdminAccess().test(context.key().namespace()))
         .map(
             index ->
                 FieldError.forbidden(

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// The strategy for ResourceSlices: new taints of devices get the time at which they were added.
-record ResourceSliceStrategy(KindTraits traits) implements Strategy {
+public record ResourceSliceStrategy(KindTraits traits) implements Strategy {
   private static final String TIME_ADDED = "timeAdded";
 
   @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// The strategy for Secrets: `stringData` is merged into `data`, and an update without a type keeps
 /// the old one.
-record SecretStrategy(KindTraits traits) implements Strategy {
+public record SecretStrategy(KindTraits traits) implements Strategy {
   private static final String TLS = "kubernetes.io/tls";
 
   @Override

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// The strategy for ServiceAccounts: references to secrets are reduced to names, since the secrets
 /// are in the same namespace.
-record ServiceAccountStrategy(KindTraits traits) implements Strategy {
+public record ServiceAccountStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {

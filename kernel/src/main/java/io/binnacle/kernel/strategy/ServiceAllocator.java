@@ -42,8 +42,11 @@ final class ServiceAllocator {
 
   private ObjectValue service;
 
-  ServiceAllocator(ObjectValue service, Optional<ObjectValue> old, WriteContext context) {
-    AllocationSources sources = context.lookups().allocations();
+  ServiceAllocator(
+      ObjectValue service,
+      Optional<ObjectValue> old,
+      WriteContext context,
+      AllocationSources sources) {
     this.ranges = sources.ranges();
     this.existing = sources.existing();
     this.random = sources.random();

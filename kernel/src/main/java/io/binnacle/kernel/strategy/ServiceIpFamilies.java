@@ -2,6 +2,7 @@ package io.binnacle.kernel.strategy;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.kernel.value.TextLists;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
@@ -10,7 +11,6 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /// Sets the IP families and the family policy of a Service, as `initIPFamilyFields` of Kubernetes
 /// 1.36 does. Invalid combinations are refused here, before allocation and validation. Pure.
@@ -22,16 +22,10 @@ final class ServiceIpFamilies {
   private static final String REQUIRE_DUAL = "RequireDualStack";
 
   private final List<IpFamily> clusterFamilies;
-  private final BiFunction<ObjectValue, ObjectValue, List<FieldError>> addressRules;
 
   /// @param clusterFamilies the IP families of the cluster, the default one first
-  /// @param addressRules validates the addresses and families of a Service; the second argument is
-  ///   the stored Service, or an empty object on creation
-  ServiceIpFamilies(
-      List<IpFamily> clusterFamilies,
-      BiFunction<ObjectValue, ObjectValue, List<FieldError>> addressRules) {
+  ServiceIpFamilies(List<IpFamily> clusterFamilies) {
     this.clusterFamilies = clusterFamilies;
-    this.addressRules = addressRules;
   }
 
   ObjectValue withIpFamilyFields(String name, ObjectValue submitted, Optional<ObjectValue> old) {
@@ -47,7 +41,7 @@ final class ServiceIpFamilies {
               .orElse(isHeadlessWithoutSelector(service) ? REQUIRE_DUAL : SINGLE);
       service = service.withAt(Value.of(inferred), "spec", "ipFamilyPolicy");
     }
-    refuseIfAny(name, addressRules.apply(service, old.orElse(ObjectValue.empty())));
+    refuseIfAny(name, ServiceAddressRules.errors(service, old.orElse(ObjectValue.empty())));
     List<FieldError> errors = new ArrayList<>();
     if (old.isPresent()) {
       service = releaseSecondary(service, old.get(), errors);

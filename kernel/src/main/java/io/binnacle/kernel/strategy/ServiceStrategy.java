@@ -1,6 +1,5 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -12,20 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /// The strategy for Services: the server allocates an IP address for each family, and node ports
 /// where the type needs them.
-final class ServiceStrategy implements Strategy {
+public final class ServiceStrategy implements Strategy {
   private final KindTraits traits;
-  private final BiFunction<ObjectValue, ObjectValue, List<FieldError>> addressRules;
+  private final AllocationSources allocations;
+  private final ServiceIpFamilies ipFamilies;
 
-  /// @param addressRules validates the addresses of a Service; the second argument is the stored
-  ///   Service, or an empty object on creation
-  ServiceStrategy(
-      KindTraits traits, BiFunction<ObjectValue, ObjectValue, List<FieldError>> addressRules) {
+  public ServiceStrategy(KindTraits traits, ClusterLookups cluster) {
     this.traits = traits;
-    this.addressRules = addressRules;
+    this.allocations = cluster.allocations();
+    this.ipFamilies = new ServiceIpFamilies(allocations.families());
   }
 
   @Override
@@ -41,30 +38,20 @@ final class ServiceStrategy implements Strategy {
       service = service.withAt(ListValue.of(Value.of(address)), "spec", "clusterIPs");
     }
     return withoutTrafficPolicy(
-        ipFamilies(context).withIpFamilyFields(context.key().name(), service, Optional.empty()));
-  }
-
-  private ServiceIpFamilies ipFamilies(WriteContext context) {
-    return new ServiceIpFamilies(context.lookups().allocations().families(), addressRules);
+        ipFamilies.withIpFamilyFields(context.key().name(), service, Optional.empty()));
   }
 
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
     ObjectValue service = traits.keepStatus(object, old);
     service = withStoredAllocations(withMatchingAddresses(service, old), old);
-    service =
-        ipFamilies(context).withIpFamilyFields(context.key().name(), service, Optional.of(old));
+    service = ipFamilies.withIpFamilyFields(context.key().name(), service, Optional.of(old));
     return withoutTrafficPolicy(withoutTypeDependentFields(service, old));
   }
 
   @Override
   public ObjectValue allocate(ObjectValue object, Optional<ObjectValue> old, WriteContext context) {
-    return new ServiceAllocator(object, old, context).allocate();
-  }
-
-  @Override
-  public Set<Allocation> allocations(ObjectValue stored) {
-    return ServiceAllocations.of(stored);
+    return new ServiceAllocator(object, old, context, allocations).allocate();
   }
 
   /// Makes `clusterIPs` agree with `clusterIP` for clients that set only the latter.

@@ -5,7 +5,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /// Defines how the objects of a kind are created, updated and deleted: upstream's
 /// `RESTCreateStrategy`, `RESTUpdateStrategy` and `RESTDeleteStrategy`. The default methods suit
@@ -24,8 +23,8 @@ public interface Strategy {
   }
 
   /// Normalizes a submitted object whose defaults are set, as upstream's conversion to the internal
-  /// version does: a field that can be written in two forms gets one form, for example `stringData`
-  /// of a Secret becomes `data`. The client's field manager owns the result.
+  /// version does: a field that can be written in two forms gets one form. The client's field
+  /// manager owns the result.
   default ObjectValue normalize(ObjectValue object) {
     return object;
   }
@@ -47,8 +46,14 @@ public interface Strategy {
     return traits().keepAllButStatus(object, old);
   }
 
-  /// Allocates IP addresses and node ports, each of which only one object at a time can have.
-  /// Called again when the commit fails because another object got one of them first.
+  /// Returns the strategy for updates through a subresource other than `status` and `scale`; empty
+  /// if the kind has no such subresource that can be updated.
+  default Optional<UpdateStrategy> updateThrough(String subresource) {
+    return Optional.empty();
+  }
+
+  /// Chooses values that only one object at a time can have, such as IP addresses. Called again
+  /// when the commit fails because another object got one of them first.
   ///
   /// @param old the stored object; empty on creation
   default ObjectValue allocate(
@@ -56,26 +61,18 @@ public interface Strategy {
     return object;
   }
 
-  /// The allocations that an object has. Its commit fails if another object already has one of the
-  /// new ones.
-  default Set<Allocation> allocations(ObjectValue object) {
-    return Set.of();
-  }
-
-  /// Validates a new object, beyond its metadata and the rules of `kernel.validation`.
+  /// Validates a new object, beyond its metadata and the kind's rules.
   default List<FieldError> validate(ObjectValue object, WriteContext context) {
     return List.of();
   }
 
-  /// Validates an update, beyond its metadata and the rules of `kernel.validation`; by default like
-  /// a new object.
+  /// Validates an update, beyond its metadata and the kind's rules; by default like a new object.
   default List<FieldError> validateUpdate(
       ObjectValue object, ObjectValue old, WriteContext context) {
     return validate(object, context);
   }
 
-  /// Validates an update through `/status`, beyond its metadata and the rules of
-  /// `kernel.validation`.
+  /// Validates an update through `/status`, beyond its metadata and the kind's rules.
   default List<FieldError> validateStatus(
       ObjectValue object, ObjectValue old, WriteContext context) {
     return List.of();

@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 /// @param dryRun whether nothing will be stored
 /// @param warnings receives warnings for the client about fields that later steps no longer see
 /// @param submitted the object as the client sent it, without defaults; empty when there is none
-/// @param lookups looks up allocations, namespaces and permissions
 public record WriteContext(
     UserInfo user,
     String verb,
@@ -23,5 +22,4 @@ public record WriteContext(
     Instant now,
     boolean dryRun,
     Consumer<String> warnings,
-    ObjectValue submitted,
-    ClusterLookups lookups) {}
+    ObjectValue submitted) {}

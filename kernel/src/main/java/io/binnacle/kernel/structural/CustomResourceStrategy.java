@@ -1,9 +1,10 @@
 package io.binnacle.kernel.structural;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.metadata.ObjectMetaRules;
 import io.binnacle.kernel.metadata.ObjectNameRule;
-import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.kernel.schema.TypeMetaErrors;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -79,7 +80,7 @@ public record CustomResourceStrategy(
 
   /// Validates a new object.
   public List<FieldError> validate(ObjectValue object) {
-    List<FieldError> errors = typeErrors(object, kind);
+    List<FieldError> errors = TypeMetaErrors.mismatches(object, kind);
     if (errors.isEmpty()) {
       errors.addAll(
           ObjectMetaRules.errorsOnCreate(ObjectNameRule.DNS_SUBDOMAIN, namespaced, object));
@@ -96,7 +97,7 @@ public record CustomResourceStrategy(
   /// @param warnings receives the violations of rules in unchanged parts
   public List<FieldError> validateUpdate(
       ObjectValue object, ObjectValue old, Consumer<String> warnings) {
-    List<FieldError> errors = typeErrors(object, kind);
+    List<FieldError> errors = TypeMetaErrors.mismatches(object, kind);
     if (errors.isEmpty()) {
       errors.addAll(metadataErrors(object, old));
       errors.addAll(schema.valueErrors(object, old));
@@ -112,7 +113,7 @@ public record CustomResourceStrategy(
   /// @param warnings receives the violations of rules in unchanged parts
   public List<FieldError> validateStatusUpdate(
       ObjectValue object, ObjectValue old, Consumer<String> warnings) {
-    List<FieldError> errors = typeErrors(object, kind);
+    List<FieldError> errors = TypeMetaErrors.mismatches(object, kind);
     if (errors.isEmpty()) {
       errors.addAll(metadataErrors(object, old));
       errors.addAll(schema.statusErrors(object, old));
@@ -124,23 +125,6 @@ public record CustomResourceStrategy(
 
   private static List<FieldError> metadataErrors(ObjectValue object, ObjectValue old) {
     return ObjectMetaRules.errorsOnUpdate(object, old, ObjectMetaRules.CommonErrors.of(object));
-  }
-
-  /// Returns errors if `apiVersion` or `kind` of an object is not that of its resource: a patch or
-  /// admission may have changed them.
-  public static List<FieldError> typeErrors(ObjectValue object, GroupVersionKind kind) {
-    List<FieldError> errors = new ArrayList<>();
-    checkText(object, "kind", kind.kind(), errors);
-    checkText(object, "apiVersion", kind.apiVersion(), errors);
-    return errors;
-  }
-
-  private static void checkText(
-      ObjectValue object, String name, String expected, List<FieldError> errors) {
-    String text = object.text(name).orElse("");
-    if (!text.equals(expected)) {
-      errors.add(FieldError.invalid(name, FieldError.quote(text), "must be " + expected));
-    }
   }
 
   /// Returns warnings about the names of new finalizers.

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.structural;
 
-import io.binnacle.kernel.resource.BuiltInResourceDefinitions;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.JsonTypeName;
 import io.binnacle.kernel.schema.NormalizedObject;
@@ -15,7 +15,7 @@ final class ObjectMeta {
   /// Loaded on first use.
   private static final class Holder {
     private static final StructSchema SCHEMA =
-        BuiltInResourceDefinitions.schemas().get("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
+        BuiltInSchemas.all().get("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
   }
 
   private ObjectMeta() {}

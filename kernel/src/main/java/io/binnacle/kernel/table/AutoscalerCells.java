@@ -2,9 +2,8 @@ package io.binnacle.kernel.table;
 
 import static io.binnacle.kernel.table.PrintedObject.NONE;
 
-import io.binnacle.kernel.conversion.BuiltInConversions;
+import io.binnacle.kernel.conversion.AutoscalerConversion;
 import io.binnacle.kernel.conversion.Conversion;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -13,18 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// Prints the table cells of a HorizontalPodAutoscaler of `autoscaling/v1` or `autoscaling/v2`.
-final class AutoscalerCells {
+public final class AutoscalerCells {
   private static final int MAX_SHOWN = 2;
-  private static final Conversion V1_CONVERSION =
-      BuiltInConversions.of(
-              new GroupVersionResource("autoscaling", "v1", "horizontalpodautoscalers"))
-          .orElseThrow();
+  private static final Conversion V1_CONVERSION = new AutoscalerConversion();
 
   private AutoscalerCells() {}
 
   /// Prints the object in its storage version, as upstream does: `autoscaling/v1` has no fields for
   /// metrics other than CPU.
-  static List<Value> cells(PrintedObject original) {
+  public static List<Value> cells(PrintedObject original) {
     PrintedObject o =
         original.text("apiVersion").equals("autoscaling/v1")
             ? new PrintedObject(V1_CONVERSION.toStorage(original.object()), original.now())

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// Prints the table cells of a pod and derives the status that `kubectl get pods` shows. Confined
 /// to one call.
-final class PodCells {
+public final class PodCells {
   private final PrintedObject pod;
   private final List<ObjectValue> initContainers;
 
@@ -28,7 +28,7 @@ final class PodCells {
     this.reason = pod.textOr(pod.text("status", "phase"), "status", "reason");
   }
 
-  static List<Value> cells(PrintedObject pod) {
+  public static List<Value> cells(PrintedObject pod) {
     return new PodCells(pod).cells();
   }
 

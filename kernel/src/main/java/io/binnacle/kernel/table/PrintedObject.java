@@ -19,40 +19,40 @@ import java.util.stream.Collectors;
 /// @param object the object
 /// @param now the time to which ages are relative
 public record PrintedObject(ObjectValue object, Instant now) {
-  static final String NONE = "<none>";
-  static final String UNSET = "<unset>";
+  public static final String NONE = "<none>";
+  public static final String UNSET = "<unset>";
 
-  String name() {
+  public String name() {
     return text("metadata", "name");
   }
 
-  String age() {
+  public String age() {
     return since("metadata", "creationTimestamp");
   }
 
-  boolean isBeingDeleted() {
+  public boolean isBeingDeleted() {
     return has("metadata", "deletionTimestamp");
   }
 
-  boolean has(String... path) {
+  public boolean has(String... path) {
     return object.at(path).filter(value -> value != NullValue.NULL).isPresent();
   }
 
-  String text(String... path) {
+  public String text(String... path) {
     return object.text(path).orElse("");
   }
 
   /// Returns the text at `path`, or `absent` if it is missing or empty.
-  String textOr(String absent, String... path) {
+  public String textOr(String absent, String... path) {
     return object.text(path).filter(text -> !text.isEmpty()).orElse(absent);
   }
 
-  long number(String... path) {
+  public long number(String... path) {
     return object.integer(path).orElse(0L);
   }
 
   /// Returns the number or text at `path` as text, or `absent` if it is missing.
-  String scalarOr(String absent, String... path) {
+  public String scalarOr(String absent, String... path) {
     return object.at(path).map(PrintedObject::scalar).orElse(absent);
   }
 
@@ -64,12 +64,12 @@ public record PrintedObject(ObjectValue object, Instant now) {
     };
   }
 
-  boolean flag(String... path) {
+  public boolean flag(String... path) {
     return object.flag(path);
   }
 
   /// Returns the number of items or members at `path`.
-  long count(String... path) {
+  public long count(String... path) {
     return object
         .at(path)
         .map(
@@ -82,16 +82,16 @@ public record PrintedObject(ObjectValue object, Instant now) {
         .orElse(0);
   }
 
-  ObjectValue child(String... path) {
+  public ObjectValue child(String... path) {
     return object.object(path).orElse(ObjectValue.empty());
   }
 
   /// Returns the objects in the list at `path`.
-  List<ObjectValue> children(String... path) {
+  public List<ObjectValue> children(String... path) {
     return objects(object.items(path));
   }
 
-  static List<ObjectValue> objects(List<Value> items) {
+  public static List<ObjectValue> objects(List<Value> items) {
     return items.stream()
         .filter(ObjectValue.class::isInstance)
         .map(ObjectValue.class::cast)
@@ -99,17 +99,17 @@ public record PrintedObject(ObjectValue object, Instant now) {
   }
 
   /// Returns the texts in the list at `path`.
-  List<String> texts(String... path) {
+  public List<String> texts(String... path) {
     return TextLists.textsIn(object.items(path));
   }
 
   /// Returns the time since the timestamp at `path`; `<unknown>` if there is none.
-  String since(String... path) {
+  public String since(String... path) {
     return HumanDuration.since(text(path), now);
   }
 
   /// Returns the status of a condition; empty if there is none of this type.
-  Optional<String> condition(String type) {
+  public Optional<String> condition(String type) {
     return children("status", "conditions").stream()
         .filter(condition -> condition.text("type").orElse("").equals(type))
         .findFirst()
@@ -118,7 +118,7 @@ public record PrintedObject(ObjectValue object, Instant now) {
 
   /// Formats labels as `a=1,b=2`, or `<none>`; sorted as whole texts, so that `a.b=2` comes before
   /// `a=1`.
-  String labels(String... path) {
+  public String labels(String... path) {
     ObjectValue labels = child(path);
     return labels.isEmpty()
         ? NONE
@@ -129,18 +129,18 @@ public record PrintedObject(ObjectValue object, Instant now) {
   }
 
   /// Formats a label selector, or `<none>`.
-  String selector(String... path) {
+  public String selector(String... path) {
     LabelSelector selector = LabelSelector.of(child(path));
     return selector.isEmpty() ? NONE : selector.toString();
   }
 
   /// Returns the container names of the pod specification at `path`.
-  String containerNames(String... path) {
+  public String containerNames(String... path) {
     return containers("name", path);
   }
 
   /// Returns the container images of the pod specification at `path`.
-  String containerImages(String... path) {
+  public String containerImages(String... path) {
     return containers("image", path);
   }
 
@@ -151,7 +151,7 @@ public record PrintedObject(ObjectValue object, Instant now) {
   }
 
   /// Makes a row of cells from texts, numbers, booleans and values.
-  static List<Value> row(Object... cells) {
+  public static List<Value> row(Object... cells) {
     List<Value> row = new ArrayList<>(cells.length);
     for (Object cell : cells) {
       row.add(

@@ -33,18 +33,10 @@ public final class RequestTracer {
     this.random = random;
   }
 
-  RequestTracer(
+  /// Creates a tracer that passes the spans of sampled requests to an exporter.
+  public RequestTracer(
       int samplingRatePerMillion, Consumer<Span> exporter, Clock clock, RandomGenerator random) {
     this(samplingRatePerMillion, Optional.of(exporter), clock, random);
-  }
-
-  /// Creates a tracer for a collector.
-  public static RequestTracer of(
-      TracingConfiguration configuration,
-      SpanExporter exporter,
-      Clock clock,
-      RandomGenerator random) {
-    return new RequestTracer(configuration.samplingRatePerMillion(), exporter::add, clock, random);
   }
 
   /// Returns a tracer that traces nothing.

@@ -9,7 +9,7 @@ import java.util.Map;
 /// @param start in nanoseconds since 1970
 /// @param duration in nanoseconds
 /// @param status the HTTP status of the response
-record Span(
+public record Span(
     String traceId,
     String id,
     String parentId,

@@ -32,7 +32,7 @@ public final class SpanExporter {
     this.encoder = new SpanEncoder(serverId);
   }
 
-  void add(Span span) {
+  public void add(Span span) {
     var _ = waiting.offer(span);
   }
 

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.validation;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import java.util.ArrayList;
@@ -13,27 +12,9 @@ import java.util.Set;
 public final class FinalizerRules {
   private static final Set<String> STANDARD = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
-  /// Groups whose objects upstream validates with apimachinery's function alone.
-  private static final Set<String> LENIENT_GROUPS =
-      Set.of(
-          "admissionregistration.k8s.io",
-          "apiextensions.k8s.io",
-          "apiregistration.k8s.io",
-          "coordination.k8s.io",
-          "node.k8s.io",
-          "policy");
-
   private FinalizerRules() {}
 
-  public static List<FieldError> check(ResourceDefinition definition, ObjectValue object) {
-    return LENIENT_GROUPS.contains(definition.address().group())
-            || definition.address().qualifiedResource().equals("events")
-        ? List.of()
-        : checkQualified(object);
-  }
-
-  /// Validates the finalizers of an object whose kind is not in a lenient group.
-  public static List<FieldError> checkQualified(ObjectValue object) {
+  public static List<FieldError> check(ObjectValue object) {
     List<FieldError> errors = new ArrayList<>();
     int index = 0;
     for (var value : object.items("metadata", "finalizers")) {

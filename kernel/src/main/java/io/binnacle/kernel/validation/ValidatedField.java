@@ -1,8 +1,8 @@
 package io.binnacle.kernel.validation;
 
-import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
+import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A field that is being validated: its path and its value, if it has one. Validation errors that
 /// are reported on it are collected for the whole object, so that a client gets all of them at
@@ -431,5 +432,14 @@ public final class ValidatedField {
       case ListValue list -> list.isEmpty();
       default -> false;
     };
+  }
+
+  /// Returns the fields `generateName` and `name` of this object, if they are set, for kinds whose
+  /// own rules validate both.
+  public List<ValidatedField> nameFields() {
+    return Stream.of("generateName", "name")
+        .map(member -> field("metadata", member))
+        .filter(name -> !name.isEmpty())
+        .toList();
   }
 }

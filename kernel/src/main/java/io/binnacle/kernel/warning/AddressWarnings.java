@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// Warns of IP addresses and CIDRs in notations that some programs parse differently. Pure.
-final class AddressWarnings {
+public final class AddressWarnings {
   private AddressWarnings() {}
 
-  static void checkAddress(ValidatedField address, List<String> warnings) {
+  public static void checkAddress(ValidatedField address, List<String> warnings) {
     checkAddress(address.path(), address.text(), warnings);
   }
 
-  static void checkAddress(String path, String text, List<String> warnings) {
+  public static void checkAddress(String path, String text, List<String> warnings) {
     Optional<IpAddress> parsed = IpAddress.parse(text);
     if (parsed.isEmpty()) {
       return;
@@ -39,7 +39,7 @@ final class AddressWarnings {
     }
   }
 
-  static void checkNetwork(ValidatedField network, List<String> warnings) {
+  public static void checkNetwork(ValidatedField network, List<String> warnings) {
     String text = network.text();
     Optional<Cidr> parsed = Cidr.parse(text);
     if (parsed.isEmpty()) {
@@ -81,7 +81,7 @@ final class AddressWarnings {
 
   /// Checks the addresses in `status.loadBalancer` of Services and Ingresses. As in upstream, the
   /// reported path lacks `.ip`.
-  static void checkLoadBalancerStatus(ValidatedField object, List<String> warnings) {
+  public static void checkLoadBalancerStatus(ValidatedField object, List<String> warnings) {
     for (ValidatedField ingress : object.field("status", "loadBalancer", "ingress").items()) {
       String address = ingress.field("ip").text();
       if (!address.isEmpty()) {

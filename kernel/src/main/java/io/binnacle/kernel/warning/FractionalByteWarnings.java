@@ -6,7 +6,7 @@ import io.binnacle.spi.model.Quantity;
 import java.util.List;
 
 /// Warns of quantities with fractions of a byte. Pure.
-final class FractionalByteWarnings {
+public final class FractionalByteWarnings {
   private FractionalByteWarnings() {}
 
   /// Checks the quantity of one resource.
@@ -27,7 +27,7 @@ final class FractionalByteWarnings {
   }
 
   /// Checks the specification of a PersistentVolumeClaim.
-  static void checkClaim(ValidatedField spec, List<String> warnings) {
+  public static void checkClaim(ValidatedField spec, List<String> warnings) {
     check(spec.field("resources", "requests"), "storage", warnings);
     check(spec.field("resources", "limits"), "storage", warnings);
   }

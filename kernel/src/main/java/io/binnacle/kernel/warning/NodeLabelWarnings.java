@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Warns of deprecated node labels. Pure.
-final class NodeLabelWarnings {
+public final class NodeLabelWarnings {
   private static final Map<String, String> DEPRECATED =
       Map.of(
           "beta.kubernetes.io/arch",
@@ -29,12 +29,12 @@ final class NodeLabelWarnings {
 
   private NodeLabelWarnings() {}
 
-  static Optional<String> deprecation(String label) {
+  public static Optional<String> deprecation(String label) {
     return Optional.ofNullable(DEPRECATED.get(label));
   }
 
   /// Checks the keys in the expressions of a node affinity term.
-  static void checkKeys(ValidatedField term, List<String> warnings) {
+  public static void checkKeys(ValidatedField term, List<String> warnings) {
     term.field("matchExpressions").items().forEach(expression -> checkKey(expression, warnings));
   }
 
@@ -57,7 +57,7 @@ final class NodeLabelWarnings {
   }
 
   /// Checks a label selector for nodes.
-  static void checkSelector(ValidatedField selector, List<String> warnings) {
+  public static void checkSelector(ValidatedField selector, List<String> warnings) {
     checkKeys(selector, warnings);
     ValidatedField labels = selector.field("matchLabels");
     for (String label : labels.keys()) {

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /// Warns of unknown formats in the schemas of CustomResourceDefinitions. Values are not validated
 /// against such formats. Pure.
-final class SchemaFormatWarnings implements KindWarnings {
+public final class SchemaFormatWarnings implements KindWarnings {
   /// Keywords whose value is one schema. The keywords in `SCHEMA_LIST` have a list of schemas, the
   /// keywords in `SCHEMA_MAP` a map of schemas.
   private static final List<String> SINGLE_SCHEMA =

@@ -4,7 +4,7 @@ import io.binnacle.kernel.validation.ValidatedField;
 import java.util.List;
 
 /// Warns of deprecated fields and likely mistakes in a Service. Pure.
-final class ServiceWarnings implements KindWarnings {
+public final class ServiceWarnings implements KindWarnings {
   private static final String EXTERNAL_NAME = "ExternalName";
 
   @Override

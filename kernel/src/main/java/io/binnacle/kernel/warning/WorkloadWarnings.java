@@ -11,7 +11,7 @@ import java.util.List;
 /// @param checksOldTemplate whether updates check the template of the old object instead of the new
 ///   one, a mistake of upstream
 /// @param path the path of the template's parent
-record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, List<String> path)
+public record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, List<String> path)
     implements KindWarnings {
   private static final long MANY_COMPLETIONS = 100_000;
   private static final long HIGH_PARALLELISM = 10_000;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.aggregation.RemoteApiService.ServicePort;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.discovery.ApiPriority;
 import io.binnacle.kernel.outbound.CertificateObserver;
@@ -61,7 +61,7 @@ class DiscoveryDownloadTest {
   }
 
   private DiscoveryDownload download() {
-    return new DiscoveryDownload(connections, ResourceCatalog.builtIn().schemas());
+    return new DiscoveryDownload(connections, BuiltInApis.catalog().schemas());
   }
 
   @Test

@@ -3,12 +3,12 @@ package io.binnacle.kernel.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.BootstrapObjects;
@@ -38,7 +38,7 @@ class ObjectReconcilerTest {
       throws Exception {
     BootstrapObjects wanted = () -> Stream.of(names).map(ObjectReconcilerTest::namespace).toList();
     new ObjectReconciler(
-            ResourceCatalog.builtIn(),
+            BuiltInApis.catalog(),
             api,
             steps -> {
               for (ObjectReconciler.Step step : steps) {

@@ -2,6 +2,7 @@ package io.binnacle.kernel.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
 import io.binnacle.kernel.schema.JsonPresence;
@@ -13,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ResourceCatalogTest {
-  private final ResourceCatalog catalog = ResourceCatalog.builtIn();
+  private final ResourceCatalog catalog = BuiltInApis.catalog();
 
   @Test
   void servesTheGenerallyAvailableGroups() {

@@ -2,8 +2,8 @@ package io.binnacle.kernel.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.time.ServerTime;
@@ -28,7 +28,7 @@ class JoinTokenCleanerTest {
   private final JoinTokenCleaner tokens =
       new JoinTokenCleaner(
           new ObjectReconciler(
-              ResourceCatalog.builtIn(),
+              BuiltInApis.catalog(),
               this::answer,
               steps -> {
                 for (ObjectReconciler.Step step : steps) {

@@ -3,7 +3,7 @@ package io.binnacle.kernel.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
@@ -158,7 +158,7 @@ class HarmfulDocumentsTest {
   @Test
   void jsonInProtobufIsNoDeeperThanJson() throws Exception {
     StructSchema schema =
-        ResourceCatalog.builtIn()
+        BuiltInApis.catalog()
             .find(new GroupVersionResource("apps", "v1", "controllerrevisions"))
             .orElseThrow()
             .schema();

@@ -2,6 +2,7 @@ package io.binnacle.kernel.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.AnySchema;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtobufTest {
-  private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
+  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
 
   /// Schemas contain themselves.
   private static final int DEEPEST = 12;

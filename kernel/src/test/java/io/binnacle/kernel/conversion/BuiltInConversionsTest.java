@@ -2,8 +2,10 @@ package io.binnacle.kernel.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.apis.autoscaling.HorizontalPodAutoscalerKind;
+import io.binnacle.kernel.apis.core.event.EventKind;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -16,13 +18,9 @@ class BuiltInConversionsTest {
       "'metrics':[{'type':'Resource','resource':{'name':'cpu',"
           + "'target':{'type':'Utilization','averageUtilization':80}}}]";
 
-  private static final Conversion EVENTS =
-      BuiltInConversions.of(new GroupVersionResource("events.k8s.io", "v1", "events"))
-          .orElseThrow();
+  private static final Conversion EVENTS = EventKind.EVENTS_V1.conversion().orElseThrow();
   private static final Conversion AUTOSCALERS =
-      BuiltInConversions.of(
-              new GroupVersionResource("autoscaling", "v1", "horizontalpodautoscalers"))
-          .orElseThrow();
+      HorizontalPodAutoscalerKind.V1.conversion().orElseThrow();
   private static final String[] METRICS = {
     "metadata", "annotations", "autoscaling.alpha.kubernetes.io/metrics"
   };
@@ -33,8 +31,8 @@ class BuiltInConversionsTest {
 
   @Test
   void mostVersionsAreStoredAsTheyAre() {
-    assertThat(BuiltInConversions.of(GroupVersionResource.core("events"))).isEmpty();
-    assertThat(BuiltInConversions.of(GroupVersionResource.core("pods"))).isEmpty();
+    assertThat(Kinds.of("events").conversion()).isEmpty();
+    assertThat(Kinds.of("pods").conversion()).isEmpty();
   }
 
   @Test

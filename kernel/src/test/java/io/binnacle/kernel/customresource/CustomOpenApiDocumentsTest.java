@@ -2,6 +2,7 @@ package io.binnacle.kernel.customresource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.YamlReader;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.TestFactory;
 /// What discovery and OpenAPI publish of custom resources.
 class CustomOpenApiDocumentsTest {
   private static final String GROUP_VERSION = "tools.example.com/v1";
-  private static final LiveCatalog CATALOG = new LiveCatalog();
+  private static final LiveCatalog CATALOG = new LiveCatalog(BuiltInApis.catalog());
   private static final OpenApiHandler OPEN_API =
       new OpenApiHandler(CATALOG.get(), CATALOG, () -> RemoteApis.NONE, Clock.systemUTC());
   private static final DiscoveryHandler DISCOVERY =

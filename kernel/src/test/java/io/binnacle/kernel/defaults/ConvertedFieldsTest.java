@@ -2,7 +2,7 @@ package io.binnacle.kernel.defaults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.value.ObjectValue;
@@ -12,10 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Fields that kube-apiserver fills when it converts between versions.
 class ConvertedFieldsTest {
-  private final BuiltInDefaults defaults = new BuiltInDefaults();
+  private final Defaulter defaults = BuiltInApis.defaulter();
 
   private ObjectValue defaulted(String schema, String json) {
-    StructSchema struct = ResourceCatalog.builtIn().schemas().get(schema);
+    StructSchema struct = BuiltInApis.catalog().schemas().get(schema);
     return defaults.apply(struct, read(json));
   }
 

@@ -1,16 +1,14 @@
 package io.binnacle.kernel.defaults;
 
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.Kinds;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.ObjectNormalizer;
-import io.binnacle.kernel.strategy.BuiltInStrategies;
-import io.binnacle.kernel.strategy.DisabledFields;
 import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.kernel.strategy.TestClusterLookups;
 import io.binnacle.kernel.strategy.TestWriteContext;
 import io.binnacle.kernel.strategy.WriteContext;
-import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -25,20 +23,19 @@ final class WrittenKinds {
   static final String UID = "5f3a0f0e-90d5-4b6d-8a3a-000000000000";
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
-  private final ResourceCatalog catalog = ResourceCatalog.builtIn();
-  private final BuiltInDefaults defaults = new BuiltInDefaults();
-  private final BuiltInStrategies strategies = new BuiltInStrategies(ServiceAddressRules::errors);
+  private final ResourceCatalog catalog = BuiltInApis.catalog();
+  private final Defaulter defaults = BuiltInApis.defaulter();
 
   ObjectValue created(ObjectValue sent) throws IllTypedException {
     ObjectValue object =
         strategy(sent).normalize(complete(sent.withAt(Value.of(UID), "metadata", "uid")));
-    object = DisabledFields.drop(resource(sent), object, Optional.empty());
+    object = Kinds.of(resource(sent)).withoutDisabledFields(object, Optional.empty());
     return complete(strategy(sent).prepareForCreate(object, context(sent)));
   }
 
   ObjectValue updated(ObjectValue sent, ObjectValue old) throws IllTypedException {
     ObjectValue read = strategy(sent).normalize(complete(sent));
-    ObjectValue object = DisabledFields.drop(resource(sent), read, Optional.of(old));
+    ObjectValue object = Kinds.of(resource(sent)).withoutDisabledFields(read, Optional.of(old));
     return complete(strategy(sent).prepareForUpdate(object, old, context(sent)));
   }
 
@@ -50,7 +47,7 @@ final class WrittenKinds {
   }
 
   private Strategy strategy(ObjectValue object) {
-    return strategies.of(resource(object));
+    return Kinds.strategy(resource(object));
   }
 
   private String resource(ObjectValue object) {
@@ -59,12 +56,7 @@ final class WrittenKinds {
 
   private static WriteContext context(ObjectValue object) {
     String name = object.text("metadata", "name").orElse("");
-    return TestWriteContext.of(
-        UserInfo.of("admin"),
-        new ObjectKey("default", name),
-        NOW,
-        true,
-        TestClusterLookups.empty());
+    return TestWriteContext.of(UserInfo.of("admin"), new ObjectKey("default", name), NOW, true);
   }
 
   private ResourceDefinition definition(ObjectValue object) {

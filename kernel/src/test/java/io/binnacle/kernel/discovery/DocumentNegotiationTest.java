@@ -3,8 +3,9 @@ package io.binnacle.kernel.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DocumentNegotiationTest {
-  private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
+  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
   private final DiscoveryHandler discovery =
       new DiscoveryHandler(() -> CATALOG, () -> RemoteApis.NONE, () -> "h:1");
   private final OpenApiHandler openApi =

@@ -2,6 +2,7 @@ package io.binnacle.kernel.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.value.ListValue;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class OpenApiDocumentsTest {
-  private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
+  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
   private static final OpenApiDocuments DOCUMENTS = new OpenApiDocuments(CATALOG);
   private static final ObjectValue VERSION_2 = DOCUMENTS.openApi2();
 

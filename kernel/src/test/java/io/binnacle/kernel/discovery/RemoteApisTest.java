@@ -2,6 +2,7 @@ package io.binnacle.kernel.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.discovery.DiscoveredGroups.DiscoveredVersion;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// The place of other servers' APIs in discovery, and their part in OpenAPI 2.
 class RemoteApisTest {
-  private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
+  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
 
   private static RemoteVersion version(String group, String version, int ofGroup, int ofVersion) {
     return new RemoteVersion(

@@ -1,6 +1,12 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.access.AccessReviews;
+import io.binnacle.kernel.access.AuthenticationChain;
+import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.kind.ApiDependencies;
+import io.binnacle.kernel.apis.proxy.Connections;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -13,11 +19,16 @@ import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.outbound.OutboundClient;
 import io.binnacle.kernel.outbound.Proxy;
+import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.strategy.IpFamily;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.TestBackendTls;
+import io.binnacle.kernel.tls.TestClientCertificates;
+import io.binnacle.kernel.token.TokenRequests;
+import io.binnacle.kernel.token.TokenSettings;
+import io.binnacle.kernel.token.TokenSigner;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
@@ -39,10 +50,10 @@ import java.util.concurrent.TimeUnit;
 
 /// The engine over the store in memory, driven as the pipeline drives it.
 public final class EngineFixture implements AutoCloseable {
-  public static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
+  public static final ResourceCatalog CATALOG = BuiltInApis.catalog();
 
   /// The resources that this engine serves.
-  public final LiveCatalog catalog = new LiveCatalog();
+  public final LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());
 
   public final ObjectStore store;
   public final OperationDispatcher operations;
@@ -58,28 +69,42 @@ public final class EngineFixture implements AutoCloseable {
   EngineFixture(AdmissionControl admission) throws Exception {
     backend = new ReferenceStore(System::nanoTime, Duration.ofMinutes(5));
     backend.start();
-    List<StoredResource> resources = new ArrayList<>(ResourceDispatcherFactory.internalResources());
-    CATALOG.allServed().stream().map(StoredResource::of).forEach(resources::add);
-    store = new ObjectStore(backend, resources, new StorageMetrics(), ServerTime.system());
+    store =
+        new ObjectStore(
+            backend, BuiltInApis.storedResources(), new StorageMetrics(), ServerTime.system());
     store.start();
+    Clock clock = Clock.systemUTC();
+    Random random = new Random(7);
+    TokenSigner signer =
+        new TokenSigner(
+            () -> {
+              throw new AssertionError("the fixture issues no tokens");
+            });
     operations =
-        ResourceDispatcherFactory.of(
-            new ResourceDispatcherFactory.Parts(
-                catalog,
-                store,
-                admission,
+        BuiltInApis.dispatcher(
+            new ApiDependencies(
+                ResourceEngine.of(
+                    catalog, store, admission, _ -> {}, (_, _) -> Optional.empty(), clock, random),
                 List.of(IpFamily.IPV4),
-                _ -> {},
-                (_, _) -> Optional.empty(),
                 _ -> Optional.empty(),
-                Map.of(),
-                new ResourceDispatcherFactory.Connections(
+                new AccessReviews(
+                    new AuthenticationChain(TestClientCertificates.none(), List.of(), List.of()),
+                    new AuthorizationChain(List.of()),
+                    List.of(),
+                    clock),
+                new TokenRequests(
+                    new TokenSettings(List.of("https://issuer"), List.of("api"), 0),
+                    signer,
+                    new CachedObjectReader(catalog, ServerTime.system()),
+                    clock,
+                    random),
+                new Connections(
                     new Proxy(new OutboundClient(TestBackendTls.create())),
-                    ResourceDispatcherFactory.Connections.USUAL_ADDRESS_TYPES,
+                    Connections.USUAL_ADDRESS_TYPES,
                     _ -> Optional.empty()),
                 Optional::empty,
-                Clock.systemUTC(),
-                new Random(7)));
+                clock,
+                random));
     String usual = "{'metadata':{'name':'kubernetes'},'spec':{'cidrs':['10.96.0.0/16']}}";
     send("POST /apis/networking.k8s.io/v1/servicecidrs", usual.replace('\'', '"'));
   }

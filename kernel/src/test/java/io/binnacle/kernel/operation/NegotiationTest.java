@@ -3,9 +3,9 @@ package io.binnacle.kernel.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -89,12 +89,13 @@ class NegotiationTest {
 
   private static RequestTarget target(String accept) {
     ServedResource resource =
-        ResourceCatalog.builtIn()
+        BuiltInApis.catalog()
             .findServed(new GroupVersionResource("", "v1", "configmaps"))
             .orElseThrow();
     return new RequestTarget(
         request("accept", accept),
         resource,
+        ResourceHandlers.generic(resource),
         new ObjectKey("default", "a"),
         new ObjectView.WholeObject(resource));
   }

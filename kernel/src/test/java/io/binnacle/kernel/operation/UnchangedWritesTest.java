@@ -6,7 +6,7 @@ import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.codec.YamlWriter;
-import io.binnacle.kernel.defaults.BuiltInDefaults;
+import io.binnacle.kernel.defaults.Defaulter;
 import io.binnacle.kernel.operation.EngineFixture.Answer;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestFactory;
 class UnchangedWritesTest {
   @TestFactory
   Stream<DynamicTest> whatIsSentBackChangesNothing() throws Exception {
-    URI tables = BuiltInDefaults.class.getResource("pods.yaml").toURI();
+    URI tables = Defaulter.class.getResource("pods.yaml").toURI();
     try (Stream<Path> files = Files.list(Path.of(tables).resolveSibling("."))) {
       return files
           .filter(file -> file.toString().endsWith(".yaml"))

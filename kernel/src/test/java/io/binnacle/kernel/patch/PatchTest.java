@@ -3,11 +3,11 @@ package io.binnacle.kernel.patch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PatchTest {
   private static final StructSchema POD =
-      ResourceCatalog.builtIn().find(GroupVersionResource.core("pods")).orElseThrow().schema();
+      BuiltInApis.catalog().find(GroupVersionResource.core("pods")).orElseThrow().schema();
 
   record Case(String object, String patch, String result) {}
 

@@ -2,7 +2,7 @@ package io.binnacle.kernel.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /// The expected texts are those of upstream's `TypeChecker`, without the numbers that it adds to
 /// the names of types.
 class PolicyTypeCheckerTest {
-  private static final PolicyTypeChecker CHECKER = new PolicyTypeChecker(ResourceCatalog.builtIn());
+  private static final PolicyTypeChecker CHECKER = new PolicyTypeChecker(BuiltInApis.catalog());
 
   private static String warnings(String spec) throws Exception {
     List<Value> warnings = CHECKER.warnings((ObjectValue) YamlReader.parse(spec).value());

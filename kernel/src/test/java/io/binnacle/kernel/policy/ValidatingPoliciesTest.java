@@ -3,12 +3,13 @@ package io.binnacle.kernel.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.admission.RequestScope;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -33,7 +34,7 @@ class ValidatingPoliciesTest {
       new GroupVersionResource(GROUP, "v1", "validatingadmissionpolicies");
   private static final GroupVersionResource BINDINGS =
       new GroupVersionResource(GROUP, "v1", "validatingadmissionpolicybindings");
-  private static final ResourceCatalog RESOURCES = ResourceCatalog.builtIn();
+  private static final ResourceCatalog RESOURCES = BuiltInApis.catalog();
   private static final long MAX_NANOS_OF_FIVE_EXPRESSIONS = 50_000;
   private static final long MAX_NANOS_WITHOUT_MATCH = 5_000;
   private static final long DEADLINE_SECONDS = 30;

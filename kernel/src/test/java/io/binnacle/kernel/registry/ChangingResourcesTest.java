@@ -13,10 +13,11 @@ import static io.binnacle.kernel.registry.RegistryFixture.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
@@ -391,7 +392,8 @@ class ChangingResourcesTest {
             List.of(),
             List.of(),
             CONFIG_MAPS.schema(),
-            "example.com/configmaps");
+            "example.com/configmaps",
+            StorageTraits.DEFAULT);
     fixture.store.serve(List.of(stored(impostor)));
     assertThat(fixture.list(new ListVersion.Latest(), "")).containsExactly("ns/one=x");
   }

@@ -3,6 +3,7 @@ package io.binnacle.kernel.registry;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Change;
@@ -33,7 +34,8 @@ final class CustomResourcesFixture {
         List.of(),
         List.of(),
         like.schema(),
-        "example.com/" + plural);
+        "example.com/" + plural,
+        StorageTraits.DEFAULT);
   }
 
   static StoredResource stored(ResourceDefinition resource) {

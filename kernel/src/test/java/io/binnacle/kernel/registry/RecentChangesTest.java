@@ -2,7 +2,7 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ResourceCache.Update;
@@ -31,7 +31,7 @@ class RecentChangesTest {
   private ResourceCache cache(String resource) {
     StoredResource stored =
         new StoredResource(
-            ResourceCatalog.builtIn().find(GroupVersionResource.core(resource)).orElseThrow(),
+            BuiltInApis.catalog().find(GroupVersionResource.core(resource)).orElseThrow(),
             StorageConversion.none());
     ResourceCache cache =
         new ResourceCache(

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
@@ -47,7 +48,7 @@ final class RegistryFixture implements AutoCloseable {
   }
 
   private static final class Catalog {
-    static final ResourceCatalog BUILT_IN = ResourceCatalog.builtIn();
+    static final ResourceCatalog BUILT_IN = BuiltInApis.catalog();
   }
 
   /// A second object store over the same store, as of another server.

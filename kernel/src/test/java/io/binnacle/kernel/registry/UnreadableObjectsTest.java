@@ -8,7 +8,7 @@ import static io.binnacle.kernel.registry.RegistryFixture.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.encryption.EncryptedStore;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class UnreadableObjectsTest {
   private static final ResourceDefinition MAPS = RegistryFixture.CONFIG_MAPS;
   private static final ResourceDefinition OTHERS =
-      ResourceCatalog.builtIn().find(GroupVersionResource.core("limitranges")).orElseThrow();
+      BuiltInApis.catalog().find(GroupVersionResource.core("limitranges")).orElseThrow();
   private static final String REASON =
       "no matching key was found for the provided Secretbox transformer; the object is encrypted"
           + " with the secretbox key \"old\"";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.bootstrap.FlowControlObjects;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.codec.YamlReader;
@@ -54,7 +55,7 @@ final class FlowClassificationTest {
 
   @BeforeAll
   void start() {
-    LiveCatalog catalog = new LiveCatalog();
+    LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());
     pipeline =
         new RequestPipeline(
             new AuthenticationChain(TestClientCertificates.none(), List.of(), List.of("api")),

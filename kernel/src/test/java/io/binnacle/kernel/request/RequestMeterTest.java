@@ -2,6 +2,7 @@ package io.binnacle.kernel.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -22,7 +23,7 @@ class RequestMeterTest {
   private static final String PODS = "/api/v1/namespaces/a/pods";
 
   private final Metrics metrics = new Metrics();
-  private final ResourceCatalog catalog = ResourceCatalog.builtIn();
+  private final ResourceCatalog catalog = BuiltInApis.catalog();
   private final RequestMeter meter = new RequestMeter(() -> catalog, metrics.requests());
 
   @AfterEach

@@ -2,6 +2,7 @@ package io.binnacle.kernel.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestMetricLabelsTest {
-  private final ResourceCatalog catalog = ResourceCatalog.builtIn();
+  private final ResourceCatalog catalog = BuiltInApis.catalog();
   private final RequestMetricLabels labels = new RequestMetricLabels(() -> catalog);
 
   private RequestLabels labels(String method, String path, int status) {

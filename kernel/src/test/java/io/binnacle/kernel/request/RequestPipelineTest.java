@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.exchange.ClientConnection;
@@ -56,11 +57,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestPipelineTest {
-  private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
+  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
   private static final UserInfo ALICE = UserInfo.of("alice", "devs");
 
   private static final StatusRendering STATUSES =
-      new StatusRendering(ResourceCatalog.builtIn().schemas());
+      new StatusRendering(BuiltInApis.catalog().schemas());
 
   private final Metrics metrics = new Metrics();
   private final List<AccessRequest> asked = new ArrayList<>();

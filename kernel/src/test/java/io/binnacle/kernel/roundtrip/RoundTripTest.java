@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.Kinds;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
@@ -12,9 +14,8 @@ import io.binnacle.kernel.codec.ProtobufReader;
 import io.binnacle.kernel.codec.ProtobufWriter;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.codec.YamlWriter;
-import io.binnacle.kernel.conversion.BuiltInConversions;
 import io.binnacle.kernel.conversion.Conversion;
-import io.binnacle.kernel.defaults.BuiltInDefaults;
+import io.binnacle.kernel.defaults.Defaulter;
 import io.binnacle.kernel.patch.JsonPatch;
 import io.binnacle.kernel.patch.MergePatch;
 import io.binnacle.kernel.patch.StrategicMergePatch;
@@ -39,8 +40,8 @@ import org.junit.jupiter.api.TestFactory;
 /// An object with every field of its kind comes out of each form, and of each patch that changes
 /// nothing, as it went in: for every version of every kind.
 class RoundTripTest {
-  private static final ResourceCatalog CATALOG = ResourceCatalog.builtIn();
-  private static final BuiltInDefaults DEFAULTS = new BuiltInDefaults();
+  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
+  private static final Defaulter DEFAULTS = BuiltInApis.defaulter();
   private static final long SEED = TestRun.current().seed(RoundTripTest.class);
 
   @TestFactory
@@ -125,7 +126,7 @@ class RoundTripTest {
   /// The older version of autoscalers gets annotations for what it has no fields for; those stay.
   private static void stored(ResourceDefinition resource, ObjectValue full)
       throws IllTypedException {
-    Optional<Conversion> conversion = BuiltInConversions.of(resource.address());
+    Optional<Conversion> conversion = Kinds.of(resource).conversion();
     if (conversion.isEmpty()) {
       assertThat(JsonReader.readStored(JsonWriter.write(full))).isEqualTo(full);
       return;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class JsonSchemaPropsUnionsTest {
   private final StructSchema definitions =
-      ResourceCatalog.builtIn()
+      BuiltInApis.catalog()
           .ofKind(GroupVersionKind.of("apiextensions.k8s.io/v1", "CustomResourceDefinition"))
           .orElseThrow()
           .schema();

@@ -2,7 +2,7 @@ package io.binnacle.kernel.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.spi.value.ObjectValue;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class OmittedEmptyFieldsTest {
   private static final StructSchema POD =
-      ResourceCatalog.builtIn().schemas().get("io.k8s.api.core.v1.Pod");
+      BuiltInApis.catalog().schemas().get("io.k8s.api.core.v1.Pod");
 
   private static ObjectValue json(String text) {
     return JsonReader.readStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));

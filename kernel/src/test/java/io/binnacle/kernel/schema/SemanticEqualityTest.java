@@ -2,7 +2,7 @@ package io.binnacle.kernel.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -41,10 +41,7 @@ class SemanticEqualityTest {
 
   private static SemanticEquality meaning(String kind) {
     return new SemanticEquality(
-        ResourceCatalog.builtIn()
-            .ofKind(new GroupVersionKind("", "v1", kind))
-            .orElseThrow()
-            .schema());
+        BuiltInApis.catalog().ofKind(new GroupVersionKind("", "v1", kind)).orElseThrow().schema());
   }
 
   private static ObjectValue object(String json) {

@@ -2,7 +2,7 @@ package io.binnacle.kernel.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -33,7 +33,7 @@ class StorageRoundTripTest {
       })
   void anEmptyListThatIsAlwaysWrittenBecomesNull(String resource, String sent, String kept) {
     ResourceDefinition definition =
-        ResourceCatalog.builtIn().all().stream()
+        BuiltInApis.catalog().all().stream()
             .filter(one -> one.address().qualifiedResource().equals(resource))
             .findFirst()
             .orElseThrow();

@@ -3,7 +3,7 @@ package io.binnacle.kernel.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.golden.FactTables;
@@ -32,7 +32,7 @@ class WrittenValuesTest {
     GroupVersionKind kind =
         GroupVersionKind.of(
             field.text("apiVersion").orElseThrow(), field.text("kind").orElseThrow());
-    StructSchema schema = ResourceCatalog.builtIn().ofKind(kind).orElseThrow().schema();
+    StructSchema schema = BuiltInApis.catalog().ofKind(kind).orElseThrow().schema();
     String[] path = field.text("at").orElseThrow().split("/", -1);
     List<DynamicTest> tests = new ArrayList<>();
     ObjectValue kept = table.object("kept").orElse(ObjectValue.empty());

@@ -3,7 +3,7 @@ package io.binnacle.kernel.strategy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.kernel.validation.core.ServiceAddressRules;
+import io.binnacle.kernel.apis.Kinds;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -16,16 +16,10 @@ import org.junit.jupiter.api.Test;
 /// What single kinds do beyond the tables.
 class KindRulesTest {
   private static final WriteContext CONTEXT =
-      TestWriteContext.of(
-          UserInfo.of("u"),
-          new ObjectKey("ns", "x"),
-          Instant.EPOCH,
-          false,
-          TestClusterLookups.empty());
+      TestWriteContext.of(UserInfo.of("u"), new ObjectKey("ns", "x"), Instant.EPOCH, false);
 
   private static Strategy strategy(String group, String resource) {
-    return new BuiltInStrategies(ServiceAddressRules::errors)
-        .of(new GroupVersionResource(group, "v1", resource).qualifiedResource());
+    return Kinds.strategy(new GroupVersionResource(group, "v1", resource).qualifiedResource());
   }
 
   @Test

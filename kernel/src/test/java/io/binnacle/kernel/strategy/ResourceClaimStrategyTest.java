@@ -2,8 +2,9 @@ package io.binnacle.kernel.strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -26,13 +27,11 @@ class ResourceClaimStrategyTest {
   private final List<String> asked = new ArrayList<>();
   private final Set<String> granted = new HashSet<>();
 
-  private final Strategy strategy =
-      new ResourceClaimStrategy(
-          BuiltInTraits.of("resourceclaims.resource.k8s.io"),
-          List.of("spec", "devices", "requests"));
-
   private final ClusterLookups lookups =
       new ClusterLookups(TestClusterLookups.empty().allocations(), "marked"::equals, this::refusal);
+
+  private final Strategy strategy =
+      Kinds.of("resourceclaims.resource.k8s.io").strategy().apply(lookups);
 
   private Optional<String> refusal(ResourceAccess access) {
     String what =
@@ -141,13 +140,12 @@ class ResourceClaimStrategyTest {
             user, "", List.of(), Map.of("authentication.kubernetes.io/node-name", List.of(node))),
         new ObjectKey("ns", "c"),
         Instant.EPOCH,
-        false,
-        lookups);
+        false);
   }
 
   private WriteContext in(String namespace) {
     return TestWriteContext.of(
-        UserInfo.of("tester"), new ObjectKey(namespace, "c"), Instant.EPOCH, false, lookups);
+        UserInfo.of("tester"), new ObjectKey(namespace, "c"), Instant.EPOCH, false);
   }
 
   private static ObjectValue object(String json) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.kernel.apis.Kinds;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ListValue;
@@ -28,14 +28,18 @@ class ServiceStrategyTest {
   private final Map<Allocation, String> taken = new HashMap<>();
   private final List<ServiceIpRange> ranges =
       new ArrayList<>(List.of(ServiceIpRange.parse("10.96.0.0/28")));
-  private final Strategy strategy =
-      new BuiltInStrategies(ServiceAddressRules::errors).of("services");
-  private final ClusterLookups single = cluster(IpFamily.IPV4);
+  private final Strategy strategy = cluster(IpFamily.IPV4);
 
-  private ClusterLookups cluster(IpFamily... families) {
-    return TestClusterLookups.of(
-        new AllocationSources(
-            List.of(families), _ -> ranges, (claim, _) -> taken.containsKey(claim), new Random(1)));
+  private Strategy cluster(IpFamily... families) {
+    return Kinds.of("services")
+        .strategy()
+        .apply(
+            TestClusterLookups.of(
+                new AllocationSources(
+                    List.of(families),
+                    _ -> ranges,
+                    (claim, _) -> taken.containsKey(claim),
+                    new Random(1))));
   }
 
   @Test
@@ -81,8 +85,8 @@ class ServiceStrategyTest {
 
     assertThat(updated.items("spec", "ports").getFirst())
         .isEqualTo(ObjectValue.builder().put("port", 80).build());
-    assertThat(strategy.allocations(old)).hasSize(2);
-    assertThat(strategy.allocations(updated))
+    assertThat(ServiceAllocations.of(old)).hasSize(2);
+    assertThat(ServiceAllocations.of(updated))
         .containsExactly(Allocation.address(old.text("spec", "clusterIP").orElseThrow()));
   }
 
@@ -90,9 +94,9 @@ class ServiceStrategyTest {
   void aNameOutsideTheClusterHasNoAddressUntilItsTypeChanges() {
     ObjectValue named =
         create("s", object("{'spec':{'type':'ExternalName','externalName':'example.com'}}"));
-    assertThat(strategy.allocations(named)).isEmpty();
+    assertThat(ServiceAllocations.of(named)).isEmpty();
     ObjectValue addressed = update(service("ClusterIP"), named);
-    assertThat(strategy.allocations(addressed)).hasSize(1);
+    assertThat(ServiceAllocations.of(addressed)).hasSize(1);
 
     ObjectValue renamed =
         update(
@@ -100,13 +104,13 @@ class ServiceStrategyTest {
                 .withAt(Value.of("ExternalName"), "spec", "type")
                 .withAt(Value.of("example.com"), "spec", "externalName"),
             addressed);
-    assertThat(strategy.allocations(renamed)).isEmpty();
+    assertThat(ServiceAllocations.of(renamed)).isEmpty();
   }
 
   /// Upstream shows the network's own address.
   @Test
   void aDryRunShowsAnAddressThatNobodyCanHave() {
-    WriteContext context = context("s", true, single);
+    WriteContext context = context("s", true);
     ObjectValue prepared = strategy.prepareForCreate(service("ClusterIP"), context);
 
     assertThat(strategy.allocate(prepared, Optional.empty(), context).text("spec", "clusterIP"))
@@ -139,7 +143,7 @@ class ServiceStrategyTest {
   @Test
   void aServiceOfTwoFamiliesHasAnAddressOfEach() {
     ranges.add(ServiceIpRange.parse("fd00:10:96::/112"));
-    ClusterLookups dual = cluster(IpFamily.IPV4, IpFamily.IPV6);
+    Strategy dual = cluster(IpFamily.IPV4, IpFamily.IPV6);
     ObjectValue one = create(dual, "single", service("ClusterIP"));
     assertThat(Services.families(one)).containsExactly("IPv4");
 
@@ -158,7 +162,7 @@ class ServiceStrategyTest {
         .startsWith(one.text("spec", "clusterIP").orElseThrow());
     ObjectValue shrunk =
         update(dual, grown.withAt(Value.of("SingleStack"), "spec", "ipFamilyPolicy"), grown);
-    assertThat(strategy.allocations(shrunk)).isEqualTo(strategy.allocations(one));
+    assertThat(ServiceAllocations.of(shrunk)).isEqualTo(ServiceAllocations.of(one));
   }
 
   /// However it is written, it is one address.
@@ -180,25 +184,25 @@ class ServiceStrategyTest {
   }
 
   private ObjectValue create(String name, ObjectValue service) {
-    return create(single, name, service);
+    return create(strategy, name, service);
   }
 
-  private ObjectValue create(ClusterLookups cluster, String name, ObjectValue service) {
-    WriteContext context = context(name, false, cluster);
-    ObjectValue prepared = strategy.prepareForCreate(service, context);
-    ObjectValue created = strategy.allocate(prepared, Optional.empty(), context);
-    strategy.allocations(created).forEach(claim -> taken.put(claim, name));
+  private ObjectValue create(Strategy inCluster, String name, ObjectValue service) {
+    WriteContext context = context(name, false);
+    ObjectValue prepared = inCluster.prepareForCreate(service, context);
+    ObjectValue created = inCluster.allocate(prepared, Optional.empty(), context);
+    ServiceAllocations.of(created).forEach(claim -> taken.put(claim, name));
     return created;
   }
 
   private ObjectValue update(ObjectValue service, ObjectValue old) {
-    return update(single, service, old);
+    return update(strategy, service, old);
   }
 
-  private ObjectValue update(ClusterLookups cluster, ObjectValue service, ObjectValue old) {
-    WriteContext context = context("s", false, cluster);
-    return strategy.allocate(
-        strategy.prepareForUpdate(service, old, context), Optional.of(old), context);
+  private ObjectValue update(Strategy inCluster, ObjectValue service, ObjectValue old) {
+    WriteContext context = context("s", false);
+    return inCluster.allocate(
+        inCluster.prepareForUpdate(service, old, context), Optional.of(old), context);
   }
 
   private static ObjectValue service(String type) {
@@ -211,9 +215,9 @@ class ServiceStrategyTest {
             .build());
   }
 
-  private static WriteContext context(String name, boolean dryRun, ClusterLookups cluster) {
+  private static WriteContext context(String name, boolean dryRun) {
     return TestWriteContext.of(
-        UserInfo.of("tester"), new ObjectKey("default", name), Instant.EPOCH, dryRun, cluster);
+        UserInfo.of("tester"), new ObjectKey("default", name), Instant.EPOCH, dryRun);
   }
 
   @Test

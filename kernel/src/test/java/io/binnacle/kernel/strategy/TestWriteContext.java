@@ -9,9 +9,7 @@ import java.time.Instant;
 public final class TestWriteContext {
   private TestWriteContext() {}
 
-  public static WriteContext of(
-      UserInfo user, ObjectKey key, Instant now, boolean dryRun, ClusterLookups lookups) {
-    return new WriteContext(
-        user, "update", key, now, dryRun, _ -> {}, ObjectValue.empty(), lookups);
+  public static WriteContext of(UserInfo user, ObjectKey key, Instant now, boolean dryRun) {
+    return new WriteContext(user, "update", key, now, dryRun, _ -> {}, ObjectValue.empty());
   }
 }

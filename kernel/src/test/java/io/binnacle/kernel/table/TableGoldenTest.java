@@ -2,8 +2,8 @@ package io.binnacle.kernel.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.Kinds;
 import io.binnacle.kernel.golden.RecordedAnswers;
-import io.binnacle.kernel.printing.BuiltInPrinterColumns;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.TestFactory;
 /// Prints the objects whose Tables were recorded from kube-apiserver, and compares.
 class TableGoldenTest {
   private static final String VOLATILE = "<volatile>";
-  private final TablePrinters printers = BuiltInPrinterColumns.printers();
 
   @TestFactory
   Stream<DynamicTest> printsWhatKubeApiserverPrints() throws IOException {
@@ -31,7 +30,8 @@ class TableGoldenTest {
   private void check(ObjectValue recorded) {
     List<ObjectValue> steps = PrintedObject.objects(recorded.items("steps"));
     ObjectValue object = steps.getFirst().object("answer").orElseThrow();
-    TablePrinter printer = printers.printer(resource(steps.getFirst().text("do").orElseThrow()));
+    TablePrinter printer =
+        Kinds.of(resource(steps.getFirst().text("do").orElseThrow())).printer().get();
     int tables = 0;
     for (ObjectValue step : steps) {
       ObjectValue expected = step.object("answer").orElseThrow();

@@ -2,8 +2,9 @@ package io.binnacle.kernel.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.apis.printing.TablePrinters;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.printing.BuiltInPrinterColumns;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -20,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class TablePrinterTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-  private static final TablePrinters PRINTERS = BuiltInPrinterColumns.printers();
 
   @ParameterizedTest
   @CsvSource({
@@ -93,7 +93,7 @@ class TablePrinterTest {
   void podsThatEndedSaySoInTheirRow() {
     ObjectValue pod =
         object("'apiVersion':'v1','kind':'Pod','metadata':{},'status':{'phase':'Failed'}");
-    ObjectValue row = PRINTERS.printer("pods").row(pod, IncludeObject.NONE, NOW);
+    ObjectValue row = Kinds.of("pods").printer().get().row(pod, IncludeObject.NONE, NOW);
     assertThat(row.items("conditions")).hasSize(1);
   }
 
@@ -111,15 +111,19 @@ class TablePrinterTest {
 
   @Test
   void whatHasNoPrinterShowsWhenItWasMade() {
-    TablePrinter printer = PRINTERS.printer("widgets.example.com");
+    TablePrinter printer = TablePrinters.DEFAULT.get();
     assertThat(printer.columns()).extracting(Column::name).containsExactly("Name", "Created At");
     ObjectValue widget =
         object("'metadata':{'name':'w','creationTimestamp':'2026-01-01T00:00:00Z'}");
-    assertThat(cells("widgets.example.com", widget)).isEqualTo("w 2026-01-01T00:00:00Z");
+    assertThat(cells(printer, widget)).isEqualTo("w 2026-01-01T00:00:00Z");
   }
 
   private static String cells(String resource, ObjectValue object) {
-    ObjectValue row = PRINTERS.printer(resource).row(object, IncludeObject.NONE, NOW);
+    return cells(Kinds.of(resource).printer().get(), object);
+  }
+
+  private static String cells(TablePrinter printer, ObjectValue object) {
+    ObjectValue row = printer.row(object, IncludeObject.NONE, NOW);
     return ((ListValue) row.get("cells").orElseThrow())
         .stream().map(TablePrinterTest::text).collect(Collectors.joining(" "));
   }

@@ -2,8 +2,9 @@ package io.binnacle.kernel.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.apis.scale.WorkloadScale;
 import io.binnacle.kernel.golden.FactTables;
-import io.binnacle.kernel.printing.BuiltInPrinterColumns;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.TestFactory;
 /// kind, a row each object. An object that does not say otherwise is called `x` and an hour old.
 class TableRowsTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-  private final TablePrinters printers = BuiltInPrinterColumns.printers();
 
   @TestFactory
   Stream<DynamicContainer> everyRowIsPrintedAsUpstreamDoes() throws Exception {
@@ -25,7 +25,9 @@ class TableRowsTest {
   }
 
   private List<DynamicTest> rows(ObjectValue table) {
-    TablePrinter printer = printers.printer(table.text("resource").orElseThrow());
+    String resource = table.text("resource").orElseThrow();
+    TablePrinter printer =
+        (resource.equals("scale") ? WorkloadScale.PRINTER : Kinds.of(resource).printer()).get();
     return PrintedObject.objects(table.items("rows")).stream()
         .map(
             row ->

@@ -1,17 +1,16 @@
 package io.binnacle.kernel.validation;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.defaults.BuiltInDefaults;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.defaults.Defaulter;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.ObjectNormalizer;
 import io.binnacle.kernel.schema.OmittedEmptyFields;
-import io.binnacle.kernel.strategy.BuiltInStrategies;
-import io.binnacle.kernel.strategy.TestClusterLookups;
 import io.binnacle.kernel.strategy.TestWriteContext;
 import io.binnacle.kernel.strategy.WriteContext;
-import io.binnacle.kernel.validation.core.ServiceAddressRules;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -23,8 +22,8 @@ import java.util.List;
 
 /// Objects taken through the steps that come before their rules, and the rules.
 final class CheckedKinds {
-  private final ResourceCatalog catalog = ResourceCatalog.builtIn();
-  private final BuiltInDefaults defaults = new BuiltInDefaults();
+  private final ResourceCatalog catalog = BuiltInApis.catalog();
+  private final Defaulter defaults = BuiltInApis.defaulter();
 
   /// What is wrong with an object, but for its metadata.
   ///
@@ -36,10 +35,10 @@ final class CheckedKinds {
     ObjectValue shown = OmittedEmptyFields.of(sent, definition.schema()).restoreForMessages(object);
     List<FieldError> errors = new ArrayList<>();
     if (step.equals("create")) {
-      errors.addAll(BuiltInRules.validateCreate(resource, object, shown));
+      errors.addAll(Kinds.of(resource).validateCreate(object, shown));
     } else {
       String subresource = step.equals("update") ? "" : step;
-      errors.addAll(BuiltInRules.validateUpdate(resource, subresource, object, shown, old));
+      errors.addAll(Kinds.of(resource).validateUpdate(subresource, object, shown, old));
     }
     return errors.stream().map(FieldError::toString).toList();
   }
@@ -52,13 +51,10 @@ final class CheckedKinds {
             UserInfo.of("admin"),
             new ObjectKey("default", object.text("metadata", "name").orElse("")),
             Instant.EPOCH,
-            true,
-            TestClusterLookups.empty());
+            true);
     ObjectValue born = complete(object.withAt(Value.of(uid), "metadata", "uid"));
     return complete(
-        new BuiltInStrategies(ServiceAddressRules::errors)
-            .of(definition.address().qualifiedResource())
-            .prepareForCreate(born, context));
+        Kinds.strategy(definition.address().qualifiedResource()).prepareForCreate(born, context));
   }
 
   private ResourceDefinition definition(ObjectValue object) {

@@ -2,8 +2,9 @@ package io.binnacle.kernel.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,7 +23,7 @@ class GoStringTypesTest {
         JsonReader.readStored(
             ("{\"spec\":" + spec.replace('\'', '"').replace("ODD", ODD) + "}")
                 .getBytes(StandardCharsets.UTF_8));
-    List<FieldError> errors = BuiltInRules.validateCreate(resource, object, object);
+    List<FieldError> errors = Kinds.of(resource).validateCreate(object, object);
     return errors.stream()
         .map(error -> error.path() + ": " + error.body())
         .collect(Collectors.joining("\n"));

@@ -2,8 +2,10 @@ package io.binnacle.kernel.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.golden.RecordedAnswers;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 /// Checks the metadata of every kind that kube-apiserver was seen to refuse, and compares the
 /// errors.
 class MetadataGoldenTest {
-  private final ResourceCatalog catalog = ResourceCatalog.builtIn();
+  private final ResourceCatalog catalog = BuiltInApis.catalog();
 
   /// A creation that was refused, and the errors of its metadata.
   private record Refused(String request, ObjectValue body, List<String> errors) {}
@@ -75,10 +77,11 @@ class MetadataGoldenTest {
         definition.namespaced()
             ? refused.body().withAt(Value.of("n"), "metadata", "namespace")
             : resource.equals("namespaces") ? labelled(refused.body()) : refused.body();
-    List<FieldError> errors = new ArrayList<>(MetadataRules.validateCreate(definition, object));
-    errors.addAll(FinalizerRules.check(definition, object));
+    List<FieldError> errors =
+        new ArrayList<>(Kinds.of(definition).metadata().validateCreate(object));
+    errors.addAll(Kinds.of(definition).metadata().checkFinalizers(object));
     if (errors.isEmpty()) {
-      errors.addAll(MetadataRules.checkLast(definition, object));
+      errors.addAll(Kinds.of(definition).metadata().checkLast(object));
     }
     assertThat(errors).extracting(FieldError::toString).isEqualTo(refused.errors());
   }

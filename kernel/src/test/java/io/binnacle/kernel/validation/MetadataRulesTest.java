@@ -2,9 +2,10 @@ package io.binnacle.kernel.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -35,10 +36,10 @@ class MetadataRulesTest {
     String namespace = definition.namespaced() ? ",'namespace':'n'" : "";
     ObjectValue object =
         object("{'name':'" + name + "','generateName':'" + prefix + "'" + namespace + "}");
-    assertThat(MetadataRules.validateCreate(definition, object))
+    assertThat(Kinds.of(definition).metadata().validateCreate(object))
         .extracting(FieldError::path)
         .containsExactlyInAnyOrderElementsOf(paths(first));
-    assertThat(MetadataRules.checkLast(definition, object))
+    assertThat(Kinds.of(definition).metadata().checkLast(object))
         .extracting(FieldError::path)
         .containsExactlyInAnyOrderElementsOf(paths(last));
   }
@@ -50,7 +51,7 @@ class MetadataRulesTest {
   }
 
   private static ResourceDefinition definition(String resource) {
-    return ResourceCatalog.builtIn().all().stream()
+    return BuiltInApis.catalog().all().stream()
         .filter(one -> one.address().qualifiedResource().equals(resource))
         .findFirst()
         .orElseThrow();

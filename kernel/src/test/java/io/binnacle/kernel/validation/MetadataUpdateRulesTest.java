@@ -2,9 +2,10 @@ package io.binnacle.kernel.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ class MetadataUpdateRulesTest {
   })
   void eachKindTellsErrorsAsOftenAsItLooks(String resource, String subresource, String errors) {
     ResourceDefinition definition =
-        ResourceCatalog.builtIn().all().stream()
+        BuiltInApis.catalog().all().stream()
             .filter(one -> one.address().qualifiedResource().equals(resource))
             .findFirst()
             .orElseThrow();
@@ -50,12 +51,16 @@ class MetadataUpdateRulesTest {
     ObjectValue changed = object("{'metadata':{" + metadata + "," + BAD + "}}");
 
     assertThat(
-            MetadataUpdateRules.check(definition, subresource, changed, old, List.of()).stream()
+            Kinds.of(definition)
+                .metadata()
+                .validateUpdate(subresource, changed, old, List.of())
+                .stream()
                 .map(FieldError::path)
                 .map(MetadataUpdateRulesTest::letter)
                 .collect(Collectors.joining()))
         .isEqualTo(errors.replace(" ", ""));
-    assertThat(MetadataUpdateRules.check(definition, subresource, old, old, List.of())).isEmpty();
+    assertThat(Kinds.of(definition).metadata().validateUpdate(subresource, old, old, List.of()))
+        .isEmpty();
   }
 
   private static String letter(String path) {

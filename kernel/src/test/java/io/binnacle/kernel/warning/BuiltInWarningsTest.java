@@ -2,6 +2,7 @@ package io.binnacle.kernel.warning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.apis.Kinds;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -104,10 +105,10 @@ class BuiltInWarningsTest {
                 ("spec.template.spec." + warning)
                     .replaceAll("(with|use) spec\\.", "$1 spec.template.spec."));
 
-    assertThat(BuiltInWarnings.onCreate("pods", pod)).isEqualTo(ofPod);
+    assertThat(Kinds.of("pods").createWarnings(pod)).isEqualTo(ofPod);
     assertThat(
-            BuiltInWarnings.onCreate(
-                "deployments.apps", named("'spec':{'template':{'spec':{" + spec + "}}}")))
+            Kinds.of("deployments.apps")
+                .createWarnings(named("'spec':{'template':{'spec':{" + spec + "}}}")))
         .isEqualTo(ofTemplate);
   }
 
@@ -128,8 +129,8 @@ class BuiltInWarningsTest {
       })
   void filesInOneAnothersPlace(String source, String warning) {
     assertThat(
-            BuiltInWarnings.onCreate(
-                "pods", named("'spec':{'volumes':[{'name':'v'," + source + "}]}")))
+            Kinds.of("pods")
+                .createWarnings(named("'spec':{'volumes':[{'name':'v'," + source + "}]}")))
         .isEqualTo(warning.isEmpty() ? List.of() : List.of(warning));
   }
 
@@ -187,7 +188,7 @@ class BuiltInWarningsTest {
         "configmaps | 'data':{} | ``",
       })
   void kindsAreWarnedOf(String resource, String rest, String warning) {
-    assertThat(BuiltInWarnings.onCreate(resource, named(rest)))
+    assertThat(Kinds.of(resource).createWarnings(named(rest)))
         .isEqualTo(warning.isEmpty() ? List.of() : List.of(warning));
   }
 
@@ -200,9 +201,9 @@ class BuiltInWarningsTest {
                 + "'seccomp.security.alpha.kubernetes.io/pod':'',"
                 + "'container.apparmor.security.beta.kubernetes.io/c':'runtime/default'}},"
                 + "'spec':{'containers':[{'name':'c'}]}}");
-    List<String> ofPod = BuiltInWarnings.onCreate("pods", pod);
+    List<String> ofPod = Kinds.of("pods").createWarnings(pod);
     List<String> ofTemplate =
-        BuiltInWarnings.onCreate("podtemplates", named("").with("template", pod));
+        Kinds.of("podtemplates").createWarnings(named("").with("template", pod));
 
     assertThat(ofPod)
         .containsExactly(
@@ -220,11 +221,11 @@ class BuiltInWarningsTest {
 
   @Test
   void aNameThatIsNoLabelIsTold() {
-    assertThat(BuiltInWarnings.onCreate("pods", json("{'metadata':{'name':'a.b'}}")))
+    assertThat(Kinds.of("pods").createWarnings(json("{'metadata':{'name':'a.b'}}")))
         .containsExactly(
             "metadata.name: this is used in the Pod's hostname, which can result in surprising"
                 + " behavior; a DNS label is recommended: [must not contain dots]");
-    assertThat(BuiltInWarnings.onCreate("deployments.apps", json("{'metadata':{'name':'a.b'}}")))
+    assertThat(Kinds.of("deployments.apps").createWarnings(json("{'metadata':{'name':'a.b'}}")))
         .containsExactly(
             "metadata.name: this is used in Pod names and hostnames, which can result in"
                 + " surprising behavior; a DNS label is recommended: [must not contain dots]");
@@ -237,10 +238,10 @@ class BuiltInWarningsTest {
     ObjectValue before = json("{'metadata':{'name':'x','generation':1}," + spec + "}");
     ObjectValue after = json("{'metadata':{'name':'x','generation':2}," + spec + "}");
 
-    assertThat(BuiltInWarnings.onUpdate("deployments.apps", "", after, before)).hasSize(1);
-    assertThat(BuiltInWarnings.onUpdate("deployments.apps", "", before, before)).isEmpty();
-    assertThat(BuiltInWarnings.onUpdate("deployments.apps", "status", after, before)).isEmpty();
-    assertThat(BuiltInWarnings.onUpdate("pods", "", after, before)).isEmpty();
+    assertThat(Kinds.of("deployments.apps").updateWarnings("", after, before)).hasSize(1);
+    assertThat(Kinds.of("deployments.apps").updateWarnings("", before, before)).isEmpty();
+    assertThat(Kinds.of("deployments.apps").updateWarnings("status", after, before)).isEmpty();
+    assertThat(Kinds.of("pods").updateWarnings("", after, before)).isEmpty();
   }
 
   @ParameterizedTest
@@ -265,9 +266,9 @@ class BuiltInWarningsTest {
             : Arrays.stream(formats.split(",", -1))
                 .map(format -> "unrecognized format \"" + format + "\"")
                 .toList();
-    assertThat(BuiltInWarnings.onCreate(crd, definition)).isEqualTo(warnings);
-    assertThat(BuiltInWarnings.onUpdate(crd, "", definition, definition)).isEmpty();
-    assertThat(BuiltInWarnings.onUpdate(crd, "", definition, named(""))).isEqualTo(warnings);
+    assertThat(Kinds.of(crd).createWarnings(definition)).isEqualTo(warnings);
+    assertThat(Kinds.of(crd).updateWarnings("", definition, definition)).isEmpty();
+    assertThat(Kinds.of(crd).updateWarnings("", definition, named(""))).isEqualTo(warnings);
   }
 
   @Test
@@ -276,9 +277,9 @@ class BuiltInWarningsTest {
     String warning =
         "spec.driver: driver names should be lowercase; \"D.example.com\" contains uppercase"
             + " characters";
-    assertThat(BuiltInWarnings.onCreate("resourceslices.resource.k8s.io", slice))
+    assertThat(Kinds.of("resourceslices.resource.k8s.io").createWarnings(slice))
         .containsExactly(warning);
-    assertThat(BuiltInWarnings.onUpdate("resourceslices.resource.k8s.io", "", slice, slice))
+    assertThat(Kinds.of("resourceslices.resource.k8s.io").updateWarnings("", slice, slice))
         .containsExactly(warning);
   }
 
@@ -287,7 +288,7 @@ class BuiltInWarningsTest {
   @CsvSource({"1Ei,true", "1Pi,false", "100Gi,false", "1E,false", "1500m,true"})
   void amountsThatAreTooMuchForGoLookLikeParts(String amount, boolean warned) {
     ObjectValue claim = named("'spec':{'resources':{'requests':{'storage':'" + amount + "'}}}");
-    assertThat(BuiltInWarnings.onCreate("persistentvolumeclaims", claim)).hasSize(warned ? 1 : 0);
+    assertThat(Kinds.of("persistentvolumeclaims").createWarnings(claim)).hasSize(warned ? 1 : 0);
   }
 
   /// A warning for each pair would be two million texts, and a response has room for forty.
@@ -295,8 +296,8 @@ class BuiltInWarningsTest {
   void manyEqualPortsAreWarnedOfOnlyAsFarAsAResponseHasRoom() {
     String ports = String.join(",", Collections.nCopies(2_000, "{'containerPort':80}"));
     List<String> warnings =
-        BuiltInWarnings.onCreate(
-            "pods", named("'spec':{'containers':[{'name':'c','ports':[" + ports + "]}]}"));
+        Kinds.of("pods")
+            .createWarnings(named("'spec':{'containers':[{'name':'c','ports':[" + ports + "]}]}"));
     assertThat(warnings)
         .startsWith(
             "spec.containers[0].ports[1]: duplicate port definition with"
@@ -315,8 +316,9 @@ class BuiltInWarningsTest {
             + "{'containerPort':80,'hostPort':1,'hostIP':'1.1.1.1'}";
     String path = "spec.containers[0].ports[%d]";
     assertThat(
-            BuiltInWarnings.onCreate(
-                "pods", named("'spec':{'containers':[{'name':'c','ports':[" + ports + "]}]}")))
+            Kinds.of("pods")
+                .createWarnings(
+                    named("'spec':{'containers':[{'name':'c','ports':[" + ports + "]}]}")))
         .containsExactly(
             (path + ": overlapping port definition with " + path).formatted(2, 0),
             (path + ": overlapping port definition with " + path).formatted(2, 1),

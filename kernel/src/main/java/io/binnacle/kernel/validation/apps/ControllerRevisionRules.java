@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// Validates ControllerRevisions, as `ValidateControllerRevisionCreate` and
 /// `ValidateControllerRevisionUpdate` do. Pure.
-final class ControllerRevisionRules implements KindRules {
+public final class ControllerRevisionRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     object.field("revision").requireNotNegative();

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Validates DaemonSets, as `ValidateDaemonSet`, `ValidateDaemonSetUpdate` and
 /// `ValidateDaemonSetStatusUpdate` do. Pure.
-final class DaemonSetRules implements KindRules {
+public final class DaemonSetRules implements KindRules {
   private static final String[] FIELDS_AND_GO_NAMES = {
     "maxUnavailable", "MaxUnavailable", "maxSurge", "MaxSurge"
   };

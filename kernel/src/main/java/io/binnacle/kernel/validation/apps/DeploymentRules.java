@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// Validates Deployments, as `ValidateDeployment`, `ValidateDeploymentUpdate` and
 /// `ValidateDeploymentStatusUpdate` do. Pure.
-final class DeploymentRules implements KindRules {
+public final class DeploymentRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     checkSpec(object.field("spec"), Optional.empty());

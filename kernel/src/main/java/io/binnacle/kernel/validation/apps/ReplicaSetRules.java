@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// Validates ReplicaSets, as `ValidateReplicaSet`, `ValidateReplicaSetUpdate` and
 /// `ValidateReplicaSetStatusUpdate` do. Pure.
-final class ReplicaSetRules implements KindRules {
+public final class ReplicaSetRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     checkSpec(object.field("spec"), Optional.empty());

@@ -21,7 +21,7 @@ import java.util.Set;
 
 /// Validates StatefulSets, as `ValidateStatefulSet`, `ValidateStatefulSetUpdate` and
 /// `ValidateStatefulSetStatusUpdate` do. Pure.
-final class StatefulSetRules implements KindRules {
+public final class StatefulSetRules implements KindRules {
   private static final List<String> MUTABLE_FIELDS =
       List.of(
           "replicas",

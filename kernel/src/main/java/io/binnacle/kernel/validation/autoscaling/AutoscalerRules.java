@@ -7,7 +7,6 @@ import io.binnacle.kernel.validation.ResourceRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Validates HorizontalPodAutoscalers, as `ValidateHorizontalPodAutoscaler` of Kubernetes 1.36
@@ -16,11 +15,6 @@ import java.util.Optional;
 public final class AutoscalerRules implements KindRules {
   private static final int MAX_WINDOW_SECONDS = 3600;
   private static final int MAX_PERIOD_SECONDS = 1800;
-
-  /// Returns the validation rules for the kinds of `autoscaling`, keyed by `resource.group`.
-  public static Map<String, KindRules> all() {
-    return Map.of("horizontalpodautoscalers.autoscaling", new AutoscalerRules());
-  }
 
   @Override
   public void validateCreate(ValidatedField object) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Validates CronJobs, as `ValidateCronJobCreate` and `ValidateCronJobUpdate` do.
-final class CronJobRules implements KindRules {
+public final class CronJobRules implements KindRules {
   private static final int LONGEST_NAME = 52;
 
   @Override

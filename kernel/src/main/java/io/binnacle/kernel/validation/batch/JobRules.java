@@ -12,7 +12,7 @@ import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
 /// Validates Jobs, as `ValidateJob` and `ValidateJobUpdate` do.
-final class JobRules implements KindRules {
+public final class JobRules implements KindRules {
   private static final String PREFIX = "batch.kubernetes.io/";
   private static final String[] GENERATED_LABELS = {
     "controller-uid", "job-name", PREFIX + "controller-uid", PREFIX + "job-name"

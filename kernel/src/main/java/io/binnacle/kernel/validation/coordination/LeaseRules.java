@@ -6,7 +6,7 @@ import io.binnacle.kernel.validation.ValidatedField;
 import java.util.List;
 
 /// Validates Leases, as `ValidateLeaseSpec` of Kubernetes 1.36 does.
-final class LeaseRules implements KindRules {
+public final class LeaseRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Validates ConfigMaps, as `ValidateConfigMap` of Kubernetes 1.36 does.
-final class ConfigMapRules implements KindRules {
+public final class ConfigMapRules implements KindRules {
   static final int MAX_BYTES = 1024 * 1024;
 
   @Override

@@ -9,7 +9,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Validates Endpoints, as `ValidateEndpoints` of Kubernetes 1.36 does.
-final class EndpointsRules implements KindRules {
+public final class EndpointsRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     boolean allowLoopback = AddressRules.belongToApiServers(object);

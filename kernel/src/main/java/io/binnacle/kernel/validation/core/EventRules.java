@@ -13,9 +13,9 @@ import java.util.List;
 ///
 /// @param eventsGroup whether the rules are for the group `events.k8s.io`. It has stricter rules,
 ///   and names fields differently, but error messages contain the names of the core group
-record EventRules(boolean eventsGroup) implements KindRules {
-  static final EventRules OF_CORE_GROUP = new EventRules(/* eventsGroup= */ false);
-  static final EventRules OF_EVENTS_GROUP = new EventRules(/* eventsGroup= */ true);
+public record EventRules(boolean eventsGroup) implements KindRules {
+  public static final EventRules OF_CORE_GROUP = new EventRules(/* eventsGroup= */ false);
+  public static final EventRules OF_EVENTS_GROUP = new EventRules(/* eventsGroup= */ true);
 
   private static final String REFERENCE =
       "kind,namespace,name,uid=UID,apiVersion=APIVersion,resourceVersion,fieldPath";

@@ -8,7 +8,7 @@ import java.util.List;
 
 /// Validates the finalizers in the specification of a Namespace, as `ValidateNamespace` of
 /// Kubernetes 1.36 does.
-final class NamespaceRules implements KindRules {
+public final class NamespaceRules implements KindRules {
   private static final List<String> STANDARD =
       List.of("kubernetes", "orphan", "foregroundDeletion");
 

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Validates Nodes, as `ValidateNode` and `ValidateNodeUpdate` of Kubernetes 1.36 do.
-final class NodeRules implements KindRules {
+public final class NodeRules implements KindRules {
   private static final Pattern FEATURE =
       Pattern.compile("[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*+");
   private static final int LONGEST = 253;

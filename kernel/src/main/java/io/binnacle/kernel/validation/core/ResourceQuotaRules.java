@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates ResourceQuotas, as `ValidateResourceQuota` of Kubernetes 1.36 does.
-final class ResourceQuotaRules implements KindRules {
+public final class ResourceQuotaRules implements KindRules {
   private static final Set<String> SCOPES =
       Set.of(
           "Terminating",

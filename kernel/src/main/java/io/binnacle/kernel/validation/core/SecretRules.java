@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.List;
 
 /// Validates Secrets, as `ValidateSecret` of Kubernetes 1.36 does.
-final class SecretRules implements KindRules {
+public final class SecretRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField data = object.field("data");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates Services, as `validateService` of Kubernetes 1.36 does.
-final class ServiceRules implements KindRules {
+public final class ServiceRules implements KindRules {
   private static final List<String> TYPES =
       List.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
   private static final int LONGEST_AFFINITY = 86400;

@@ -1,7 +1,6 @@
 package io.binnacle.kernel.validation.definition;
 
 import io.binnacle.kernel.validation.KindRules;
-import io.binnacle.kernel.validation.MetadataRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.LinkedHashMap;
@@ -10,12 +9,6 @@ import java.util.Map;
 /// Validates CustomResourceDefinitions, as `ValidateCustomResourceDefinition` and
 /// `ValidateCustomResourceDefinitionUpdate` of Kubernetes 1.36 do.
 public final class CustomResourceDefinitionRules implements KindRules {
-
-  /// The validation rules of the kinds in `apiextensions.k8s.io`, by `resource.group`.
-  public static Map<String, KindRules> all() {
-    return Map.of(
-        "customresourcedefinitions.apiextensions.k8s.io", new CustomResourceDefinitionRules());
-  }
 
   @Override
   public void validateCreate(ValidatedField object) {
@@ -59,7 +52,7 @@ public final class CustomResourceDefinitionRules implements KindRules {
   private static void checkName(ValidatedField object) {
     String expectedName =
         object.field("spec", "names", "plural").text() + "." + object.field("spec", "group").text();
-    for (ValidatedField name : MetadataRules.nameFields(object)) {
+    for (ValidatedField name : object.nameFields()) {
       if (!name.is(expectedName)) {
         name.reportInvalid("must be spec.names.plural+\".\"+spec.group");
       }

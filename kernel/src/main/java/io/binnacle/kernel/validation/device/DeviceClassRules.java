@@ -5,7 +5,7 @@ import io.binnacle.kernel.validation.ResourceRules;
 import io.binnacle.kernel.validation.ValidatedField;
 
 /// Validates DeviceClasses, as `ValidateDeviceClass` of Kubernetes 1.36 does.
-final class DeviceClassRules implements KindRules {
+public final class DeviceClassRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");

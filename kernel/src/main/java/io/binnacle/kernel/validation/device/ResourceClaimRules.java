@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// Validates ResourceClaims, as `ValidateResourceClaim`, `ValidateResourceClaimUpdate` and
 /// `ValidateResourceClaimStatusUpdate` of Kubernetes 1.36 do.
-final class ResourceClaimRules implements KindRules {
+public final class ResourceClaimRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     DeviceRequestRules.check(object.field("spec", "devices"));

@@ -7,7 +7,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 
 /// Validates ResourceClaimTemplates, as `ValidateResourceClaimTemplate` of Kubernetes 1.36 does.
-final class ResourceClaimTemplateRules implements KindRules {
+public final class ResourceClaimTemplateRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     TemplateMetadataRules.check(object.field("spec", "metadata"));

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// Validates ResourceSlices, as `ValidateResourceSlice` of Kubernetes 1.36 does.
-final class ResourceSliceRules implements KindRules {
+public final class ResourceSliceRules implements KindRules {
   static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
   private static final int MAX_DEVICES = 128;
   private static final int MAX_DEVICES_WITH_ADVANCED_FEATURES = 64;

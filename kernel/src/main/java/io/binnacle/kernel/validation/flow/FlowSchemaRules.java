@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates FlowSchemas, as `ValidateFlowSchema` of Kubernetes 1.36 does.
-final class FlowSchemaRules implements KindRules {
+public final class FlowSchemaRules implements KindRules {
   private static final int MAX_PRECEDENCE = 10000;
   private static final List<String> VERBS =
       List.of(

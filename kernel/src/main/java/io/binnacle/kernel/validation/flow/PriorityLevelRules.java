@@ -8,7 +8,7 @@ import java.util.List;
 
 /// Validates PriorityLevelConfigurations, as `ValidatePriorityLevelConfiguration` of Kubernetes
 /// 1.36 does.
-final class PriorityLevelRules implements KindRules {
+public final class PriorityLevelRules implements KindRules {
   private static final int MAX_QUEUES = 10_000_000;
 
   /// The bits of a flow's hash from which shuffle sharding chooses the flow's queues.

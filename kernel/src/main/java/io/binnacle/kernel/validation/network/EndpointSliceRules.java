@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// Validates EndpointSlices, as `ValidateEndpointSlice` of Kubernetes 1.36 does.
-final class EndpointSliceRules implements KindRules {
+public final class EndpointSliceRules implements KindRules {
   private static final List<String> ADDRESS_TYPES = List.of("FQDN", "IPv4", "IPv6");
   private static final int MAX_PORTS = 20000;
   private static final int MAX_ENDPOINTS = 1000;

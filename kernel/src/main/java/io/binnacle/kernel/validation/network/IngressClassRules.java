@@ -6,7 +6,7 @@ import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Validates IngressClasses, as `ValidateIngressClass` of Kubernetes 1.36 does.
-final class IngressClassRules implements KindRules {
+public final class IngressClassRules implements KindRules {
   private static final int MAX_CONTROLLER_LENGTH = 250;
 
   @Override

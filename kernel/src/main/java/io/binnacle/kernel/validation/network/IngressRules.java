@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /// Validates Ingresses, as `ValidateIngressCreate` and `ValidateIngressUpdate` of Kubernetes 1.36
 /// do.
-final class IngressRules implements KindRules {
+public final class IngressRules implements KindRules {
   private static final List<String> PATH_TYPES =
       List.of("Exact", "ImplementationSpecific", "Prefix");
   private static final List<String> BAD_SEQUENCES = List.of("//", "/./", "/../", "%2f", "%2F");

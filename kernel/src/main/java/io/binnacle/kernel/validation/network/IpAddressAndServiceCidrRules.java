@@ -5,21 +5,20 @@ import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.validation.AddressRules;
 import io.binnacle.kernel.validation.GoStruct;
 import io.binnacle.kernel.validation.KindRules;
-import io.binnacle.kernel.validation.MetadataRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Validates IPAddresses and ServiceCIDRs, as `ValidateIPAddress` and `ValidateServiceCIDR` of
 /// Kubernetes 1.36 do.
-final class IpAddressAndServiceCidrRules {
+public final class IpAddressAndServiceCidrRules {
   private IpAddressAndServiceCidrRules() {}
 
-  static KindRules ipAddressRules() {
+  public static KindRules ipAddressRules() {
     return new KindRules() {
       @Override
       public void validateCreate(ValidatedField object) {
-        MetadataRules.nameFields(object).forEach(AddressRules::checkCanonicalIp);
+        object.nameFields().forEach(AddressRules::checkCanonicalIp);
         ReferenceRules.checkParent(object.field("spec", "parentRef"));
       }
 
@@ -40,7 +39,7 @@ final class IpAddressAndServiceCidrRules {
     };
   }
 
-  static KindRules serviceCidrRules() {
+  public static KindRules serviceCidrRules() {
     return new KindRules() {
       @Override
       public void validateCreate(ValidatedField object) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Validates NetworkPolicies, as `ValidateNetworkPolicy` of Kubernetes 1.36 does.
-final class NetworkPolicyRules implements KindRules {
+public final class NetworkPolicyRules implements KindRules {
   private static final List<String> TYPES = List.of("Ingress", "Egress");
 
   @Override

@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Validates pods and updates of their subresources, as upstream's `ValidatePodCreate` and
 /// `ValidatePodUpdate` do.
-final class PodRules implements KindRules {
+public final class PodRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField pod) {
     PodValidationOptions options = PodValidationOptions.forNewPod();

@@ -7,7 +7,7 @@ import io.binnacle.spi.value.ObjectValue;
 
 /// Validates ReplicationControllers and their status, as upstream's `ValidateReplicationController`
 /// does.
-final class ReplicationControllerRules implements KindRules {
+public final class ReplicationControllerRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField template = object.field("spec", "template");

@@ -12,7 +12,7 @@ import java.util.List;
 /// `ValidateClusterRoleBinding` of Kubernetes 1.36 do.
 ///
 /// @param namespaced whether it validates RoleBindings, not ClusterRoleBindings
-record RoleBindingRules(boolean namespaced) implements KindRules {
+public record RoleBindingRules(boolean namespaced) implements KindRules {
   private static final String GROUP = "rbac.authorization.k8s.io";
 
   @Override

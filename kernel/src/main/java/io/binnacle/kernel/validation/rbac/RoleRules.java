@@ -9,7 +9,7 @@ import io.binnacle.spi.value.ObjectValue;
 /// do.
 ///
 /// @param namespaced whether it validates Roles, not ClusterRoles
-record RoleRules(boolean namespaced) implements KindRules {
+public record RoleRules(boolean namespaced) implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     check(object, /* allowAnyLabelValue= */ false);

@@ -20,9 +20,11 @@ import java.util.regex.Pattern;
 ///
 /// @param mutating whether the rules are for MutatingAdmissionPolicies, not for
 ///   ValidatingAdmissionPolicies
-record AdmissionPolicyRules(boolean mutating) implements KindRules {
-  static final AdmissionPolicyRules VALIDATING = new AdmissionPolicyRules(/* mutating= */ false);
-  static final AdmissionPolicyRules MUTATING = new AdmissionPolicyRules(/* mutating= */ true);
+public record AdmissionPolicyRules(boolean mutating) implements KindRules {
+  public static final AdmissionPolicyRules VALIDATING =
+      new AdmissionPolicyRules(/* mutating= */ false);
+  public static final AdmissionPolicyRules MUTATING =
+      new AdmissionPolicyRules(/* mutating= */ true);
 
   private static final Pattern IDENTIFIER = Pattern.compile("[_a-zA-Z][_a-zA-Z0-9]*");
   private static final String AT_LEAST_ONE =

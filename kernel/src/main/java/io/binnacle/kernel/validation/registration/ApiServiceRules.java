@@ -3,14 +3,13 @@ package io.binnacle.kernel.validation.registration;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.validation.KindRules;
-import io.binnacle.kernel.validation.MetadataRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Base64;
 import java.util.List;
 
 /// Validates APIServices, as `ValidateAPIService` of Kubernetes 1.36 does.
-final class ApiServiceRules implements KindRules {
+public final class ApiServiceRules implements KindRules {
   private static final int MAX_GROUP_PRIORITY = 20000;
   private static final int MAX_VERSION_PRIORITY = 1000;
 
@@ -20,7 +19,7 @@ final class ApiServiceRules implements KindRules {
     ValidatedField group = spec.field("group");
     ValidatedField version = spec.field("version");
     String expectedName = version.text() + "." + group.text();
-    for (ValidatedField name : MetadataRules.nameFields(object)) {
+    for (ValidatedField name : object.nameFields()) {
       if (NameRules.pathSegment(name.text()).isEmpty() && !name.is(expectedName)) {
         name.reportInvalid(
             "must be `spec.version+\".\"+spec.group`: " + FieldError.quote(expectedName));

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 ///
 /// @param mutating whether the rules are for MutatingAdmissionPolicyBindings, not for
 ///   ValidatingAdmissionPolicyBindings
-record PolicyBindingRules(boolean mutating) implements KindRules {
-  static final PolicyBindingRules VALIDATING = new PolicyBindingRules(/* mutating= */ false);
-  static final PolicyBindingRules MUTATING = new PolicyBindingRules(/* mutating= */ true);
+public record PolicyBindingRules(boolean mutating) implements KindRules {
+  public static final PolicyBindingRules VALIDATING = new PolicyBindingRules(/* mutating= */ false);
+  public static final PolicyBindingRules MUTATING = new PolicyBindingRules(/* mutating= */ true);
 
   private static final String MUTUALLY_EXCLUSIVE = "name and selector are mutually exclusive";
 

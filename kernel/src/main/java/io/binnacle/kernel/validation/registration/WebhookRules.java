@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// Validates webhook configurations, as `ValidateMutatingWebhookConfiguration` and
 /// `ValidateValidatingWebhookConfiguration` of Kubernetes 1.36 do.
-final class WebhookRules implements KindRules {
+public final class WebhookRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {

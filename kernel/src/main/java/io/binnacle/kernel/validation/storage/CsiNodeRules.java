@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// Validates CSINodes, as `ValidateCSINode` of Kubernetes 1.36 does.
-final class CsiNodeRules implements KindRules {
+public final class CsiNodeRules implements KindRules {
   private static final int MAX_ID_LENGTH = 256;
 
   @Override

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Validates StorageClasses, as `ValidateStorageClass` of Kubernetes 1.36 does.
-final class StorageClassRules implements KindRules {
+public final class StorageClassRules implements KindRules {
   private static final int MAX_PARAMETERS = 512;
   private static final int MAX_BYTES = 256 * 1024;
 

@@ -11,7 +11,7 @@ import io.binnacle.kernel.validation.core.PersistentVolumeRules;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Validates VolumeAttachments, as `ValidateVolumeAttachment` of Kubernetes 1.36 does.
-final class VolumeAttachmentRules implements KindRules {
+public final class VolumeAttachmentRules implements KindRules {
   private static final int MAX_METADATA_BYTES = 256 * 1024;
   private static final int MAX_MESSAGE_LENGTH = 1024;
   private static final String EXACTLY_ONE_SOURCE =

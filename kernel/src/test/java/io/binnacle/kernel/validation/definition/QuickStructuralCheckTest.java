@@ -2,9 +2,9 @@ package io.binnacle.kernel.validation.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.kernel.validation.BuiltInRules;
+import io.binnacle.kernel.apis.Kinds;
+import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -94,8 +94,8 @@ class QuickStructuralCheckTest {
                         .build()),
                 "spec",
                 "versions");
-    return BuiltInRules.validateCreate(
-            "customresourcedefinitions.apiextensions.k8s.io", definition, definition)
+    return Kinds.of("customresourcedefinitions.apiextensions.k8s.io")
+        .validateCreate(definition, definition)
         .stream()
         .map(FieldError::toString)
         .toList();

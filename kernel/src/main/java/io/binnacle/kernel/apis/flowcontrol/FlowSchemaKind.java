@@ -1,0 +1,43 @@
+package io.binnacle.kernel.apis.flowcontrol;
+
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_NEW;
+import static io.binnacle.kernel.defaults.TypeDefault.constant;
+import static io.binnacle.kernel.table.PrintedObject.NONE;
+import static io.binnacle.kernel.table.PrintedObject.row;
+
+import io.binnacle.kernel.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
+import io.binnacle.kernel.strategy.KindTraits.StatusRule;
+import io.binnacle.kernel.table.PrintedObject;
+import io.binnacle.kernel.validation.flow.FlowSchemaRules;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind FlowSchema of `flowcontrol.apiserver.k8s.io/v1`.
+public final class FlowSchemaKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("flowcontrol.apiserver.k8s.io/v1", "FlowSchema", "flowschemas")
+          .statusSubresource()
+          .traits(
+              KindTraits.plain()
+                  .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                  .withGeneration("spec"))
+          .defaults(constant("flowcontrol.v1.FlowSchemaSpec", "matchingPrecedence", 1000))
+          .metadataChecks("", AS_NEW)
+          .rules(new FlowSchemaRules())
+          .table(FlowSchemaKind.class, FlowSchemaKind::cells)
+          .build();
+
+  private FlowSchemaKind() {}
+
+  private static List<Value> cells(PrintedObject o) {
+    return row(
+        o.name(),
+        o.text("spec", "priorityLevelConfiguration", "name"),
+        o.number("spec", "matchingPrecedence"),
+        o.textOr(NONE, "spec", "distinguisherMethod", "type"),
+        o.age(),
+        o.condition("Dangling").orElse("?"));
+  }
+}

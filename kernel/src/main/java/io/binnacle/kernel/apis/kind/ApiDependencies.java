@@ -1,0 +1,87 @@
+package io.binnacle.kernel.apis.kind;
+
+import io.binnacle.kernel.access.AccessReviews;
+import io.binnacle.kernel.apis.proxy.Connections;
+import io.binnacle.kernel.operation.ConnectSteps;
+import io.binnacle.kernel.operation.KubeletLocator;
+import io.binnacle.kernel.operation.ProxyBackends;
+import io.binnacle.kernel.operation.ResourceEngine;
+import io.binnacle.kernel.operation.StoredAllocations;
+import io.binnacle.kernel.operation.StoredServiceIpRanges;
+import io.binnacle.kernel.outbound.Proxy;
+import io.binnacle.kernel.registry.ResourceVersions;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.strategy.AllocationSources;
+import io.binnacle.kernel.strategy.ClusterLookups;
+import io.binnacle.kernel.strategy.IpFamily;
+import io.binnacle.kernel.strategy.ServiceIpRanges;
+import io.binnacle.kernel.token.TokenRequests;
+import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.Deadline;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// The parts of one server from which the built-in kinds create their operations.
+///
+/// @param families the IP families of Services, the default one first
+/// @param denialReason returns why a user is not authorized; empty when the user is authorized
+/// @param storeProblem the current error of the store, if any
+public record ApiDependencies(
+    ResourceEngine engine,
+    List<IpFamily> families,
+    Function<ResourceAccess, Optional<String>> denialReason,
+    AccessReviews reviews,
+    TokenRequests tokens,
+    Connections connections,
+    Supplier<Optional<String>> storeProblem,
+    Clock clock,
+    RandomGenerator random) {
+  public ApiDependencies {
+    families = List.copyOf(families);
+  }
+
+  public StoredAllocations allocations() {
+    return new StoredAllocations(engine.store(), engine.catalog().get(), clock, random);
+  }
+
+  public Proxy proxy() {
+    return connections.proxy();
+  }
+
+  public ConnectSteps connectSteps() {
+    return new ConnectSteps(engine.catalog(), engine.store(), engine.admission());
+  }
+
+  public KubeletLocator kubelets() {
+    return new KubeletLocator(connectSteps(), connections.addressTypes());
+  }
+
+  public ProxyBackends proxyBackends() {
+    return new ProxyBackends(connectSteps(), kubelets(), random);
+  }
+
+  ClusterLookups lookups() {
+    ServiceIpRanges ranges = new StoredServiceIpRanges(engine.store(), engine.catalog().get());
+    return new ClusterLookups(
+        new AllocationSources(families, ranges, allocations(), random),
+        this::allowsAdminAccess,
+        denialReason);
+  }
+
+  private boolean allowsAdminAccess(String name) {
+    ResourceDefinition namespaces =
+        engine.catalog().get().find(GroupVersionResource.core("namespaces")).orElseThrow();
+    return engine
+        .store()
+        .get(namespaces, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
+        .flatMap(namespace -> namespace.labels().text("resource.kubernetes.io/admin-access"))
+        .filter("true"::equals)
+        .isPresent();
+  }
+}

@@ -1,0 +1,36 @@
+package io.binnacle.kernel.apis.node;
+
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_CHANGED;
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_NEW;
+import static io.binnacle.kernel.table.PrintedObject.row;
+
+import io.binnacle.kernel.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.validation.policy.RuntimeClassRules;
+import io.binnacle.kernel.warning.KindWarnings;
+import io.binnacle.kernel.warning.NodeLabelWarnings;
+import java.util.List;
+
+/// The kind RuntimeClass of `node.k8s.io/v1`.
+public final class RuntimeClassKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("node.k8s.io/v1", "RuntimeClass", "runtimeclasses")
+          .traits(KindTraits.plain().withCreateOnUpdate().withResourceVersionRequired())
+          .allowUnqualifiedFinalizers()
+          .metadataChecks("", AS_NEW, AS_CHANGED)
+          .rules(new RuntimeClassRules())
+          .warnings(KindWarnings.onCreateAndUpdate(RuntimeClassKind::checkRuntimeClass))
+          .table(RuntimeClassKind.class, o -> row(o.name(), o.text("handler"), o.age()))
+          .build();
+
+  private RuntimeClassKind() {}
+
+  private static void checkRuntimeClass(ValidatedField object, List<String> warnings) {
+    ValidatedField selector = object.field("scheduling", "nodeSelector");
+    for (String label : selector.keys()) {
+      NodeLabelWarnings.deprecation(label)
+          .ifPresent(why -> warnings.add(selector.path() + ": " + why));
+    }
+  }
+}

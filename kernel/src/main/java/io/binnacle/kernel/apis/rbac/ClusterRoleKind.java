@@ -1,0 +1,22 @@
+package io.binnacle.kernel.apis.rbac;
+
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_CHANGED;
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_NEW;
+
+import io.binnacle.kernel.apis.kind.KindDefinition;
+import io.binnacle.kernel.metadata.ObjectNameRule;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.validation.rbac.RoleRules;
+
+/// The kind ClusterRole of `rbac.authorization.k8s.io/v1`.
+public final class ClusterRoleKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("rbac.authorization.k8s.io/v1", "ClusterRole", "clusterroles")
+          .traits(KindTraits.plain().withCreateOnUpdate())
+          .nameRule(ObjectNameRule.PATH_SEGMENT)
+          .metadataChecks("", AS_NEW, AS_CHANGED)
+          .rules(new RoleRules(/* namespaced= */ false))
+          .build();
+
+  private ClusterRoleKind() {}
+}

@@ -1,0 +1,32 @@
+package io.binnacle.kernel.apis.scheduling;
+
+import static io.binnacle.kernel.defaults.TypeDefault.constant;
+import static io.binnacle.kernel.table.PrintedObject.row;
+
+import io.binnacle.kernel.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.table.PrintedObject;
+import io.binnacle.kernel.validation.policy.PriorityClassRules;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind PriorityClass of `scheduling.k8s.io/v1`.
+public final class PriorityClassKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("scheduling.k8s.io/v1", "PriorityClass", "priorityclasses")
+          .shortNames("pc")
+          // The generation stays 1.
+          .traits(KindTraits.plain().withGeneration())
+          .defaults(
+              constant("scheduling.v1.PriorityClass", "preemptionPolicy", "PreemptLowerPriority"))
+          .rules(new PriorityClassRules())
+          .table(PriorityClassKind.class, PriorityClassKind::cells)
+          .build();
+
+  private PriorityClassKind() {}
+
+  private static List<Value> cells(PrintedObject o) {
+    return row(
+        o.name(), o.number("value"), o.flag("globalDefault"), o.age(), o.text("preemptionPolicy"));
+  }
+}

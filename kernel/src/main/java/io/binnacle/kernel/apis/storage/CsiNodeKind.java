@@ -1,0 +1,21 @@
+package io.binnacle.kernel.apis.storage;
+
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_NEW;
+import static io.binnacle.kernel.table.PrintedObject.row;
+
+import io.binnacle.kernel.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.validation.storage.CsiNodeRules;
+
+/// The kind CSINode of `storage.k8s.io/v1`.
+public final class CsiNodeKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("storage.k8s.io/v1", "CSINode", "csinodes")
+          .traits(KindTraits.plain().withResourceVersionRequired().withDeletedObjectReturned())
+          .metadataChecks("", AS_NEW)
+          .rules(new CsiNodeRules())
+          .table(CsiNodeKind.class, o -> row(o.name(), o.count("spec", "drivers"), o.age()))
+          .build();
+
+  private CsiNodeKind() {}
+}

@@ -1,0 +1,67 @@
+package io.binnacle.kernel.apis.storage;
+
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_CHANGED;
+import static io.binnacle.kernel.apis.kind.MetadataRules.Check.AS_NEW;
+import static io.binnacle.kernel.defaults.TypeDefault.constant;
+import static io.binnacle.kernel.table.PrintedObject.row;
+
+import io.binnacle.kernel.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.table.PrintedObject;
+import io.binnacle.kernel.validation.ValidatedField;
+import io.binnacle.kernel.validation.storage.StorageClassRules;
+import io.binnacle.kernel.warning.KindWarnings;
+import io.binnacle.kernel.warning.NodeLabelWarnings;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind StorageClass of `storage.k8s.io/v1`.
+public final class StorageClassKind {
+  private static final List<String> DEFAULT_CLASS_ANNOTATIONS =
+      List.of(
+          "storageclass.kubernetes.io/is-default-class",
+          "storageclass.beta.kubernetes.io/is-default-class");
+
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("storage.k8s.io/v1", "StorageClass", "storageclasses")
+          .shortNames("sc")
+          .traits(KindTraits.plain().withDeletedObjectReturned())
+          .defaults(
+              constant("storage.v1.StorageClass", "reclaimPolicy", "Delete"),
+              constant("storage.v1.StorageClass", "volumeBindingMode", "Immediate"))
+          .metadataChecks("", AS_NEW, AS_CHANGED)
+          .rules(new StorageClassRules())
+          .warnings(KindWarnings.onCreateAndUpdate(StorageClassKind::checkStorageClass))
+          .table(StorageClassKind.class, StorageClassKind::cells)
+          .build();
+
+  private StorageClassKind() {}
+
+  private static List<Value> cells(PrintedObject o) {
+    boolean isDefault =
+        DEFAULT_CLASS_ANNOTATIONS.stream()
+            .anyMatch(
+                annotation ->
+                    o.child("metadata", "annotations")
+                        .text(annotation)
+                        .filter("true"::equals)
+                        .isPresent());
+    return row(
+        o.name() + (isDefault ? " (default)" : ""),
+        o.text("provisioner"),
+        o.textOr("Delete", "reclaimPolicy"),
+        o.textOr("Immediate", "volumeBindingMode"),
+        o.flag("allowVolumeExpansion"),
+        o.age());
+  }
+
+  private static void checkStorageClass(ValidatedField object, List<String> warnings) {
+    for (ValidatedField topology : object.field("allowedTopologies").items()) {
+      for (ValidatedField expression : topology.field("matchLabelExpressions").items()) {
+        ValidatedField key = expression.field("key");
+        NodeLabelWarnings.deprecation(key.text())
+            .ifPresent(why -> warnings.add(key.path() + ": " + why));
+      }
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.binnacle.kernel.operation;
+
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+
+/// Decides what a DELETE does to the objects of a resource. The default methods suit most kinds.
+/// Pure.
+public interface Deletion {
+  /// Follows the grace period, `metadata.finalizers` and the propagation policy.
+  Deletion DEFAULT = new Deletion() {};
+
+  default DeletionPlan plan(
+      RequestTarget target, ObjectValue object, DeleteOptions options, Instant now) {
+    return DeletionPlan.of(object, target.definition().kind(), target.strategy(), options, now);
+  }
+
+  /// Returns whether finalizers outside `metadata.finalizers` keep the object from being removed.
+  default boolean hasOwnFinalizers(ObjectValue object) {
+    return false;
+  }
+
+  /// Returns the options that admission plugins see.
+  default DeleteOptions optionsForAdmission(ObjectValue object, DeleteOptions options) {
+    return options;
+  }
+}
