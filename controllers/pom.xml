@@ -50,6 +50,7 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>admission-plugins</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -221,6 +221,20 @@ class ArchitectureTest {
           .because("each plugin can be left out or replaced alone");
 
   @ArchTest
+  static final ArchRule controllersDoNotUseOtherPlugins =
+      noClasses()
+          .that()
+          .resideInAPackage("io.binnacle.controllers..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.binnacle.admission..",
+              "io.binnacle.auth..",
+              "io.binnacle.authz..",
+              "io.binnacle.backend..")
+          .because("code that plugins share belongs in apimachinery");
+
+  @ArchTest
   static final ArchRule controllersAreIndependent =
       slices()
           .matching("io.binnacle.controllers.(*)..")

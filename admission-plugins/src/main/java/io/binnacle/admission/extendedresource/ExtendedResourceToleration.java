@@ -1,6 +1,6 @@
 package io.binnacle.admission.extendedresource;
 
-import io.binnacle.admission.PodResources;
+import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;

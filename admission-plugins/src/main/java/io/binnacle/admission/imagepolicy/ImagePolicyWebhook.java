@@ -1,8 +1,8 @@
 package io.binnacle.admission.imagepolicy;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.admission.PodResources;
 import io.binnacle.admission.imagepolicy.ImagePolicySettings.ImagePolicy;
+import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;

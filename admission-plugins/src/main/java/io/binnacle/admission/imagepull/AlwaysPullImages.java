@@ -1,7 +1,7 @@
 package io.binnacle.admission.imagepull;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.admission.PodResources;
+import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;

@@ -1,8 +1,8 @@
 package io.binnacle.admission.podresize;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.admission.PodResources;
-import io.binnacle.admission.ResourceList;
+import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;

@@ -1,6 +1,7 @@
 package io.binnacle.admission.quota;
 
 import io.binnacle.admission.SimpleAdmissionFactory;
+import io.binnacle.apimachinery.quota.EvaluatorRegistry;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.admission.AdmissionFactory;
 import java.util.List;

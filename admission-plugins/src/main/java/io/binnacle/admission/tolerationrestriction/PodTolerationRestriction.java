@@ -1,7 +1,7 @@
 package io.binnacle.admission.tolerationrestriction;
 
-import io.binnacle.admission.PodResources;
 import io.binnacle.admission.Tolerations;
+import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;

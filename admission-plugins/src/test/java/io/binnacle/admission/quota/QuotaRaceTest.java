@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeClient;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
+import io.binnacle.apimachinery.quota.EvaluatorRegistry;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.admission.quota.Evaluator;
-import io.binnacle.admission.quota.EvaluatorRegistry;
+import io.binnacle.apimachinery.quota.Evaluator;
+import io.binnacle.apimachinery.quota.EvaluatorRegistry;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.admission.ResourceList;
-import io.binnacle.admission.quota.Evaluator;
+import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.apimachinery.quota.Evaluator;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.quota.MeasuredResources.Measured;
 import io.binnacle.spi.Lifecycle;

@@ -4,7 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.admission.ResourceList;
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;

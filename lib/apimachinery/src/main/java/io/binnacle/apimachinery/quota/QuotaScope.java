@@ -1,4 +1,4 @@
-package io.binnacle.admission.quota;
+package io.binnacle.apimachinery.quota;
 
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;

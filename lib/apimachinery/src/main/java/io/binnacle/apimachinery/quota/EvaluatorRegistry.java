@@ -1,4 +1,4 @@
-package io.binnacle.admission.quota;
+package io.binnacle.apimachinery.quota;
 
 import io.binnacle.spi.model.GroupVersionResource;
 import java.time.Clock;

@@ -1,4 +1,4 @@
-package io.binnacle.admission;
+package io.binnacle.apimachinery.pod;
 
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,7 +1,7 @@
-package io.binnacle.admission.quota;
+package io.binnacle.apimachinery.quota;
 
-import io.binnacle.admission.PodResources;
-import io.binnacle.admission.ResourceList;
+import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.Quantity;

@@ -1,6 +1,6 @@
-package io.binnacle.admission.quota;
+package io.binnacle.apimachinery.quota;
 
-import io.binnacle.admission.ResourceList;
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

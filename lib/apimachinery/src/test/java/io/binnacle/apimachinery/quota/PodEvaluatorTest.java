@@ -1,4 +1,4 @@
-package io.binnacle.admission.quota;
+package io.binnacle.apimachinery.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
