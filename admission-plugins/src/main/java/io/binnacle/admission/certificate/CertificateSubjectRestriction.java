@@ -11,7 +11,6 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
-import java.util.Optional;
 
 /// The admission plugin CertificateSubjectRestriction: denies requests for client certificates of
 /// the group `system:masters`, which bypasses authorization. Thread-safe.
@@ -28,7 +27,7 @@ final class CertificateSubjectRestriction implements ValidatingAdmission {
   @Override
   public Verdict validate(AdmissionRequest request) {
     ObjectValue signingRequest = request.object().orElse(ObjectValue.empty());
-    if (!signingRequest.text("spec", "signerName").equals(Optional.of(CLIENT_SIGNER))) {
+    if (!signingRequest.hasTextAt(CLIENT_SIGNER, "spec", "signerName")) {
       return Verdict.allowed();
     }
     List<String> groups;

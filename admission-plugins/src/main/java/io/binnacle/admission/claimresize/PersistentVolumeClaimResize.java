@@ -12,7 +12,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.Optional;
 
 /// The admission plugin PersistentVolumeClaimResize: a claim may only grow when it is bound and its
 /// storage class allows expansion. Thread-safe.
@@ -41,7 +40,7 @@ final class PersistentVolumeClaimResize implements ValidatingAdmission {
     if (size(claim).compareTo(size(old)) <= 0) {
       return Verdict.allowed();
     }
-    if (!old.text("status", "phase").equals(Optional.of("Bound"))) {
+    if (!old.hasTextAt("Bound", "status", "phase")) {
       return new Verdict.Denied(
           AdmissionErrors.forbidden(
               request, "Only bound persistent volume claims can be expanded"));

@@ -1,7 +1,6 @@
 package io.binnacle.admission.declaredfeature;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
@@ -76,10 +75,10 @@ record NodeDeclaredFeatureValidator(ObjectReader objects) implements ValidatingA
         pod.object("spec").orElse(ObjectValue.empty()))) {
       features.add(POD_LEVEL);
     }
-    List<ObjectValue> before = PodResources.of(old).containers("initContainers");
-    List<ObjectValue> after = PodResources.of(pod).containers("initContainers");
+    List<ObjectValue> before = old.objects("spec", "initContainers");
+    List<ObjectValue> after = pod.objects("spec", "initContainers");
     for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
-      boolean isSidecar = before.get(i).text("restartPolicy").equals(Optional.of("Always"));
+      boolean isSidecar = before.get(i).hasTextAt("Always", "restartPolicy");
       if (!isSidecar && !hasEqualResources(before.get(i), after.get(i))) {
         features.add(INIT_CONTAINERS);
         break;

@@ -1,6 +1,5 @@
 package io.binnacle.admission.extendedresource;
 
-import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
@@ -53,7 +52,7 @@ final class ExtendedResourceToleration implements MutatingAdmission {
   private static NavigableSet<String> extendedResources(ObjectValue pod) {
     NavigableSet<String> names = new TreeSet<>();
     for (String list : List.of("containers", "initContainers")) {
-      for (ObjectValue container : PodResources.of(pod).containers(list)) {
+      for (ObjectValue container : pod.objects("spec", list)) {
         container.object("resources", "requests").orElse(ObjectValue.empty()).names().stream()
             .filter(ExtendedResourceToleration::isExtended)
             .forEach(names::add);

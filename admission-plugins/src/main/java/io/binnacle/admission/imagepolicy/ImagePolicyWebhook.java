@@ -2,7 +2,6 @@ package io.binnacle.admission.imagepolicy;
 
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.admission.imagepolicy.ImagePolicySettings.ImagePolicy;
-import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -140,7 +139,7 @@ final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle, Checka
             : List.of("ephemeralContainers");
     List<Value> containers = new ArrayList<>();
     for (String list : lists) {
-      for (ObjectValue container : PodResources.of(pod).containers(list)) {
+      for (ObjectValue container : pod.objects("spec", list)) {
         containers.add(ObjectValue.of("image", Value.of(container.text("image").orElse(""))));
       }
     }

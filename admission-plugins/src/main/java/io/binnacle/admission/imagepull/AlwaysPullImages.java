@@ -1,7 +1,6 @@
 package io.binnacle.admission.imagepull;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
@@ -73,7 +72,7 @@ final class AlwaysPullImages implements MutatingAdmission, ValidatingAdmission {
     }
     List<String> errors = new ArrayList<>();
     for (String list : CONTAINER_LISTS) {
-      List<ObjectValue> containers = PodResources.of(pod).containers(list);
+      List<ObjectValue> containers = pod.objects("spec", list);
       for (int i = 0; i < containers.size(); i++) {
         String policy = containers.get(i).text("imagePullPolicy").orElse("");
         check(request, "spec." + list + "[" + i + "].imagePullPolicy", policy)
@@ -119,8 +118,7 @@ final class AlwaysPullImages implements MutatingAdmission, ValidatingAdmission {
   private static Set<String> images(Optional<ObjectValue> pod) {
     Set<String> images = new HashSet<>();
     for (String list : CONTAINER_LISTS) {
-      for (ObjectValue container :
-          PodResources.of(pod.orElse(ObjectValue.empty())).containers(list)) {
+      for (ObjectValue container : pod.orElse(ObjectValue.empty()).objects("spec", list)) {
         images.add(container.text("image").orElse(""));
       }
     }

@@ -9,7 +9,6 @@ import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.Optional;
 
 /// The admission plugin DefaultIngressClass: sets the class of new Ingresses without one to the
 /// default class. Thread-safe.
@@ -52,8 +51,6 @@ final class DefaultIngressClass implements MutatingAdmission {
   }
 
   private static boolean isDefault(ObjectValue ingressClass) {
-    return ingressClass
-        .text("metadata", "annotations", DEFAULT_ANNOTATION)
-        .equals(Optional.of("true"));
+    return ingressClass.hasTextAt("true", "metadata", "annotations", DEFAULT_ANNOTATION);
   }
 }

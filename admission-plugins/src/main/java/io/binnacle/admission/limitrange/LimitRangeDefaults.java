@@ -6,7 +6,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// The default requests and limits of a LimitRange for containers.
 ///
@@ -20,8 +19,8 @@ record LimitRangeDefaults(ResourceList requests, ResourceList limits) {
   static LimitRangeDefaults of(ObjectValue range) {
     ResourceList requests = ResourceList.none();
     ResourceList limits = ResourceList.none();
-    for (Value value : range.items("spec", "limits")) {
-      if (value instanceof ObjectValue item && item.text("type").equals(Optional.of("Container"))) {
+    for (ObjectValue item : range.objects("spec", "limits")) {
+      if (item.hasTextAt("Container", "type")) {
         requests = requests.withOverrides(ResourceList.at(item, "defaultRequest"));
         limits = limits.withOverrides(ResourceList.at(item, "default"));
       }

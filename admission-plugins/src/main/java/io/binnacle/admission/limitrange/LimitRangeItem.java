@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ final class LimitRangeItem {
     for (LimitRangeItem item : itemsOf(range)) {
       if (item.type.equals(CONTAINER)) {
         for (String list : List.of("containers", "initContainers")) {
-          for (ObjectValue container : podResources.containers(list)) {
+          for (ObjectValue container : pod.objects("spec", list)) {
             item.check(
                 ResourceList.at(container, "resources", "requests"),
                 ResourceList.at(container, "resources", "limits"));
@@ -64,10 +63,8 @@ final class LimitRangeItem {
 
   private static List<LimitRangeItem> itemsOf(ObjectValue range) {
     List<LimitRangeItem> items = new ArrayList<>();
-    for (Value value : range.items("spec", "limits")) {
-      if (value instanceof ObjectValue item) {
-        items.add(new LimitRangeItem(item.text("type").orElse(""), item));
-      }
+    for (ObjectValue item : range.objects("spec", "limits")) {
+      items.add(new LimitRangeItem(item.text("type").orElse(""), item));
     }
     return items;
   }

@@ -72,7 +72,7 @@ final class NamespaceLifecycle implements MutatingAdmission, ValidatingAdmission
       return new Mutation.Denied(AdmissionErrors.namespaceNotFound(namespace));
     }
     boolean terminating =
-        found.get().text("status", "phase").filter("Terminating"::equals).isPresent()
+        found.get().hasTextAt("Terminating", "status", "phase")
             || found.get().text("metadata", "deletionTimestamp").isPresent();
     return terminating
         ? new Mutation.Denied(terminatingError(request, namespace))

@@ -1,7 +1,6 @@
 package io.binnacle.admission.node;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +39,7 @@ final class MirrorPodReferences {
     if (!pod.text("spec", "serviceAccountName").orElse("").isEmpty()) {
       return Optional.of("serviceaccounts");
     }
-    List<ObjectValue> volumes = objects(pod, "spec", "volumes").toList();
+    List<ObjectValue> volumes = pod.objects("spec", "volumes");
     if (!pod.items("spec", "imagePullSecrets").isEmpty()
         || isUsedByContainers(pod, "secretRef", "secretKeyRef")
         || volumes.stream().anyMatch(MirrorPodReferences::hasSecret)) {
@@ -56,21 +55,15 @@ final class MirrorPodReferences {
     return volumes.stream().flatMap(MirrorPodReferences::references).findFirst();
   }
 
-  private static Stream<ObjectValue> objects(ObjectValue object, String... path) {
-    return object.items(path).stream()
-        .filter(ObjectValue.class::isInstance)
-        .map((Value item) -> (ObjectValue) item);
-  }
-
   private static boolean isUsedByContainers(
       ObjectValue pod, String envFromField, String valueFromField) {
     return Stream.of("containers", "initContainers", "ephemeralContainers")
-        .flatMap(containers -> objects(pod, "spec", containers))
+        .flatMap(containers -> pod.objects("spec", containers).stream())
         .anyMatch(
             container ->
-                objects(container, "envFrom")
+                container.objects("envFrom").stream()
                         .anyMatch(source -> source.object(envFromField).isPresent())
-                    || objects(container, "env")
+                    || container.objects("env").stream()
                         .anyMatch(
                             variable -> variable.object("valueFrom", valueFromField).isPresent()));
   }
@@ -91,14 +84,14 @@ final class MirrorPodReferences {
   }
 
   private static boolean hasProjectedSource(ObjectValue volume, String type) {
-    return objects(volume, "projected", "sources").anyMatch(source -> source.has(type));
+    return volume.objects("projected", "sources").stream().anyMatch(source -> source.has(type));
   }
 
   private static Stream<String> references(ObjectValue volume) {
     return Stream.concat(
         volume.names().stream()
             .flatMap(type -> Optional.ofNullable(VOLUME_REFERENCES.get(type)).stream()),
-        objects(volume, "projected", "sources")
+        volume.objects("projected", "sources").stream()
             .flatMap(source -> source.names().stream())
             .flatMap(type -> Optional.ofNullable(PROJECTED_REFERENCES.get(type)).stream()));
   }

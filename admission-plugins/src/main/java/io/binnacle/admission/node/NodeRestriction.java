@@ -115,7 +115,7 @@ final class NodeRestriction implements ValidatingAdmission {
     }
     boolean isCreation = request.operation() == Operation.CREATE;
     Optional<ObjectValue> slice = isCreation ? request.object() : request.oldObject();
-    if (!slice.flatMap(object -> object.text("spec", "nodeName")).equals(Optional.of(node))) {
+    if (slice.filter(object -> object.hasTextAt(node, "spec", "nodeName")).isEmpty()) {
       throw Refusal.of(
           request,
           "can only "

@@ -5,7 +5,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +47,13 @@ record PodAudiences(ObjectReader objects) {
 
   Result check(ObjectValue pod, String audience) throws SpiException {
     List<String> errors = new ArrayList<>();
-    for (Value item : pod.items("spec", "volumes")) {
-      if (item instanceof ObjectValue volume) {
-        try {
-          if (isProjected(volume, audience) || isRequestedByDriver(pod, volume, audience)) {
-            return new Result(/* isUsed= */ true, "");
-          }
-        } catch (NotFoundException missing) {
-          errors.add(String.valueOf(missing.getMessage()));
+    for (ObjectValue volume : pod.objects("spec", "volumes")) {
+      try {
+        if (isProjected(volume, audience) || isRequestedByDriver(pod, volume, audience)) {
+          return new Result(/* isUsed= */ true, "");
         }
+      } catch (NotFoundException missing) {
+        errors.add(String.valueOf(missing.getMessage()));
       }
     }
     String joined = String.join(", ", errors);

@@ -96,9 +96,9 @@ record PodRestriction(ObjectReader objects) {
     }
     if (owners.isEmpty()
         || !(owners.getFirst() instanceof ObjectValue owner)
-        || !owner.text("apiVersion").equals(Optional.of("v1"))
-        || !owner.text("kind").equals(Optional.of("Node"))
-        || !owner.text("name").equals(Optional.of(node))) {
+        || !owner.hasTextAt("v1", "apiVersion")
+        || !owner.hasTextAt("Node", "kind")
+        || !owner.hasTextAt(node, "name")) {
       throw Refusal.of(request, messagePrefix + "an owner reference set to itself");
     }
     if (!owner.flag("controller")) {

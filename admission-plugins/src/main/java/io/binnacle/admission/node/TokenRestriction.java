@@ -35,8 +35,8 @@ final class TokenRestriction {
     ObjectValue token = request.object().orElse(ObjectValue.empty());
     ObjectValue reference = token.object("spec", "boundObjectRef").orElse(ObjectValue.empty());
     String name = reference.text("name").orElse("");
-    if (!reference.text("apiVersion").orElse("").equals("v1")
-        || !reference.text("kind").orElse("").equals("Pod")
+    if (!reference.hasTextAt("v1", "apiVersion")
+        || !reference.hasTextAt("Pod", "kind")
         || name.isEmpty()) {
       throw Refusal.of(request, "node requested token not bound to a pod");
     }

@@ -5,7 +5,6 @@ import static io.binnacle.admission.podsecurity.Violation.plural;
 import static io.binnacle.admission.podsecurity.Violation.quoted;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,14 +96,8 @@ final class BaselineControls {
   }
 
   private static Stream<String> forbidden(ObjectValue container, Set<String> allowed) {
-    return texts(PodTemplate.securityContext(container), "capabilities", "add")
+    return PodTemplate.securityContext(container).texts("capabilities", "add").stream()
         .filter(capability -> !allowed.contains(capability));
-  }
-
-  /// Returns the texts of a list.
-  static Stream<String> texts(ObjectValue object, String... path) {
-    return object.items(path).stream()
-        .flatMap(item -> item instanceof TextValue(String text) ? Stream.of(text) : Stream.empty());
   }
 
   static Optional<Violation> hostNamespaces(PodTemplate pod) {
@@ -118,7 +111,7 @@ final class BaselineControls {
 
   static Optional<Violation> hostPathVolumes(PodTemplate pod) {
     List<String> volumes =
-        PodTemplate.objects(pod.spec().items("volumes"))
+        pod.spec().objects("volumes").stream()
             .filter(volume -> volume.has("hostPath"))
             .map(PodTemplate::name)
             .toList();
@@ -143,7 +136,7 @@ final class BaselineControls {
   }
 
   private static Stream<String> hostPorts(ObjectValue container) {
-    return PodTemplate.objects(container.items("ports"))
+    return container.objects("ports").stream()
         .flatMap(port -> port.integer("hostPort").stream())
         .filter(port -> port != 0)
         .map(String::valueOf);

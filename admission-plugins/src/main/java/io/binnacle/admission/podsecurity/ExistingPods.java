@@ -111,7 +111,7 @@ record ExistingPods(ObjectReader objects, Ticker ticker, Set<String> exemptRunti
   }
 
   private static Optional<String> controller(ObjectValue pod) {
-    return PodTemplate.objects(pod.items("metadata", "ownerReferences"))
+    return pod.objects("metadata", "ownerReferences").stream()
         .filter(owner -> owner.flag("controller"))
         .flatMap(owner -> owner.text("uid").stream())
         .findFirst();

@@ -21,13 +21,8 @@ record PodTemplate(ObjectValue annotations, ObjectValue spec, List<ObjectValue> 
         pod.object("metadata", "annotations").orElse(ObjectValue.empty()),
         spec,
         Stream.of("initContainers", "containers", "ephemeralContainers")
-            .flatMap(field -> objects(spec.items(field)))
+            .flatMap(field -> spec.objects(field).stream())
             .toList());
-  }
-
-  /// Returns the items that are objects.
-  static Stream<ObjectValue> objects(List<Value> items) {
-    return items.stream().filter(ObjectValue.class::isInstance).map(ObjectValue.class::cast);
   }
 
   static String name(ObjectValue named) {
@@ -56,7 +51,7 @@ record PodTemplate(ObjectValue annotations, ObjectValue spec, List<ObjectValue> 
   }
 
   boolean isForWindows() {
-    return spec.text("os", "name").filter("windows"::equals).isPresent();
+    return spec.hasTextAt("windows", "os", "name");
   }
 
   /// Whether the pod has a user namespace of its own, in which root is nobody on the node.

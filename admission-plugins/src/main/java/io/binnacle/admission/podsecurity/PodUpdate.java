@@ -33,6 +33,6 @@ final class PodUpdate {
   }
 
   private static List<ObjectValue> containers(ObjectValue pod, String field) {
-    return PodTemplate.objects(pod.items("spec", field)).toList();
+    return pod.objects("spec", field);
   }
 }

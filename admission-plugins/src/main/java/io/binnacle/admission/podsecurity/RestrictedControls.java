@@ -62,7 +62,7 @@ final class RestrictedControls {
 
   static Optional<Violation> volumes(PodTemplate pod) {
     List<ObjectValue> restricted =
-        PodTemplate.objects(pod.spec().items("volumes"))
+        pod.spec().objects("volumes").stream()
             .filter(volume -> !VOLUMES.contains(type(volume)))
             .toList();
     return Violation.unlessEmpty(

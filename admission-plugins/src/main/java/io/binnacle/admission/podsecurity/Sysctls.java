@@ -27,7 +27,7 @@ record Sysctls(int minor) implements Check {
   @Override
   public Optional<Violation> apply(PodTemplate pod) {
     List<String> forbidden =
-        PodTemplate.objects(pod.securityContext().items("sysctls"))
+        pod.securityContext().objects("sysctls").stream()
             .map(PodTemplate::name)
             .filter(name -> ALLOWED.getOrDefault(name, Integer.MAX_VALUE) > minor)
             .toList();

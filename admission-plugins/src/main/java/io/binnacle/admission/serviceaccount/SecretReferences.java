@@ -28,23 +28,24 @@ final class SecretReferences {
   /// Whether the pod refers to any secret.
   static boolean existIn(ObjectValue pod) {
     Stream<String> ofVolumes =
-        objects(pod, "spec", "volumes")
+        pod.objects("spec", "volumes").stream()
             .flatMap(
                 volume ->
                     Stream.concat(
                         VOLUME_FIELDS.stream()
                             .flatMap(path -> volume.text(path.toArray(String[]::new)).stream()),
-                        objects(volume, "projected", "sources")
+                        volume.objects("projected", "sources").stream()
                             .flatMap(source -> source.text("secret", "name").stream())));
     Stream<String> ofContainers =
         Stream.of("initContainers", "containers", "ephemeralContainers")
-            .flatMap(field -> objects(pod, "spec", field))
+            .flatMap(field -> pod.objects("spec", field).stream())
             .flatMap(
                 container ->
                     Stream.concat(
                         variables(container).map(Variable::secret), envFromSecrets(container)));
     Stream<String> ofImages =
-        objects(pod, "spec", "imagePullSecrets").flatMap(secret -> secret.text("name").stream());
+        pod.objects("spec", "imagePullSecrets").stream()
+            .flatMap(secret -> secret.text("name").stream());
     return Stream.of(ofVolumes, ofContainers, ofImages)
         .flatMap(names -> names)
         .anyMatch(name -> !name.isEmpty());
@@ -55,7 +56,7 @@ final class SecretReferences {
     Set<String> allowed = names(account, "secrets");
     String name = account.text("metadata", "name").orElse("");
     Optional<String> ofVolumes =
-        objects(pod, "spec", "volumes")
+        pod.objects("spec", "volumes").stream()
             .flatMap(volume -> volume.text("secret", "secretName").stream())
             .filter(secret -> !allowed.contains(secret))
             .findFirst()
@@ -74,7 +75,7 @@ final class SecretReferences {
 
   private static Optional<String> containerError(
       ObjectValue pod, String field, String containerType, Set<String> allowed, String account) {
-    return objects(pod, "spec", field)
+    return pod.objects("spec", field).stream()
         .flatMap(
             container -> {
               String prefix = containerType + container.text("name").orElse("") + " with ";
@@ -101,7 +102,7 @@ final class SecretReferences {
       ObjectValue pod, ObjectValue account, String name) {
     Set<String> allowed = names(account, "imagePullSecrets");
     List<String> pullSecrets =
-        objects(pod, "spec", "imagePullSecrets")
+        pod.objects("spec", "imagePullSecrets").stream()
             .map(secret -> secret.text("name").orElse(""))
             .toList();
     for (int i = 0; i < pullSecrets.size(); i++) {
@@ -130,7 +131,7 @@ final class SecretReferences {
   private record Variable(String name, String secret) {}
 
   private static Stream<Variable> variables(ObjectValue container) {
-    return objects(container, "env")
+    return container.objects("env").stream()
         .filter(variable -> variable.object("valueFrom", "secretKeyRef").isPresent())
         .map(
             variable ->
@@ -140,20 +141,14 @@ final class SecretReferences {
   }
 
   private static Stream<String> envFromSecrets(ObjectValue container) {
-    return objects(container, "envFrom")
+    return container.objects("envFrom").stream()
         .filter(source -> source.object("secretRef").isPresent())
         .map(source -> source.text("secretRef", "name").orElse(""));
   }
 
   private static Set<String> names(ObjectValue account, String field) {
-    return objects(account, field)
+    return account.objects(field).stream()
         .flatMap(reference -> reference.text("name").stream())
         .collect(Collectors.toSet());
-  }
-
-  private static Stream<ObjectValue> objects(ObjectValue object, String... path) {
-    return object.items(path).stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast);
   }
 }

@@ -10,7 +10,6 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import java.util.Optional;
 
 /// The admission plugin DefaultStorageClass: sets the storage class of new claims without one to
 /// the default class. Thread-safe.
@@ -57,7 +56,6 @@ final class DefaultStorageClass implements MutatingAdmission {
 
   private static boolean isDefault(ObjectValue storageClass) {
     return DEFAULT_ANNOTATIONS.stream()
-        .anyMatch(
-            name -> storageClass.text("metadata", "annotations", name).equals(Optional.of("true")));
+        .anyMatch(name -> storageClass.hasTextAt("true", "metadata", "annotations", name));
   }
 }

@@ -36,7 +36,7 @@ final class TaintNodesByCondition implements MutatingAdmission {
 
   private static boolean isNotReadyTaint(Value taint) {
     return taint instanceof ObjectValue object
-        && object.text("key").filter(NOT_READY::equals).isPresent()
-        && object.text("effect").filter(NO_SCHEDULE::equals).isPresent();
+        && object.hasTextAt(NOT_READY, "key")
+        && object.hasTextAt(NO_SCHEDULE, "effect");
   }
 }

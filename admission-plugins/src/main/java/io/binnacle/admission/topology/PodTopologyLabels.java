@@ -37,9 +37,7 @@ record PodTopologyLabels(ObjectReader objects) implements MutatingAdmission {
     ObjectValue object = request.object().orElse(ObjectValue.empty());
     Optional<String> nodeName =
         request.subresource().equals(BINDING)
-            ? object
-                .text("target", "name")
-                .filter(_ -> object.text("target", "kind").equals(Optional.of("Node")))
+            ? object.text("target", "name").filter(_ -> object.hasTextAt("Node", "target", "kind"))
             : object.text("spec", "nodeName");
     if (nodeName.isEmpty() || nodeName.get().isEmpty()) {
       return new Mutation.Unchanged();

@@ -3,8 +3,6 @@ package io.binnacle.admission.webhook;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,13 +51,11 @@ record Webhook(
     List<Webhook> webhooks = new ArrayList<>();
     // The names of webhooks need not be distinct.
     Map<String, Integer> timesSeen = new HashMap<>();
-    for (Value item : configuration.items("webhooks")) {
-      if (item instanceof ObjectValue webhook) {
-        String name = webhook.text("name").orElse("");
-        int seen = timesSeen.merge(name, 1, Integer::sum) - 1;
-        String id = configurationName + "/" + name + "/" + seen;
-        webhooks.add(of(webhook, id, configurationName, name, compiler));
-      }
+    for (ObjectValue webhook : configuration.objects("webhooks")) {
+      String name = webhook.text("name").orElse("");
+      int seen = timesSeen.merge(name, 1, Integer::sum) - 1;
+      String id = configurationName + "/" + name + "/" + seen;
+      webhooks.add(of(webhook, id, configurationName, name, compiler));
     }
     return List.copyOf(webhooks);
   }
@@ -76,24 +72,18 @@ record Webhook(
         configuration,
         name,
         webhook.object("clientConfig").orElse(ObjectValue.empty()),
-        webhook.items("rules").stream()
-            .filter(ObjectValue.class::isInstance)
-            .map(rule -> WebhookRule.of((ObjectValue) rule))
-            .toList(),
-        webhook.text("matchPolicy").orElse("").equals("Equivalent"),
+        webhook.objects("rules").stream().map(WebhookRule::of).toList(),
+        webhook.hasTextAt("Equivalent", "matchPolicy"),
         selector(webhook, "namespaceSelector"),
         selector(webhook, "objectSelector"),
         webhook.items("matchConditions").isEmpty()
             ? Optional.empty()
             : Optional.of(new LazyMatchConditions(() -> compiler.apply(webhook))),
-        webhook.text("failurePolicy").orElse("").equals("Ignore"),
+        webhook.hasTextAt("Ignore", "failurePolicy"),
         sideEffects.equals("None") || sideEffects.equals("NoneOnDryRun"),
-        webhook.text("reinvocationPolicy").orElse("").equals("IfNeeded"),
+        webhook.hasTextAt("IfNeeded", "reinvocationPolicy"),
         Duration.ofSeconds(webhook.integer("timeoutSeconds").orElse(DEFAULT_TIMEOUT_SECONDS)),
-        webhook.items("admissionReviewVersions").stream()
-            .filter(TextValue.class::isInstance)
-            .map(version -> ((TextValue) version).text())
-            .toList());
+        webhook.texts("admissionReviewVersions"));
   }
 
   /// A selector that cannot be understood must not exempt every request from the webhook.

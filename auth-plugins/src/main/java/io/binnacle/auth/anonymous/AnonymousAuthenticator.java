@@ -9,7 +9,6 @@ import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
@@ -66,10 +65,8 @@ final class AnonymousAuthenticator implements Authenticator, Lifecycle, Checkabl
               + " is configured in authentication configuration file");
     }
     Set<String> paths = new HashSet<>();
-    for (Value condition : section.get().items("conditions")) {
-      if (condition instanceof ObjectValue found) {
-        paths.add(found.text("path").orElse(""));
-      }
+    for (ObjectValue found : section.get().objects("conditions")) {
+      paths.add(found.text("path").orElse(""));
     }
     return new Rule(section.get().flag("enabled"), Set.copyOf(paths));
   }

@@ -107,8 +107,7 @@ final class LegacyTokenValidator {
         account.items("secrets").stream()
             .anyMatch(
                 item ->
-                    item instanceof ObjectValue reference
-                        && reference.text("name").equals(Optional.of(secret)));
+                    item instanceof ObjectValue reference && reference.hasTextAt(secret, "name"));
     if (isGenerated) {
       notes.warn(
           "Use tokens from the TokenRequest API or manually created secret-based tokens instead of"

@@ -95,7 +95,7 @@ final class TokenWebhookAuthenticator implements Authenticator, Lifecycle, Check
             .build();
     ObjectValue status =
         client.review(review, TIMEOUT).object("status").orElse(ObjectValue.empty());
-    List<String> returnedAudiences = texts(status.items("audiences"));
+    List<String> returnedAudiences = status.texts("audiences");
     Set<String> common =
         (returnedAudiences.isEmpty() ? serverAudiences : returnedAudiences)
             .stream().filter(audiences::contains).collect(Collectors.toSet());
@@ -116,19 +116,9 @@ final class TokenWebhookAuthenticator implements Authenticator, Lifecycle, Check
     Map<String, List<String>> extra = new TreeMap<>();
     ObjectValue members = user.object("extra").orElse(ObjectValue.empty());
     for (String key : members.names()) {
-      extra.put(key, texts(members.items(key)));
+      extra.put(key, members.texts(key));
     }
     return new UserInfo(
-        user.text("username").orElse(""),
-        user.text("uid").orElse(""),
-        texts(user.items("groups")),
-        extra);
-  }
-
-  private static List<String> texts(List<Value> values) {
-    return values.stream()
-        .filter(TextValue.class::isInstance)
-        .map(value -> ((TextValue) value).text())
-        .toList();
+        user.text("username").orElse(""), user.text("uid").orElse(""), user.texts("groups"), extra);
   }
 }

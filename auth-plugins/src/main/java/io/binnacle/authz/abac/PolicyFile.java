@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,8 +68,7 @@ record PolicyFile(Path file, PluginContext context) {
   }
 
   private static Policy versioned(String location, ObjectValue object) throws SpiException {
-    if (!object.text("apiVersion").equals(Optional.of(VERSION))
-        || !object.text("kind").equals(Optional.of("Policy"))) {
+    if (!object.hasTextAt(VERSION, "apiVersion") || !object.hasTextAt("Policy", "kind")) {
       throw SpiException.misconfigured(
           location + "must have \"apiVersion\": \"" + VERSION + "\" and \"kind\": \"Policy\"");
     }

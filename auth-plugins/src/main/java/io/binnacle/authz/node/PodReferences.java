@@ -2,7 +2,6 @@ package io.binnacle.authz.node;
 
 import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,22 +48,22 @@ final class PodReferences {
 
   private void collect() {
     add(Kind.SERVICE_ACCOUNT, pod, "spec", "serviceAccountName");
-    for (ObjectValue reference : objects(pod, "spec", "imagePullSecrets")) {
+    for (ObjectValue reference : pod.objects("spec", "imagePullSecrets")) {
       add(Kind.SECRET, reference, "name");
     }
     for (String containers : List.of("containers", "initContainers", "ephemeralContainers")) {
-      objects(pod, "spec", containers).forEach(this::collectEnvironment);
+      pod.objects("spec", containers).forEach(this::collectEnvironment);
     }
-    objects(pod, "spec", "volumes").forEach(this::collectVolume);
+    pod.objects("spec", "volumes").forEach(this::collectVolume);
     collectResourceClaims();
   }
 
   private void collectEnvironment(ObjectValue container) {
-    for (ObjectValue source : objects(container, "envFrom")) {
+    for (ObjectValue source : container.objects("envFrom")) {
       add(Kind.SECRET, source, "secretRef", "name");
       add(Kind.CONFIG_MAP, source, "configMapRef", "name");
     }
-    for (ObjectValue variable : objects(container, "env")) {
+    for (ObjectValue variable : container.objects("env")) {
       add(Kind.SECRET, variable, "valueFrom", "secretKeyRef", "name");
       add(Kind.CONFIG_MAP, variable, "valueFrom", "configMapKeyRef", "name");
     }
@@ -77,7 +76,7 @@ final class PodReferences {
                 .object(type)
                 .ifPresent(source -> add(Kind.SECRET, source, path.toArray(String[]::new))));
     add(Kind.CONFIG_MAP, volume, "configMap", "name");
-    for (ObjectValue source : objects(volume, "projected", "sources")) {
+    for (ObjectValue source : volume.objects("projected", "sources")) {
       add(Kind.SECRET, source, "secret", "name");
       add(Kind.CONFIG_MAP, source, "configMap", "name");
     }
@@ -89,11 +88,11 @@ final class PodReferences {
   }
 
   private void collectResourceClaims() {
-    for (ObjectValue claim : objects(pod, "spec", "resourceClaims")) {
+    for (ObjectValue claim : pod.objects("spec", "resourceClaims")) {
       add(Kind.RESOURCE_CLAIM, claim, "resourceClaimName");
     }
     // The names of claims that were made from templates.
-    for (ObjectValue status : objects(pod, "status", "resourceClaimStatuses")) {
+    for (ObjectValue status : pod.objects("status", "resourceClaimStatuses")) {
       add(Kind.RESOURCE_CLAIM, status, "resourceClaimName");
     }
     add(Kind.RESOURCE_CLAIM, pod, "status", "extendedResourceClaimStatus", "resourceClaimName");
@@ -104,12 +103,5 @@ final class PodReferences {
         .text(path)
         .filter(name -> !name.isEmpty())
         .ifPresent(name -> found.add(new RelatedObject(kind, namespace, name)));
-  }
-
-  private static List<ObjectValue> objects(ObjectValue object, String... path) {
-    return object.items(path).stream()
-        .filter(ObjectValue.class::isInstance)
-        .<ObjectValue>map((Value item) -> (ObjectValue) item)
-        .toList();
   }
 }

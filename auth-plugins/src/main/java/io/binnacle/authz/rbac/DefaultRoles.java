@@ -156,8 +156,7 @@ final class DefaultRoles {
   /// Adds missing rules or subjects to an existing object, unless its annotation `autoupdate` is
   /// false. Rules and subjects that an administrator added are kept.
   static ObjectValue reconcile(ObjectValue wanted, ObjectValue existing) {
-    boolean autoUpdateOff =
-        existing.text("metadata", "annotations", AUTO_UPDATE).filter("false"::equals).isPresent();
+    boolean autoUpdateOff = existing.hasTextAt("false", "metadata", "annotations", AUTO_UPDATE);
     String field = wanted.has("roleRef") ? "subjects" : "rules";
     if (autoUpdateOff || wanted.items(field).isEmpty()) {
       return existing;

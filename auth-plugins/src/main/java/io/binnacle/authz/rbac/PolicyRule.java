@@ -4,8 +4,6 @@ import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,28 +19,16 @@ record PolicyRule(
 
   static List<PolicyRule> of(ObjectValue role) {
     List<PolicyRule> rules = new ArrayList<>();
-    for (Value value : role.items("rules")) {
-      if (value instanceof ObjectValue rule) {
-        rules.add(
-            new PolicyRule(
-                texts(rule, "verbs"),
-                texts(rule, "apiGroups"),
-                texts(rule, "resources"),
-                texts(rule, "resourceNames"),
-                texts(rule, "nonResourceURLs")));
-      }
+    for (ObjectValue rule : role.objects("rules")) {
+      rules.add(
+          new PolicyRule(
+              rule.texts("verbs"),
+              rule.texts("apiGroups"),
+              rule.texts("resources"),
+              rule.texts("resourceNames"),
+              rule.texts("nonResourceURLs")));
     }
     return rules;
-  }
-
-  static List<String> texts(ObjectValue object, String name) {
-    List<String> texts = new ArrayList<>();
-    for (Value value : object.items(name)) {
-      if (value instanceof TextValue text) {
-        texts.add(text.text());
-      }
-    }
-    return List.copyOf(texts);
   }
 
   boolean allows(AccessRequest request) {

@@ -2,7 +2,6 @@ package io.binnacle.authz.rbac;
 
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,30 +34,28 @@ record RoleBinding(
   /// @param namespace the namespace of a RoleBinding; empty for a ClusterRoleBinding
   static RoleBinding of(ObjectValue object, String namespace) {
     List<Subject> subjects = new ArrayList<>();
-    for (Value value : object.items("subjects")) {
-      if (value instanceof ObjectValue subject) {
-        String name = subject.text("name").orElse("");
-        switch (subject.text("kind").orElse("")) {
-          case "User" ->
-              subjects.add(new Subject(/* isGroup= */ false, name, describe("User", name)));
-          case "Group" ->
-              subjects.add(new Subject(/* isGroup= */ true, name, describe("Group", name)));
-          case "ServiceAccount" -> {
-            String accountNamespace =
-                subject.text("namespace").filter(n -> !n.isEmpty()).orElse(namespace);
-            subjects.add(
-                new Subject(
-                    /* isGroup= */ false,
-                    "system:serviceaccount:" + accountNamespace + ":" + name,
-                    describe("ServiceAccount", name + "/" + accountNamespace)));
-          }
-          default -> {
-            // Validation rejects other kinds.
-          }
+    for (ObjectValue subject : object.objects("subjects")) {
+      String name = subject.text("name").orElse("");
+      switch (subject.text("kind").orElse("")) {
+        case "User" ->
+            subjects.add(new Subject(/* isGroup= */ false, name, describe("User", name)));
+        case "Group" ->
+            subjects.add(new Subject(/* isGroup= */ true, name, describe("Group", name)));
+        case "ServiceAccount" -> {
+          String accountNamespace =
+              subject.text("namespace").filter(n -> !n.isEmpty()).orElse(namespace);
+          subjects.add(
+              new Subject(
+                  /* isGroup= */ false,
+                  "system:serviceaccount:" + accountNamespace + ":" + name,
+                  describe("ServiceAccount", name + "/" + accountNamespace)));
+        }
+        default -> {
+          // Validation rejects other kinds.
         }
       }
     }
-    boolean refersToClusterRole = object.text("roleRef", "kind").orElse("").equals("ClusterRole");
+    boolean refersToClusterRole = object.hasTextAt("ClusterRole", "roleRef", "kind");
     String role = object.text("roleRef", "name").orElse("");
     String name = object.text("metadata", "name").orElse("");
     String binding =

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
@@ -53,7 +52,7 @@ record MetricSummary(Optional<MetricProposal> best, List<ObjectValue> statuses, 
       int current,
       StatusDraft status,
       ControllerClient client) {
-    List<ObjectValue> metrics = FieldValues.objects(autoscaler, "spec", "metrics");
+    List<ObjectValue> metrics = autoscaler.objects("spec", "metrics");
     List<ObjectValue> statuses = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
     Optional<MetricProposal> best = Optional.empty();

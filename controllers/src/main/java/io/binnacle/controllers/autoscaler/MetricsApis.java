@@ -1,7 +1,6 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.SpiException;
@@ -54,7 +53,7 @@ record MetricsApis(ControllerClient client, String namespace) {
   private static Optional<Long> usage(
       ObjectValue pod, String resource, Optional<String> container) {
     List<Optional<Long>> usages =
-        FieldValues.objects(pod, "containers").stream()
+        pod.objects("containers").stream()
             .filter(used -> container.isEmpty() || used.text("name").equals(container))
             .map(used -> PodMetric.milli(used.at("usage", resource)))
             .toList();
@@ -102,7 +101,7 @@ record MetricsApis(ControllerClient client, String namespace) {
       throw MetricFailure.ofApi("custom", described, e);
     }
     return values.stream()
-        .flatMap(list -> FieldValues.objects(list, "items").stream())
+        .flatMap(list -> list.objects("items").stream())
         .flatMap(value -> PodMetric.milli(value.at("value")).stream())
         .findFirst()
         .orElseThrow(() -> MetricFailure.of("no metrics returned from custom metrics API"));

@@ -60,7 +60,7 @@ record PodGroups(Map<String, Long> values, Set<String> unready, Set<String> miss
     if (ready.isEmpty() || started.isEmpty()) {
       return true;
     }
-    boolean isUnready = ready.get().text("status").equals(Optional.of("False"));
+    boolean isUnready = ready.get().hasTextAt("False", "status");
     Instant changed =
         Timestamps.parse(ready.get().text("lastTransitionTime")).orElse(Instant.EPOCH);
     return started

@@ -153,8 +153,7 @@ record ScalingBehavior(
       return current;
     }
     IntStream limits =
-        FieldValues.objects(rules.get(), "policies").stream()
-            .mapToInt(policy -> limit(policy, current, isUp));
+        rules.get().objects("policies").stream().mapToInt(policy -> limit(policy, current, isUp));
     // The greatest change is the highest number when scaling up, and the lowest when scaling down.
     boolean takesHighest = isUp != selection.equals("Min");
     return (takesHighest ? limits.max() : limits.min()).orElse(current);
@@ -164,7 +163,7 @@ record ScalingBehavior(
     Duration period = Duration.ofSeconds(FieldValues.number(policy, "periodSeconds"));
     int atStart = current - history.changeSince(now.minus(period));
     int value = FieldValues.number(policy, "value");
-    if (policy.text("type").equals(Optional.of("Percent"))) {
+    if (policy.hasTextAt("Percent", "type")) {
       double part = value / 100.0;
       // Rounded up, since otherwise a single replica could never become two.
       return (int) (isUp ? Math.ceil(atStart * (1 + part)) : atStart * (1 - part));

@@ -56,7 +56,7 @@ final class CertificateApprovingController implements Controller {
     if (content.isEmpty()) {
       return new Result.Done();
     }
-    if (request.text("spec", "username").equals(Optional.of(content.get().subject().commonName()))
+    if (request.hasTextAt(content.get().subject().commonName(), "spec", "username")
         && isAllowed(request, "selfnodeclient", client)) {
       approve(request, "self kubelet client certificate", client);
     } else if (isAllowed(request, "nodeclient", client)) {

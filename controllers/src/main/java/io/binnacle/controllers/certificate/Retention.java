@@ -1,7 +1,6 @@
 package io.binnacle.controllers.certificate;
 
 import io.binnacle.apimachinery.crypto.Certificates;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
@@ -28,7 +27,7 @@ final class Retention {
     if (request.items("status", "conditions").isEmpty()) {
       return ObjectMeta.created(request).map(created -> created.plus(WHILE_PENDING));
     }
-    return FieldValues.objects(request, "status", "conditions").stream()
+    return request.objects("status", "conditions").stream()
         .flatMap(condition -> possibleEnds(request, condition))
         .min(Instant::compareTo);
   }

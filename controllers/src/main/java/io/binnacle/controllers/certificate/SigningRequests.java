@@ -2,7 +2,6 @@ package io.binnacle.controllers.certificate;
 
 import io.binnacle.apimachinery.crypto.CertificateRequest;
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -37,7 +36,7 @@ final class SigningRequests {
   }
 
   static Set<String> usages(ObjectValue request) {
-    return Set.copyOf(FieldValues.texts(request, "spec", "usages"));
+    return Set.copyOf(request.texts("spec", "usages"));
   }
 
   /// Returns the certificate request; empty if it is malformed.

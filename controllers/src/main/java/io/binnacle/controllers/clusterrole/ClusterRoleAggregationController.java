@@ -1,6 +1,5 @@
 package io.binnacle.controllers.clusterrole;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.PluginContext;
@@ -83,8 +82,7 @@ final class ClusterRoleAggregationController implements Controller {
   /// Returns the rules of all selected roles, each once, in the order of the selectors and names.
   private Set<Value> rulesOf(ObjectValue aggregated) {
     Set<Value> rules = new LinkedHashSet<>();
-    for (ObjectValue selector :
-        FieldValues.objects(aggregated, "aggregationRule", "clusterRoleSelectors")) {
+    for (ObjectValue selector : aggregated.objects("aggregationRule", "clusterRoleSelectors")) {
       LabelSelector selected = LabelSelector.of(Optional.of(selector));
       for (ObjectValue role : roles.list("")) {
         if (selected.selects(role) && !ObjectMeta.key(role).equals(ObjectMeta.key(aggregated))) {

@@ -74,7 +74,7 @@ final class CronJobReconciliation {
 
   private void removeActive(String uid) {
     List<ObjectValue> remaining = new ArrayList<>(status.active());
-    remaining.removeIf(reference -> reference.text("uid").equals(Optional.of(uid)));
+    remaining.removeIf(reference -> reference.hasTextAt(uid, "uid"));
     status = status.withActive(remaining);
   }
 
@@ -175,8 +175,7 @@ final class CronJobReconciliation {
 
   private void start(ScheduledJob job) throws SpiException {
     boolean isStarted =
-        status.active().stream()
-            .anyMatch(reference -> reference.text("name").equals(Optional.of(job.name())));
+        status.active().stream().anyMatch(reference -> reference.hasTextAt(job.name(), "name"));
     String policy = cronJob.text("spec", "concurrencyPolicy").orElse("");
     if (isStarted) {
       return;

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.cronjob;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -20,13 +19,13 @@ record CronJobStatus(
 
   static CronJobStatus of(ObjectValue cronJob) {
     return new CronJobStatus(
-        FieldValues.objects(cronJob, "status", "active"),
+        cronJob.objects("status", "active"),
         Timestamps.parse(cronJob.text("status", "lastScheduleTime")),
         Timestamps.parse(cronJob.text("status", "lastSuccessfulTime")));
   }
 
   boolean isActive(String uid) {
-    return active.stream().anyMatch(job -> job.text("uid").equals(Optional.of(uid)));
+    return active.stream().anyMatch(job -> job.hasTextAt(uid, "uid"));
   }
 
   CronJobStatus withActive(List<ObjectValue> references) {

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodTemplate;
@@ -35,7 +34,7 @@ final class DaemonPod {
   ///
   /// @param spec the `spec` of the template
   static List<ObjectValue> tolerations(ObjectValue spec) {
-    List<ObjectValue> tolerations = new ArrayList<>(FieldValues.objects(spec, "tolerations"));
+    List<ObjectValue> tolerations = new ArrayList<>(spec.objects("tolerations"));
     add(tolerations, "not-ready", "NoExecute");
     add(tolerations, "unreachable", "NoExecute");
     add(tolerations, "disk-pressure", "NoSchedule");
@@ -108,10 +107,10 @@ final class DaemonPod {
 
   private static Optional<String> nodeOfAffinity(ObjectValue pod) {
     return pod.object("spec").flatMap(spec -> spec.object(REQUIRED_AFFINITY)).stream()
-        .flatMap(required -> FieldValues.objects(required, "nodeSelectorTerms").stream())
-        .flatMap(term -> FieldValues.objects(term, "matchFields").stream())
-        .filter(field -> field.text("key").equals(Optional.of("metadata.name")))
-        .map(field -> FieldValues.texts(field, "values"))
+        .flatMap(required -> required.objects("nodeSelectorTerms").stream())
+        .flatMap(term -> term.objects("matchFields").stream())
+        .filter(field -> field.hasTextAt("metadata.name", "key"))
+        .map(field -> field.texts("values"))
         .filter(names -> names.size() == 1)
         .map(List::getFirst)
         .findFirst();
@@ -120,7 +119,7 @@ final class DaemonPod {
   /// Whether a pod has the current template of its DaemonSet.
   static boolean isUpdated(ObjectValue pod, ObjectValue daemonSet, String hash) {
     ObjectValue labels = ObjectMeta.labels(pod);
-    return labels.text(HASH).equals(Optional.of(hash))
+    return labels.hasTextAt(hash, HASH)
         || (labels.has(GENERATION_LABEL)
             && labels.text(GENERATION_LABEL).equals(generation(daemonSet)));
   }

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -92,7 +91,7 @@ record DaemonState(
   }
 
   boolean updatesPods() {
-    return daemonSet.text("spec", "updateStrategy", "type").equals(Optional.of("RollingUpdate"));
+    return daemonSet.hasTextAt("RollingUpdate", "spec", "updateStrategy", "type");
   }
 
   /// Returns how many nodes may have an old and a new pod at the same time.

@@ -23,8 +23,8 @@ final class DeploymentConditions {
 
   static boolean hasReason(ObjectValue deployment, String type, String reason) {
     return Conditions.find(deployment, type)
-        .flatMap(condition -> condition.text("reason"))
-        .equals(Optional.of(reason));
+        .filter(condition -> condition.hasTextAt(reason, "reason"))
+        .isPresent();
   }
 
   static boolean isMissing(ObjectValue deployment, String type) {

@@ -126,7 +126,7 @@ record BudgetStatus(ObjectValue budget, List<ObjectValue> pods, Instant now) {
         .put(
             "lastTransitionTime",
             before
-                .filter(previous -> previous.text("status").equals(Optional.of(status)))
+                .filter(previous -> previous.hasTextAt(status, "status"))
                 .flatMap(previous -> previous.text("lastTransitionTime"))
                 .orElseGet(() -> Timestamps.seconds(now)))
         .put("reason", reason)

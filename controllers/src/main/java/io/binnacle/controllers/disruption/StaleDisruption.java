@@ -49,9 +49,9 @@ final class StaleDisruption {
       return Optional.empty();
     }
     return Conditions.find(pod, CONDITION)
-        .filter(condition -> condition.text("status").equals(Optional.of("True")))
+        .filter(condition -> condition.hasTextAt("True", "status"))
         // A kubelet may take any time to terminate a pod.
-        .filter(condition -> !condition.text("reason").equals(Optional.of("TerminationByKubelet")))
+        .filter(condition -> !condition.hasTextAt("TerminationByKubelet", "reason"))
         .flatMap(condition -> Timestamps.parse(condition.text("lastTransitionTime")));
   }
 

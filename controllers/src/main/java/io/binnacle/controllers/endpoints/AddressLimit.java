@@ -1,6 +1,5 @@
 package io.binnacle.controllers.endpoints;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class AddressLimit {
     int remaining = maximum;
     List<ObjectValue> limited = new ArrayList<>();
     for (ObjectValue subset : subsets) {
-      List<ObjectValue> addresses = FieldValues.objects(subset, field);
+      List<ObjectValue> addresses = subset.objects(field);
       int share = Math.min(Math.ceilDiv(addresses.size() * maximum, total), remaining);
       List<ObjectValue> kept = addresses.subList(0, Math.min(share, addresses.size()));
       remaining -= kept.size();

@@ -2,7 +2,6 @@ package io.binnacle.controllers.endpoints;
 
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.BatchPeriod;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.EndpointSubsets;
 import io.binnacle.controllers.pod.Pods;
@@ -76,7 +75,7 @@ final class EndpointsController implements Controller {
   }
 
   private static boolean isOwn(ObjectValue existing) {
-    return ObjectMeta.labels(existing).text(MANAGED_BY).equals(Optional.of(MANAGER));
+    return ObjectMeta.labels(existing).hasTextAt(MANAGER, MANAGED_BY);
   }
 
   @Override
@@ -128,7 +127,7 @@ final class EndpointsController implements Controller {
                             .put("namespace", ObjectMeta.namespace(service))
                             .build()))
             .withAt(labels(service), "metadata", "labels");
-    List<ObjectValue> current = FieldValues.objects(updated, "subsets");
+    List<ObjectValue> current = updated.objects("subsets");
     // Another controller may have sorted them differently.
     if (!current.equals(subsets) && !EndpointSubsets.pack(current).equals(subsets)) {
       updated =

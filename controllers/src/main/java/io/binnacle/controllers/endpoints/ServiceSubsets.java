@@ -1,6 +1,5 @@
 package io.binnacle.controllers.endpoints;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.EndpointSubsets;
 import io.binnacle.controllers.pod.PodEndpoint;
@@ -38,9 +37,7 @@ final class ServiceSubsets {
   /// Returns the address of a pod in the first IP family of the Service: Endpoints have only one.
   private static Optional<ObjectValue> address(ObjectValue service, ObjectValue pod) {
     boolean isIpv6 =
-        FieldValues.texts(service, "spec", "ipFamilies").stream()
-            .findFirst()
-            .equals(Optional.of("IPv6"));
+        service.texts("spec", "ipFamilies").stream().findFirst().equals(Optional.of("IPv6"));
     PodEndpoint endpoint = new PodEndpoint(service, pod);
     return endpoint.addresses(isIpv6).findFirst().map(ip -> address(endpoint, ip));
   }
@@ -58,7 +55,7 @@ final class ServiceSubsets {
     boolean isReady = isPublishedAlways(service) || Pods.isReady(pod);
     ObjectValue subset =
         ObjectValue.of(isReady ? "addresses" : "notReadyAddresses", ListValue.of(address));
-    List<ObjectValue> servicePorts = FieldValues.objects(service, "spec", "ports");
+    List<ObjectValue> servicePorts = service.objects("spec", "ports");
     if (servicePorts.isEmpty()) {
       return List.of(subset); // Only headless Services may have no ports.
     }

@@ -1,10 +1,8 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /// The `addressType` of an EndpointSlice, which is also the name of an IP family of Services.
 enum AddressType {
@@ -23,11 +21,11 @@ enum AddressType {
 
   /// Returns the address types that a Service has endpoints of.
   static List<AddressType> of(ObjectValue service) {
-    List<String> families = FieldValues.texts(service, "spec", "ipFamilies");
+    List<String> families = service.texts("spec", "ipFamilies");
     return Arrays.stream(values()).filter(type -> families.contains(type.text)).toList();
   }
 
   boolean isTypeOf(ObjectValue slice) {
-    return slice.text("addressType").equals(Optional.of(text));
+    return slice.hasTextAt(text, "addressType");
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.PodEndpoint;
 import io.binnacle.controllers.pod.Pods;
@@ -49,7 +48,7 @@ record DesiredEndpoints(Map<List<Value>, List<ObjectValue>> byPorts) {
 
   private static List<Value> portsOf(PodEndpoint endpoint) {
     List<Value> ports = new ArrayList<>();
-    for (ObjectValue servicePort : FieldValues.objects(endpoint.service(), "spec", "ports")) {
+    for (ObjectValue servicePort : endpoint.service().objects("spec", "ports")) {
       Optional<Long> number = endpoint.targetPort(servicePort);
       if (number.isPresent()) {
         ObjectValue.Builder port =

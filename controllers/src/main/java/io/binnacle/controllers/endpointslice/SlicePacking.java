@@ -1,6 +1,5 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -70,7 +69,7 @@ record SlicePacking(ObjectValue template, int capacity) {
   private static List<ObjectValue> takeDesired(
       ObjectValue slice, Map<EndpointIdentity, ObjectValue> missing) {
     List<ObjectValue> kept = new ArrayList<>();
-    for (ObjectValue endpoint : FieldValues.objects(slice, "endpoints")) {
+    for (ObjectValue endpoint : slice.objects("endpoints")) {
       Optional.ofNullable(missing.remove(EndpointIdentity.of(endpoint))).ifPresent(kept::add);
     }
     return kept;
@@ -79,7 +78,7 @@ record SlicePacking(ObjectValue template, int capacity) {
   private boolean hasChanged(Draft draft) {
     return draft
         .existing()
-        .filter(slice -> FieldValues.objects(slice, "endpoints").equals(draft.endpoints()))
+        .filter(slice -> slice.objects("endpoints").equals(draft.endpoints()))
         .filter(slice -> ObjectMeta.labels(slice).equals(ObjectMeta.labels(template)))
         .isEmpty();
   }

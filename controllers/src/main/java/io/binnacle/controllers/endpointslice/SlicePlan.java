@@ -1,6 +1,5 @@
 package io.binnacle.controllers.endpointslice;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.value.ListValue;
@@ -25,8 +24,7 @@ record SlicePlan(ObjectValue service, AddressType addressType, int capacity) {
     List<ObjectValue> foreign = new ArrayList<>();
     for (ObjectValue slice : existing) {
       (isOwned(slice)
-              ? byPorts.computeIfAbsent(
-                  Set.copyOf(FieldValues.objects(slice, "ports")), _ -> new ArrayList<>())
+              ? byPorts.computeIfAbsent(Set.copyOf(slice.objects("ports")), _ -> new ArrayList<>())
               : foreign)
           .add(slice);
     }

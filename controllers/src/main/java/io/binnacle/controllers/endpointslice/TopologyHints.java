@@ -2,7 +2,6 @@ package io.binnacle.controllers.endpointslice;
 
 import io.binnacle.controllers.endpointslice.ZoneAllocation.Outcome;
 import io.binnacle.controllers.endpointslice.ZoneShares.Contribution;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
@@ -98,7 +97,7 @@ final class TopologyHints {
   private static Map<EndpointIdentity, String> zonesOf(List<ObjectValue> slices) {
     Map<EndpointIdentity, String> zones = new HashMap<>();
     for (ObjectValue slice : slices) {
-      for (ObjectValue endpoint : FieldValues.objects(slice, "endpoints")) {
+      for (ObjectValue endpoint : slice.objects("endpoints")) {
         TrafficHints.zoneOf(endpoint)
             .ifPresent(zone -> zones.put(EndpointIdentity.of(endpoint), zone));
       }

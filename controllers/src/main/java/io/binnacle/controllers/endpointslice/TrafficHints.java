@@ -45,8 +45,8 @@ enum TrafficHints {
 
   /// Returns the zone in the hints of an endpoint.
   static Optional<String> zoneOf(ObjectValue endpoint) {
-    return endpoint.items("hints", "forZones").stream()
-        .flatMap(zone -> zone instanceof ObjectValue name ? name.text("name").stream() : null)
+    return endpoint.objects("hints", "forZones").stream()
+        .flatMap(zone -> zone.text("name").stream())
         .findFirst();
   }
 }

@@ -72,7 +72,7 @@ final class EndpointSliceMirroringController implements Controller {
   }
 
   private static boolean isMirrored(ObjectValue found) {
-    return !ObjectMeta.labels(found).text(SKIP).equals(Optional.of("true"))
+    return !ObjectMeta.labels(found).hasTextAt("true", SKIP)
         && ObjectMeta.annotation(found, LEADER).isEmpty();
   }
 

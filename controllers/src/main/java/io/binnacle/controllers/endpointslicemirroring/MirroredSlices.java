@@ -1,6 +1,5 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.IpText;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
@@ -33,12 +32,12 @@ record MirroredSlices(List<ObjectValue> slices, int skipped) {
   static MirroredSlices of(ObjectValue endpoints, int capacity) {
     List<ObjectValue> slices = new ArrayList<>();
     int skipped = 0;
-    for (ObjectValue subset : EndpointSubsets.pack(FieldValues.objects(endpoints, "subsets"))) {
+    for (ObjectValue subset : EndpointSubsets.pack(endpoints.objects("subsets"))) {
       List<ObjectValue> endpointsOfSubset =
           Stream.concat(
-                  FieldValues.objects(subset, "addresses").stream()
+                  subset.objects("addresses").stream()
                       .map(address -> endpoint(address, /* isReady= */ true)),
-                  FieldValues.objects(subset, "notReadyAddresses").stream()
+                  subset.objects("notReadyAddresses").stream()
                       .map(address -> endpoint(address, /* isReady= */ false)))
               .toList();
       List<ObjectValue> mirrored =
@@ -69,13 +68,13 @@ record MirroredSlices(List<ObjectValue> slices, int skipped) {
   }
 
   private static boolean isIpv6(ObjectValue endpoint) {
-    return FieldValues.texts(endpoint, "addresses").getFirst().contains(":");
+    return endpoint.texts("addresses").getFirst().contains(":");
   }
 
   private static ObjectValue slice(
       ObjectValue endpoints, String addressType, List<ObjectValue> contents, ObjectValue subset) {
     List<Value> ports = new ArrayList<>();
-    for (ObjectValue port : FieldValues.objects(subset, "ports")) {
+    for (ObjectValue port : subset.objects("ports")) {
       ports.add(port.with("name", Value.of(port.text("name").orElse(""))));
     }
     return ObjectValue.builder()

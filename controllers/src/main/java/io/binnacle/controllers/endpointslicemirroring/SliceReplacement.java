@@ -1,6 +1,5 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -44,8 +43,7 @@ final class SliceReplacement {
   }
 
   private static boolean haveSamePorts(ObjectValue slice, ObjectValue other) {
-    return Set.copyOf(FieldValues.objects(slice, "ports"))
-        .equals(Set.copyOf(FieldValues.objects(other, "ports")));
+    return Set.copyOf(slice.objects("ports")).equals(Set.copyOf(other.objects("ports")));
   }
 
   private static ObjectValue withContents(ObjectValue old, ObjectValue slice) {

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.ephemeralvolume;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodClaims;
@@ -65,7 +64,7 @@ final class EphemeralVolumeController implements Controller {
   }
 
   private static List<ObjectValue> ephemeralVolumes(ObjectValue pod) {
-    return FieldValues.objects(pod, "spec", "volumes").stream()
+    return pod.objects("spec", "volumes").stream()
         .filter(volume -> volume.has("ephemeral"))
         .toList();
   }

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -52,9 +51,7 @@ final class CustomKinds {
             definition -> established.put(ObjectMeta.name(definition), servedVersions(definition)));
     before.map(ObjectMeta::name).ifPresent(convertedByWebhook::remove);
     after
-        .filter(
-            definition ->
-                definition.text("spec", "conversion", "strategy").equals(Optional.of("Webhook")))
+        .filter(definition -> definition.hasTextAt("Webhook", "spec", "conversion", "strategy"))
         .map(ObjectMeta::name)
         .ifPresent(convertedByWebhook::add);
   }
@@ -73,7 +70,7 @@ final class CustomKinds {
   }
 
   private static List<String> servedVersions(ObjectValue definition) {
-    return FieldValues.objects(definition, "spec", "versions").stream()
+    return definition.objects("spec", "versions").stream()
         .filter(version -> version.flag("served"))
         .flatMap(version -> version.text("name").stream())
         .toList();

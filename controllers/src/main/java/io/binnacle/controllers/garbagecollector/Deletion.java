@@ -1,6 +1,5 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -25,7 +24,7 @@ enum Deletion {
     if (!ObjectMeta.isBeingDeleted(object)) {
       return NONE;
     }
-    List<String> finalizers = FieldValues.texts(object, "metadata", "finalizers");
+    List<String> finalizers = object.texts("metadata", "finalizers");
     if (finalizers.contains(ORPHAN)) {
       return ORPHANS_DEPENDENTS;
     }

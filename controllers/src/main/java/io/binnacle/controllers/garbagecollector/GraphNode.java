@@ -1,6 +1,5 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.ObjectKey;
@@ -34,7 +33,7 @@ final class GraphNode {
     this.kind = kind;
     this.key = key;
     this.deletion = Deletion.of(object);
-    this.deletionPolicy = Deletion.policyOf(FieldValues.texts(object, "metadata", "finalizers"));
+    this.deletionPolicy = Deletion.policyOf(object.texts("metadata", "finalizers"));
     this.owners = List.copyOf(OwnerReference.of(object));
     String uid = ObjectMeta.uid(object);
     Optional<UUID> uuid = parseUuid(uid);

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -22,7 +21,7 @@ final class MetadataPatch {
     return change(
         object,
         OWNERS,
-        FieldValues.objects(object, "metadata", OWNERS).stream()
+        object.objects("metadata", OWNERS).stream()
             .filter(reference -> !owners.contains(reference.text("uid").orElse("")))
             .toList());
   }
@@ -33,7 +32,7 @@ final class MetadataPatch {
     return change(
         object,
         OWNERS,
-        FieldValues.objects(object, "metadata", OWNERS).stream()
+        object.objects("metadata", OWNERS).stream()
             .map(reference -> reference.with("blockOwnerDeletion", Value.of(false)))
             .toList());
   }
@@ -42,7 +41,7 @@ final class MetadataPatch {
     return change(
         object,
         "finalizers",
-        FieldValues.texts(object, "metadata", "finalizers").stream()
+        object.texts("metadata", "finalizers").stream()
             .filter(other -> !other.equals(finalizer))
             .map(TextValue::new)
             .toList());

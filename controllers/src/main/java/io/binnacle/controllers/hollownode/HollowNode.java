@@ -1,7 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.controllers.meta.Timestamps;
@@ -162,7 +161,7 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
             .with("declaredFeatures", ListValue.of(new TextValue("ExtendWebSocketsToKubelet")));
     return node.with(
         "status",
-        status.has("nodeInfo") && !status.text("nodeInfo", "kubeletVersion").equals(Optional.of(""))
+        status.has("nodeInfo") && !status.hasTextAt("", "nodeInfo", "kubeletVersion")
             ? updated
             : updated.with("nodeInfo", nodeInfo(ObjectMeta.name(node))));
   }
@@ -172,7 +171,7 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
     for (Conditions.Condition healthy : HEALTHY) {
       Optional<ObjectValue> existing =
           Conditions.find(node, healthy.type())
-              .filter(before -> !before.text("status").equals(Optional.of("Unknown")));
+              .filter(before -> !before.hasTextAt("Unknown", "status"));
       ObjectValue condition =
           existing.orElseGet(
               () ->
@@ -185,9 +184,8 @@ record HollowNode(HollowNodesSettings settings, Function<String, KubeletAddress>
                       .build());
       conditions.add(condition.with("lastHeartbeatTime", Value.of(Timestamps.seconds(heartbeat))));
     }
-    for (ObjectValue other : FieldValues.objects(node, "status", "conditions")) {
-      if (HEALTHY.stream()
-          .noneMatch(condition -> other.text("type").equals(Optional.of(condition.type())))) {
+    for (ObjectValue other : node.objects("status", "conditions")) {
+      if (HEALTHY.stream().noneMatch(condition -> other.hasTextAt(condition.type(), "type"))) {
         conditions.add(other);
       }
     }

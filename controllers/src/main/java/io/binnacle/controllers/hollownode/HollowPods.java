@@ -1,6 +1,5 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.SpiException;
@@ -146,10 +145,8 @@ final class HollowPods {
   }
 
   private static List<String> waitingForRestart(ObjectValue pod) {
-    return FieldValues.objects(pod, "status", "containerStatuses").stream()
-        .filter(
-            status ->
-                status.text("state", "waiting", "reason").equals(Optional.of("CrashLoopBackOff")))
+    return pod.objects("status", "containerStatuses").stream()
+        .filter(status -> status.hasTextAt("CrashLoopBackOff", "state", "waiting", "reason"))
         .flatMap(status -> status.text("name").stream())
         .toList();
   }

@@ -4,7 +4,6 @@ import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.Conditions.Condition;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.value.ListValue;
@@ -31,7 +30,7 @@ record PodConditions(
   /// Returns all conditions: first those that others have written, then the kubelet's.
   ListValue update(boolean hasNetwork, Instant now) {
     List<Value> conditions = new ArrayList<>();
-    for (ObjectValue condition : FieldValues.objects(pod, "status", "conditions")) {
+    for (ObjectValue condition : pod.objects("status", "conditions")) {
       if (condition.text("type").filter(KUBELET_CONDITIONS::contains).isEmpty()) {
         conditions.add(condition);
       }
@@ -58,7 +57,7 @@ record PodConditions(
   private ObjectValue toValue(Condition condition, Instant now) {
     ObjectValue existing =
         Conditions.find(pod, condition.type())
-            .filter(before -> before.text("status").equals(Optional.of(condition.status())))
+            .filter(before -> before.hasTextAt(condition.status(), "status"))
             .orElseGet(
                 () ->
                     ObjectValue.builder()
@@ -131,7 +130,7 @@ record PodConditions(
       return new Condition("Ready", "False", containersReady.reason(), containersReady.message());
     }
     List<String> missing = new ArrayList<>();
-    for (ObjectValue gate : FieldValues.objects(pod, "spec", "readinessGates")) {
+    for (ObjectValue gate : pod.objects("spec", "readinessGates")) {
       String type = gate.text("conditionType").orElse("");
       Optional<String> status =
           Conditions.find(pod, type).flatMap(condition -> condition.text("status"));

@@ -108,28 +108,26 @@ record PodSimulation(
   }
 
   private List<ContainerSimulation> initContainers() {
-    return FieldValues.objects(pod, "spec", "initContainers").stream()
+    return pod.objects("spec", "initContainers").stream()
         .map(
             spec ->
                 ContainerSimulation.of(
                     pod,
                     spec,
-                    spec.text("restartPolicy").equals(Optional.of("Always"))
-                        ? Role.SIDECAR
-                        : Role.INIT))
+                    spec.hasTextAt("Always", "restartPolicy") ? Role.SIDECAR : Role.INIT))
         .toList();
   }
 
   private List<ContainerSimulation> containers(String field, Role role) {
-    return FieldValues.objects(pod, "spec", field).stream()
+    return pod.objects("spec", field).stream()
         .map(spec -> ContainerSimulation.of(pod, spec, role))
         .toList();
   }
 
   private ObjectValue statusBefore(ContainerSimulation container, String field) {
     Optional<String> name = container.spec().text("name");
-    boolean waitsForInit = !FieldValues.objects(pod, "spec", "initContainers").isEmpty();
-    return FieldValues.objects(pod, "status", field).stream()
+    boolean waitsForInit = !pod.objects("spec", "initContainers").isEmpty();
+    return pod.objects("status", field).stream()
         .filter(status -> status.text("name").equals(name))
         .findFirst()
         .orElseGet(
@@ -137,8 +135,7 @@ record PodSimulation(
   }
 
   private boolean hasStartedBefore() {
-    return FieldValues.objects(pod, "status", STATUSES).stream()
-        .anyMatch(status -> status.has("containerID"));
+    return pod.objects("status", STATUSES).stream().anyMatch(status -> status.has("containerID"));
   }
 
   private SimulatedContainer simulate(

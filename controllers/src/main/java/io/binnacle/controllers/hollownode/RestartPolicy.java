@@ -1,6 +1,5 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
@@ -31,9 +30,9 @@ final class RestartPolicy {
 
   /// Whether a rule of the container matches the exit code.
   private static boolean isRestartedByRule(ObjectValue container, int exitCode) {
-    for (ObjectValue rule : FieldValues.objects(container, "restartPolicyRules")) {
+    for (ObjectValue rule : container.objects("restartPolicyRules")) {
       boolean isListed = rule.items("exitCodes", "values").contains(Value.of(exitCode));
-      boolean isIn = rule.text("exitCodes", "operator").equals(Optional.of("In"));
+      boolean isIn = rule.hasTextAt("In", "exitCodes", "operator");
       if (rule.object("exitCodes").isPresent() && isListed == isIn) {
         return true;
       }

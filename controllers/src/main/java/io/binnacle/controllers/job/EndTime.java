@@ -27,14 +27,14 @@ final class EndTime {
   /// Sidecars count too, since they end after the other containers.
   private static Optional<Instant> ofContainers(ObjectValue pod) {
     List<Optional<String>> sidecars =
-        FieldValues.objects(pod, "spec", "initContainers").stream()
-            .filter(container -> container.text("restartPolicy").equals(Optional.of("Always")))
+        pod.objects("spec", "initContainers").stream()
+            .filter(container -> container.hasTextAt("Always", "restartPolicy"))
             .map(container -> container.text("name"))
             .toList();
     List<Optional<Instant>> times =
         Stream.concat(
-                FieldValues.objects(pod, "status", "containerStatuses").stream(),
-                FieldValues.objects(pod, "status", "initContainerStatuses").stream()
+                pod.objects("status", "containerStatuses").stream(),
+                pod.objects("status", "initContainerStatuses").stream()
                     .filter(container -> sidecars.contains(container.text("name"))))
             .map(container -> Timestamps.parse(container.text("state", "terminated", "finishedAt")))
             .toList();
@@ -46,7 +46,7 @@ final class EndTime {
   private static Optional<Instant> ofReadiness(ObjectValue pod) {
     return Timestamps.parse(
         Conditions.find(pod, "Ready")
-            .filter(ready -> ready.text("status").equals(Optional.of("False")))
+            .filter(ready -> ready.hasTextAt("False", "status"))
             .flatMap(ready -> ready.text("lastTransitionTime")));
   }
 

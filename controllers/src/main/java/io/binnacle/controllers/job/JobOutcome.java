@@ -29,7 +29,7 @@ record JobOutcome(boolean isSuccess, String reason, String message) {
 
   private static Optional<JobOutcome> announced(ObjectValue job, String type) {
     return Conditions.find(job, type)
-        .filter(condition -> condition.text("status").equals(Optional.of("True")))
+        .filter(condition -> condition.hasTextAt("True", "status"))
         .map(
             condition ->
                 new JobOutcome(

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodTemplate;
@@ -49,7 +48,7 @@ final class JobPodTemplate {
   private static ObjectValue withVariable(ObjectValue pod) {
     ObjectValue changed = pod;
     for (String field : new String[] {"initContainers", "containers"}) {
-      List<ObjectValue> containers = FieldValues.objects(pod, "spec", field);
+      List<ObjectValue> containers = pod.objects("spec", field);
       if (!containers.isEmpty()) {
         List<Value> withVariable =
             containers.stream().<Value>map(JobPodTemplate::withVariableInContainer).toList();
@@ -61,8 +60,8 @@ final class JobPodTemplate {
 
   private static ObjectValue withVariableInContainer(ObjectValue container) {
     boolean isSet =
-        FieldValues.objects(container, "env").stream()
-            .anyMatch(variable -> variable.text("name").equals(Optional.of(VARIABLE)));
+        container.objects("env").stream()
+            .anyMatch(variable -> variable.hasTextAt(VARIABLE, "name"));
     if (isSet) {
       return container;
     }

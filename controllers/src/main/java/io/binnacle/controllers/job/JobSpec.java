@@ -29,7 +29,7 @@ record JobSpec(ObjectValue value) {
 
   /// Whether each pod has an index, and a pod must succeed for each index.
   boolean isIndexed() {
-    return value.text("completionMode").equals(Optional.of("Indexed"));
+    return value.hasTextAt("Indexed", "completionMode");
   }
 
   boolean isSuspended() {
@@ -55,21 +55,20 @@ record JobSpec(ObjectValue value) {
   }
 
   PodFailurePolicy podFailurePolicy() {
-    return new PodFailurePolicy(FieldValues.objects(value, "podFailurePolicy", "rules"));
+    return new PodFailurePolicy(value.objects("podFailurePolicy", "rules"));
   }
 
   SuccessPolicy successPolicy() {
-    return new SuccessPolicy(FieldValues.objects(value, "successPolicy", "rules"));
+    return new SuccessPolicy(value.objects("successPolicy", "rules"));
   }
 
   /// Whether pods that are being deleted are replaced only when they have ended.
   boolean replacesOnlyEndedPods() {
-    return value.has("podFailurePolicy")
-        || value.text("podReplacementPolicy").equals(Optional.of("Failed"));
+    return value.has("podFailurePolicy") || value.hasTextAt("Failed", "podReplacementPolicy");
   }
 
   boolean restartsContainers() {
-    return value.text("template", "spec", "restartPolicy").equals(Optional.of("OnFailure"));
+    return value.hasTextAt("OnFailure", "template", "spec", "restartPolicy");
   }
 
   /// Whether another controller is in charge of the Job.

@@ -57,7 +57,7 @@ record JobStatus(ObjectValue job) {
 
   /// Returns the uids of pods that have ended but are not in a counter yet.
   List<String> uncounted(String counter) {
-    return FieldValues.texts(job, STATUS, UNCOUNTED, counter);
+    return job.texts(STATUS, UNCOUNTED, counter);
   }
 
   JobStatus withUncounted(String counter, List<String> uids) {
@@ -90,8 +90,8 @@ record JobStatus(ObjectValue job) {
     boolean isSame =
         before.isPresent()
             ? before.get().get("status").equals(Optional.of(text))
-                && before.get().text("reason").equals(Optional.of(reason))
-                && before.get().text("message").equals(Optional.of(message))
+                && before.get().hasTextAt(reason, "reason")
+                && before.get().hasTextAt(message, "message")
             : !isTrue;
     if (isSame) {
       return this;

@@ -49,7 +49,7 @@ record OutcomeRules(JobState state, Instant now) {
         .flatMap(
             pod ->
                 Stream.of("initContainerStatuses", "containerStatuses")
-                    .flatMap(field -> FieldValues.objects(pod, "status", field).stream()))
+                    .flatMap(field -> pod.objects("status", field).stream()))
         .mapToInt(container -> FieldValues.number(container, "restartCount"))
         .sum();
   }

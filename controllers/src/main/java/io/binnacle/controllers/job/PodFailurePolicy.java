@@ -54,7 +54,7 @@ record PodFailurePolicy(List<ObjectValue> rules) {
   /// Returns a description of the failure if the exit code of a container matches the rule.
   private static Optional<String> matchExitCode(ObjectValue rule, ObjectValue pod) {
     return Stream.of("containerStatuses", "initContainerStatuses")
-        .flatMap(field -> FieldValues.objects(pod, "status", field).stream())
+        .flatMap(field -> pod.objects("status", field).stream())
         .filter(container -> matches(rule, container))
         .findFirst()
         .map(
@@ -83,8 +83,8 @@ record PodFailurePolicy(List<ObjectValue> rules) {
   }
 
   private static Optional<String> matchCondition(ObjectValue rule, ObjectValue pod) {
-    List<ObjectValue> patterns = FieldValues.objects(rule, "onPodConditions");
-    return FieldValues.objects(pod, "status", "conditions").stream()
+    List<ObjectValue> patterns = rule.objects("onPodConditions");
+    return pod.objects("status", "conditions").stream()
         .filter(
             condition ->
                 patterns.stream()

@@ -24,7 +24,7 @@ final class RemovalOrder {
   private RemovalOrder() {}
 
   private static int restarts(ObjectValue pod) {
-    return FieldValues.objects(pod, "status", "containerStatuses").stream()
+    return pod.objects("status", "containerStatuses").stream()
         .mapToInt(container -> FieldValues.number(container, "restartCount"))
         .max()
         .orElse(0);

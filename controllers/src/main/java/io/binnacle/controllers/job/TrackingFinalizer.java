@@ -1,7 +1,6 @@
 package io.binnacle.controllers.job;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;
@@ -23,7 +22,7 @@ final class TrackingFinalizer {
   private TrackingFinalizer() {}
 
   static boolean isOn(ObjectValue pod) {
-    return FieldValues.texts(pod, "metadata", "finalizers").contains(NAME);
+    return pod.texts("metadata", "finalizers").contains(NAME);
   }
 
   /// Returns the Job that must remove the finalizer from a pod. The name is empty if the pod has no

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.loadbalancer;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Nodes;
@@ -51,7 +50,7 @@ final class LoadBalancerController implements Controller {
   }
 
   private static List<String> addresses(ObjectValue service) {
-    return FieldValues.objects(service, "status", "loadBalancer", "ingress").stream()
+    return service.objects("status", "loadBalancer", "ingress").stream()
         .flatMap(ingress -> ingress.text("ip").stream())
         .toList();
   }
@@ -62,7 +61,7 @@ final class LoadBalancerController implements Controller {
   }
 
   private static boolean hasBalancerType(ObjectValue service) {
-    return service.text("spec", "type").equals(Optional.of("LoadBalancer"));
+    return service.hasTextAt("LoadBalancer", "spec", "type");
   }
 
   private static boolean wantsAddress(ObjectValue service) {
@@ -139,7 +138,7 @@ final class LoadBalancerController implements Controller {
   }
 
   private boolean hasForeignAddress(ObjectValue service) {
-    return FieldValues.objects(service, "status", "loadBalancer", "ingress").stream()
+    return service.objects("status", "loadBalancer", "ingress").stream()
         .anyMatch(ingress -> ingress.text("ip").filter(pool::contains).isEmpty());
   }
 
@@ -181,7 +180,7 @@ final class LoadBalancerController implements Controller {
     if (requested.isPresent()) {
       return requested.filter(pool::contains).filter(this::isFree);
     }
-    return FieldValues.texts(service, "spec", "ipFamilies").contains("IPv4")
+    return service.texts("spec", "ipFamilies").contains("IPv4")
         ? pool.firstFree(this::isFree)
         : Optional.empty();
   }

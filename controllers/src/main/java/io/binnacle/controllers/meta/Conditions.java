@@ -20,15 +20,15 @@ public final class Conditions {
   public record Condition(String type, String status, String reason, String message) {}
 
   public static Optional<ObjectValue> find(ObjectValue object, String type) {
-    return FieldValues.objects(object, "status", "conditions").stream()
-        .filter(condition -> condition.text("type").equals(Optional.of(type)))
+    return object.objects("status", "conditions").stream()
+        .filter(condition -> condition.hasTextAt(type, "type"))
         .findFirst();
   }
 
   /// Whether an object has a condition with the status `True`.
   public static boolean isTrue(ObjectValue object, String type) {
     return find(object, type)
-        .filter(condition -> condition.text("status").equals(Optional.of("True")))
+        .filter(condition -> condition.hasTextAt("True", "status"))
         .isPresent();
   }
 
@@ -37,9 +37,7 @@ public final class Conditions {
   public static ObjectValue with(ObjectValue object, Condition condition, Instant now) {
     Optional<ObjectValue> before = find(object, condition.type());
     boolean hasChanged =
-        !before
-            .flatMap(previous -> previous.text("status"))
-            .equals(Optional.of(condition.status()));
+        !before.filter(previous -> previous.hasTextAt(condition.status(), "status")).isPresent();
     String transition =
         hasChanged
             ? Timestamps.seconds(now)
@@ -67,8 +65,7 @@ public final class Conditions {
     List<Value> conditions = new ArrayList<>();
     boolean isReplaced = false;
     for (Value item : object.items("status", "conditions")) {
-      boolean isSame =
-          item instanceof ObjectValue condition && condition.text("type").equals(Optional.of(type));
+      boolean isSame = item instanceof ObjectValue condition && condition.hasTextAt(type, "type");
       if (!isSame) {
         conditions.add(item);
       } else if (replacement.isPresent()) {

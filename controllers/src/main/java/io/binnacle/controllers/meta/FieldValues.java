@@ -4,38 +4,15 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads fields of Kubernetes objects: lists, numbers and `IntOrString`.
+/// Reads fields of Kubernetes objects: numbers and `IntOrString`.
 public final class FieldValues {
   private static final long MAX_NUMBER = Integer.MAX_VALUE;
 
   private FieldValues() {}
-
-  /// Returns the objects of a list; an empty list if there is none.
-  public static List<ObjectValue> objects(ObjectValue parent, String... path) {
-    List<ObjectValue> objects = new ArrayList<>();
-    for (Value item : parent.items(path)) {
-      if (item instanceof ObjectValue object) {
-        objects.add(object);
-      }
-    }
-    return objects;
-  }
-
-  /// Returns the texts of a list; an empty list if there is none.
-  public static List<String> texts(ObjectValue parent, String... path) {
-    List<String> texts = new ArrayList<>();
-    for (Value item : parent.items(path)) {
-      if (item instanceof TextValue text) {
-        texts.add(text.text());
-      }
-    }
-    return texts;
-  }
 
   /// Returns a number, or 0 if there is none, as Go does.
   public static int number(ObjectValue parent, String... path) {

@@ -12,12 +12,12 @@ public final class Finalizers {
   private Finalizers() {}
 
   public static boolean has(ObjectValue object, String finalizer) {
-    return FieldValues.texts(object, PATH).contains(finalizer);
+    return object.texts(PATH).contains(finalizer);
   }
 
   /// Returns the object with a finalizer; the same object if it has it already.
   public static ObjectValue with(ObjectValue object, String finalizer) {
-    List<String> finalizers = new ArrayList<>(FieldValues.texts(object, PATH));
+    List<String> finalizers = new ArrayList<>(object.texts(PATH));
     if (finalizers.contains(finalizer)) {
       return object;
     }
@@ -27,7 +27,7 @@ public final class Finalizers {
 
   /// Returns the object without a finalizer; the same object if it does not have it.
   public static ObjectValue without(ObjectValue object, String finalizer) {
-    List<String> finalizers = new ArrayList<>(FieldValues.texts(object, PATH));
+    List<String> finalizers = new ArrayList<>(object.texts(PATH));
     return finalizers.remove(finalizer)
         ? object.withAt(new ListValue(FieldValues.listOf(finalizers)), PATH)
         : object;

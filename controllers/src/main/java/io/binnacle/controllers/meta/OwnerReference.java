@@ -23,7 +23,7 @@ public record OwnerReference(
   }
 
   public static List<OwnerReference> of(ObjectValue object) {
-    return FieldValues.objects(object, "metadata", "ownerReferences").stream()
+    return object.objects("metadata", "ownerReferences").stream()
         .map(OwnerReference::parse)
         .toList();
   }

@@ -66,7 +66,7 @@ final class NodeIpamController implements Controller {
   }
 
   private static List<String> ranges(ObjectValue node) {
-    return FieldValues.texts(node, "spec", "podCIDRs");
+    return node.texts("spec", "podCIDRs");
   }
 
   private void mark(ObjectValue node, boolean isUsed) {

@@ -190,8 +190,7 @@ final class NodeLifecycleController implements Controller {
     boolean isSilent = heartbeats.isSilent(name);
     Optional<ObjectValue> ready = Conditions.find(node, "Ready");
     boolean isReady =
-        !isSilent
-            && ready.flatMap(condition -> condition.text("status")).equals(Optional.of("True"));
+        !isSilent && ready.filter(condition -> condition.hasTextAt("True", "status")).isPresent();
     boolean isKnown = ready.isPresent() || isSilent;
     return new Finding(
         name,

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -12,7 +11,7 @@ record NodeState(
 
   static NodeState of(ObjectValue node) {
     return new NodeState(
-        FieldValues.objects(node, "status", "conditions").stream()
+        node.objects("status", "conditions").stream()
             .map(
                 condition ->
                     condition.text("type").orElse("") + condition.text("status").orElse(""))

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Taint;
@@ -54,7 +53,7 @@ final class NodeTaints {
     Set<String> noExecute = noExecute(node, eviction);
     Set<Taint> present = new HashSet<>();
     List<Value> taints = new ArrayList<>();
-    for (ObjectValue value : FieldValues.objects(node, "spec", "taints")) {
+    for (ObjectValue value : node.objects("spec", "taints")) {
       Taint taint = Taint.parse(value);
       boolean isObsolete =
           switch (taint.effect()) {
@@ -88,7 +87,7 @@ final class NodeTaints {
   /// Returns the keys of the `NoSchedule` taints.
   private static Set<String> noSchedule(ObjectValue node) {
     Set<String> keys = new TreeSet<>();
-    for (ObjectValue condition : FieldValues.objects(node, "status", "conditions")) {
+    for (ObjectValue condition : node.objects("status", "conditions")) {
       String status = condition.text("status").orElse("");
       switch (condition.text("type").orElse("")) {
         case "Ready" -> {

@@ -8,7 +8,6 @@ import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
-import java.util.Optional;
 
 /// The condition `DisruptionTarget` of a pod that is deleted through no fault of its own, so that
 /// the Job that it belongs to can tell this from a failure.
@@ -27,9 +26,9 @@ public record Disruption(String reason, String message) {
 
   private boolean isMarked(ObjectValue pod) {
     return Conditions.find(pod, TYPE)
-        .filter(condition -> condition.text("status").equals(Optional.of("True")))
-        .filter(condition -> condition.text("reason").equals(Optional.of(reason)))
-        .filter(condition -> condition.text("message").equals(Optional.of(message)))
+        .filter(condition -> condition.hasTextAt("True", "status"))
+        .filter(condition -> condition.hasTextAt(reason, "reason"))
+        .filter(condition -> condition.hasTextAt(message, "message"))
         .isPresent();
   }
 

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -50,12 +49,12 @@ public final class EndpointSubsets {
   }
 
   private void add(ObjectValue subset) {
-    List<ObjectValue> ports = FieldValues.objects(subset, "ports");
+    List<ObjectValue> ports = subset.objects("ports");
     for (ObjectValue port : ports.isEmpty() ? List.of(NO_PORT) : ports) {
       Map<AddressKey, Boolean> readiness =
           readinessByPort.computeIfAbsent(port, _ -> new TreeMap<>());
-      addAll(FieldValues.objects(subset, "addresses"), /* isReady= */ true, readiness);
-      addAll(FieldValues.objects(subset, "notReadyAddresses"), /* isReady= */ false, readiness);
+      addAll(subset.objects("addresses"), /* isReady= */ true, readiness);
+      addAll(subset.objects("notReadyAddresses"), /* isReady= */ false, readiness);
     }
   }
 

@@ -4,7 +4,6 @@ import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// A port of its node that a pod uses (`hostPort`).
 ///
@@ -15,15 +14,15 @@ public record HostPort(String address, String protocol, int port) {
   /// Returns the ports of the containers and of the sidecars.
   public static List<HostPort> of(ObjectValue pod) {
     List<HostPort> ports = new ArrayList<>();
-    FieldValues.objects(pod, "spec", "containers").forEach(container -> add(container, ports));
-    FieldValues.objects(pod, "spec", "initContainers").stream()
-        .filter(container -> container.text("restartPolicy").equals(Optional.of("Always")))
+    pod.objects("spec", "containers").forEach(container -> add(container, ports));
+    pod.objects("spec", "initContainers").stream()
+        .filter(container -> container.hasTextAt("Always", "restartPolicy"))
         .forEach(container -> add(container, ports));
     return List.copyOf(ports);
   }
 
   private static void add(ObjectValue container, List<HostPort> ports) {
-    for (ObjectValue port : FieldValues.objects(container, "ports")) {
+    for (ObjectValue port : container.objects("ports")) {
       int number = FieldValues.number(port, "hostPort");
       if (number > 0) {
         String address = port.text("hostIP").orElse("");

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
@@ -30,9 +29,9 @@ public record Node(
   public static Node of(ObjectValue node) {
     ObjectValue allocatable = node.object("status", "allocatable").orElse(ObjectValue.empty());
     Map<String, Long> images = new HashMap<>();
-    for (ObjectValue image : FieldValues.objects(node, "status", "images")) {
+    for (ObjectValue image : node.objects("status", "images")) {
       long size = image.integer("sizeBytes").orElse(0L);
-      FieldValues.texts(image, "names").forEach(name -> images.put(name, size));
+      image.texts("names").forEach(name -> images.put(name, size));
     }
     return new Node(
         node,

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
@@ -20,13 +19,13 @@ public record NodeSelector(List<Term> terms) {
     }
 
     private static List<Requirement> requirements(ObjectValue term, String field) {
-      return FieldValues.objects(term, field).stream()
+      return term.objects(field).stream()
           .map(
               value ->
                   new Requirement(
                       value.text("key").orElse(""),
                       value.text("operator").orElse(""),
-                      FieldValues.texts(value, "values")))
+                      value.texts("values")))
           .toList();
     }
 
@@ -97,8 +96,7 @@ public record NodeSelector(List<Term> terms) {
   }
 
   public static NodeSelector of(ObjectValue selector) {
-    return new NodeSelector(
-        FieldValues.objects(selector, "nodeSelectorTerms").stream().map(Term::of).toList());
+    return new NodeSelector(selector.objects("nodeSelectorTerms").stream().map(Term::of).toList());
   }
 
   public boolean selects(Node node) {

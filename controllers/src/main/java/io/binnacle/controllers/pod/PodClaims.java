@@ -1,6 +1,5 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.controller.Informer;
@@ -32,7 +31,7 @@ public final class PodClaims {
   /// Returns the claims of a pod's volumes, also those that are created for its ephemeral volumes.
   public static List<ObjectKey> of(ObjectValue pod) {
     List<ObjectKey> claims = new ArrayList<>();
-    for (ObjectValue volume : FieldValues.objects(pod, "spec", "volumes")) {
+    for (ObjectValue volume : pod.objects("spec", "volumes")) {
       claimName(pod, volume)
           .ifPresent(name -> claims.add(new ObjectKey(ObjectMeta.namespace(pod), name)));
     }

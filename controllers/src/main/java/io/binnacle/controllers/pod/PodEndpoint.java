@@ -1,6 +1,5 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.IpText;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.NumberValue;
@@ -15,7 +14,7 @@ public record PodEndpoint(ObjectValue service, ObjectValue pod) {
 
   /// Returns the addresses of one family.
   public Stream<String> addresses(boolean ipv6) {
-    return FieldValues.objects(pod, "status", "podIPs").stream()
+    return pod.objects("status", "podIPs").stream()
         .flatMap(address -> address.text("ip").stream())
         .map(IpText::canonical)
         .filter(address -> address.contains(":") == ipv6);
@@ -24,7 +23,7 @@ public record PodEndpoint(ObjectValue service, ObjectValue pod) {
   /// Returns the name that the pod has in the DNS below the Service; empty if it has none.
   public Optional<String> hostname() {
     return pod.text("spec", "hostname")
-        .filter(_ -> pod.text("spec", "subdomain").equals(Optional.of(ObjectMeta.name(service))));
+        .filter(_ -> pod.hasTextAt(ObjectMeta.name(service), "spec", "subdomain"));
   }
 
   /// Returns the port of the pod to which a port of the Service forwards.
@@ -40,8 +39,8 @@ public record PodEndpoint(ObjectValue service, ObjectValue pod) {
 
   private Optional<Long> namedPort(String name, Optional<String> protocol) {
     return Pods.containersAndSidecars(pod).stream()
-        .flatMap(container -> FieldValues.objects(container, "ports").stream())
-        .filter(port -> port.text("name").equals(Optional.of(name)))
+        .flatMap(container -> container.objects("ports").stream())
+        .filter(port -> port.hasTextAt(name, "name"))
         .filter(port -> port.text("protocol").equals(protocol))
         .flatMap(port -> port.integer("containerPort").stream())
         .findFirst();

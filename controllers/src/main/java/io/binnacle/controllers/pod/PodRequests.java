@@ -1,7 +1,6 @@
 package io.binnacle.controllers.pod;
 
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashMap;
@@ -31,10 +30,10 @@ public final class PodRequests {
     this.podLevel = supported(pod.object("spec", RESOURCES, REQUESTS).orElse(ObjectValue.empty()));
     this.isInfeasible =
         Conditions.find(pod, "PodResizePending")
-            .flatMap(condition -> condition.text("reason"))
-            .equals(Optional.of("Infeasible"));
+            .filter(condition -> condition.hasTextAt("Infeasible", "reason"))
+            .isPresent();
     for (String list : new String[] {"containerStatuses", "initContainerStatuses"}) {
-      for (ObjectValue status : FieldValues.objects(pod, "status", list)) {
+      for (ObjectValue status : pod.objects("status", list)) {
         if (status.has(RESOURCES)) {
           statuses.put(status.text("name").orElse(""), status);
         }
@@ -71,14 +70,14 @@ public final class PodRequests {
 
   private Resources total(ObjectValue defaults) {
     Resources sum = Resources.NONE;
-    for (ObjectValue container : FieldValues.objects(pod, "spec", "containers")) {
+    for (ObjectValue container : pod.objects("spec", "containers")) {
       sum = sum.plus(of(container, defaults, /* usesStatus= */ true));
     }
     // Init containers run one after the other, beside the sidecars that were started before them.
     Resources sidecars = Resources.NONE;
     Resources largest = Resources.NONE;
-    for (ObjectValue container : FieldValues.objects(pod, "spec", "initContainers")) {
-      boolean isSidecar = container.text("restartPolicy").equals(Optional.of("Always"));
+    for (ObjectValue container : pod.objects("spec", "initContainers")) {
+      boolean isSidecar = container.hasTextAt("Always", "restartPolicy");
       Resources requests = of(container, defaults, isSidecar);
       largest = largest.max(sidecars.plus(requests));
       if (isSidecar) {

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.pod;
 
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.spi.SpiException;
@@ -45,9 +44,9 @@ public final class Pods {
   /// Returns the containers that run as long as the pod: also the sidecars among its init
   /// containers.
   public static List<ObjectValue> containersAndSidecars(ObjectValue pod) {
-    List<ObjectValue> containers = new ArrayList<>(FieldValues.objects(pod, "spec", "containers"));
-    FieldValues.objects(pod, "spec", "initContainers").stream()
-        .filter(init -> init.text("restartPolicy").equals(Optional.of("Always")))
+    List<ObjectValue> containers = new ArrayList<>(pod.objects("spec", "containers"));
+    pod.objects("spec", "initContainers").stream()
+        .filter(init -> init.hasTextAt("Always", "restartPolicy"))
         .forEach(containers::add);
     return containers;
   }

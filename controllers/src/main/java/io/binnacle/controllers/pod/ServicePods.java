@@ -44,8 +44,7 @@ public final class ServicePods {
   /// Whether a Service gets its endpoints from pods. Users create the endpoints of other Services
   /// themselves.
   public static boolean selectsPods(ObjectValue service) {
-    return !selector(service).isEmpty()
-        && !service.text("spec", "type").equals(Optional.of("ExternalName"));
+    return !selector(service).isEmpty() && !service.hasTextAt("ExternalName", "spec", "type");
   }
 
   /// Adds a label to the endpoints of a headless Service, so that kube-proxy can ignore them, and

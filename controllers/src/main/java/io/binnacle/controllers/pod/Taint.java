@@ -1,6 +1,5 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
@@ -13,7 +12,7 @@ public record Taint(String key, String value, String effect) {
 
   /// Returns the taints of a node.
   public static List<Taint> of(ObjectValue node) {
-    return FieldValues.objects(node, "spec", "taints").stream().map(Taint::parse).toList();
+    return node.objects("spec", "taints").stream().map(Taint::parse).toList();
   }
 
   /// Returns the taints of a node that have an effect.

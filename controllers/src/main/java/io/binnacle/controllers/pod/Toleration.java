@@ -1,6 +1,5 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ public record Toleration(
 
   /// Returns the tolerations of a pod.
   public static List<Toleration> of(ObjectValue pod) {
-    return FieldValues.objects(pod, "spec", "tolerations").stream().map(Toleration::parse).toList();
+    return pod.objects("spec", "tolerations").stream().map(Toleration::parse).toList();
   }
 
   public static Toleration parse(ObjectValue toleration) {

@@ -7,7 +7,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// The pods whose containers have ended for good. Thread-safe.
@@ -33,8 +32,7 @@ final class EndedPods {
   }
 
   private static boolean isEvicted(ObjectValue pod) {
-    return Pods.phase(pod).equals("Failed")
-        && pod.text("status", "reason").equals(Optional.of("Evicted"));
+    return Pods.phase(pod).equals("Failed") && pod.hasTextAt("Evicted", "status", "reason");
   }
 
   /// Returns the pods to delete so that not more than `threshold` are left.

@@ -55,7 +55,7 @@ final class DeletionOrder {
   }
 
   private static int restarts(ObjectValue pod) {
-    return FieldValues.objects(pod, "status", "containerStatuses").stream()
+    return pod.objects("status", "containerStatuses").stream()
         .mapToInt(container -> FieldValues.number(container, "restartCount"))
         .max()
         .orElse(0);

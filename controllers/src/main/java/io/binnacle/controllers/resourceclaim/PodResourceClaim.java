@@ -1,6 +1,5 @@
 package io.binnacle.controllers.resourceclaim;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
@@ -19,9 +18,7 @@ record PodResourceClaim(
     String name, Optional<String> template, Optional<String> claim, boolean isUnneeded) {
 
   static List<PodResourceClaim> of(ObjectValue pod) {
-    return FieldValues.objects(pod, "spec", "resourceClaims").stream()
-        .map(entry -> parse(pod, entry))
-        .toList();
+    return pod.objects("spec", "resourceClaims").stream().map(entry -> parse(pod, entry)).toList();
   }
 
   private static PodResourceClaim parse(ObjectValue pod, ObjectValue entry) {
@@ -32,8 +29,8 @@ record PodResourceClaim(
           name, template, entry.text("resourceClaimName"), /* isUnneeded= */ false);
     }
     Optional<ObjectValue> status =
-        FieldValues.objects(pod, "status", "resourceClaimStatuses").stream()
-            .filter(created -> created.text("name").equals(Optional.of(name)))
+        pod.objects("status", "resourceClaimStatuses").stream()
+            .filter(created -> created.hasTextAt(name, "name"))
             .findFirst();
     Optional<String> claim = status.flatMap(created -> created.text("resourceClaimName"));
     return new PodResourceClaim(name, template, claim, status.isPresent() && claim.isEmpty());

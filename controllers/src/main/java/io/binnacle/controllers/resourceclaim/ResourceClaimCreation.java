@@ -1,6 +1,5 @@
 package io.binnacle.controllers.resourceclaim;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodClaims;
@@ -136,11 +135,10 @@ final class ResourceClaimCreation {
   }
 
   private static boolean canReserve(ObjectValue claim, ObjectValue pod, PodResourceClaim entry) {
-    List<ObjectValue> consumers = FieldValues.objects(claim, "status", "reservedFor");
+    List<ObjectValue> consumers = claim.objects("status", "reservedFor");
     return claim.at("status", "allocation").isPresent()
         && consumers.size() < MAX_CONSUMERS
-        && consumers.stream()
-            .noneMatch(consumer -> consumer.text("uid").equals(Optional.of(ObjectMeta.uid(pod))))
+        && consumers.stream().noneMatch(consumer -> consumer.hasTextAt(ObjectMeta.uid(pod), "uid"))
         && (entry.template().isEmpty() || PodClaims.wasCreatedFor(pod, claim));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.resourceclaim;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
@@ -32,7 +31,7 @@ final class ResourceClaimRelease {
   }
 
   void reconcile(ObjectValue claim, ControllerClient client) throws SpiException {
-    List<ObjectValue> reservations = FieldValues.objects(claim, "status", "reservedFor");
+    List<ObjectValue> reservations = claim.objects("status", "reservedFor");
     List<Value> remaining = new ArrayList<>();
     for (ObjectValue reservation : reservations) {
       if (isNeeded(ObjectMeta.namespace(claim), reservation, client)) {
@@ -52,7 +51,7 @@ final class ResourceClaimRelease {
   private boolean isNeeded(String namespace, ObjectValue reservation, ControllerClient client)
       throws SpiException {
     if (!reservation.text("apiGroup").orElse("").isEmpty()
-        || !reservation.text("resource").equals(Optional.of("pods"))) {
+        || !reservation.hasTextAt("pods", "resource")) {
       return true;
     }
     ObjectKey key = new ObjectKey(namespace, reservation.text("name").orElse(""));

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.Pods;
@@ -146,7 +145,7 @@ record ClusterUpdates(
       endNomination(pod.uid());
     }
     if (before.isEmpty()) {
-      boolean isGated = !FieldValues.objects(pod.object(), "spec", "schedulingGates").isEmpty();
+      boolean isGated = !pod.object().objects("spec", "schedulingGates").isEmpty();
       if (!isGated) {
         queue.add(pod);
       }

@@ -73,7 +73,7 @@ record PodStatusWriter(Clock clock) {
     Optional<ObjectValue> before = Conditions.find(pod.object(), condition.type());
     String transition =
         before
-            .filter(previous -> previous.text("status").equals(Optional.of(condition.status())))
+            .filter(previous -> previous.hasTextAt(condition.status(), "status"))
             .flatMap(previous -> previous.text("lastTransitionTime"))
             .orElseGet(() -> Timestamps.seconds(clock.instant()));
     ObjectValue after =

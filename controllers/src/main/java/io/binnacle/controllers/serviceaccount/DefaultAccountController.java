@@ -16,7 +16,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
-import java.util.Optional;
 
 /// Creates the service account `default` in each namespace, which pods use unless they name
 /// another.
@@ -68,7 +67,7 @@ final class DefaultAccountController implements Controller {
   private boolean isActive(ObjectKey namespace) {
     return namespaces
         .get(namespace)
-        .flatMap(object -> object.text("status", "phase"))
-        .equals(Optional.of("Active"));
+        .filter(object -> object.hasTextAt("Active", "status", "phase"))
+        .isPresent();
   }
 }

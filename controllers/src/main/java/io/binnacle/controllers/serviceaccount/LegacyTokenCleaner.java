@@ -1,7 +1,6 @@
 package io.binnacle.controllers.serviceaccount;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.ErrorKind;
@@ -137,8 +136,8 @@ final class LegacyTokenCleaner implements Controller {
         .get(new ObjectKey(ObjectMeta.namespace(secret), name))
         .filter(account -> uid.isEmpty() || uid.equals(ObjectMeta.uid(account)))
         .stream()
-        .flatMap(account -> FieldValues.objects(account, "secrets").stream())
-        .anyMatch(reference -> reference.text("name").equals(Optional.of(ObjectMeta.name(secret))));
+        .flatMap(account -> account.objects("secrets").stream())
+        .anyMatch(reference -> reference.hasTextAt(ObjectMeta.name(secret), "name"));
   }
 
   /// Whether a pod names the Secret anywhere: as a volume, in a variable or otherwise.

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.serviceaccount;
 
 import io.binnacle.controllers.meta.ApiFailures;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
@@ -133,10 +132,10 @@ final class TokenController implements Controller {
   /// Removes a deleted Secret from the `secrets` of the accounts in its namespace.
   private void removeReferences(ObjectKey secret, ControllerClient client) throws SpiException {
     for (ObjectValue account : accounts.list(secret.namespace())) {
-      List<ObjectValue> references = FieldValues.objects(account, "secrets");
+      List<ObjectValue> references = account.objects("secrets");
       List<Value> others =
           references.stream()
-              .filter(reference -> !reference.text("name").equals(Optional.of(secret.name())))
+              .filter(reference -> !reference.hasTextAt(secret.name(), "name"))
               .<Value>map(reference -> reference)
               .toList();
       // The informer also lacks a Secret that cannot be decrypted; reading that one fails.

@@ -19,7 +19,7 @@ record TokenSecret(Optional<byte[]> authority, SecretTokenSigner signer) {
   private static final String NAMESPACE = "namespace";
 
   static boolean isToken(ObjectValue secret) {
-    return secret.text("type").equals(Optional.of("kubernetes.io/service-account-token"));
+    return secret.hasTextAt("kubernetes.io/service-account-token", "type");
   }
 
   /// Returns the Secret with a token of the account and what belongs to it; the same Secret if it

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.statefulset;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.Pods;
@@ -34,7 +33,7 @@ record ClaimOwners(StatefulSetSpec spec, ObjectValue pod, int ordinal) {
       return claim;
     }
     List<Value> references = new ArrayList<>();
-    FieldValues.objects(claim, "metadata", "ownerReferences").stream()
+    claim.objects("metadata", "ownerReferences").stream()
         .filter(reference -> !isSetOrPod(reference.text("uid").orElse("")))
         .forEach(references::add);
     owners.forEach(owner -> references.add(owner.toValue()));

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.statefulset;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.PodTemplate;
@@ -73,7 +72,7 @@ record PodIdentity(StatefulSetSpec spec, int ordinal) {
   }
 
   private ObjectValue withVolumes(ObjectValue pod) {
-    List<ObjectValue> existing = FieldValues.objects(pod, "spec", "volumes");
+    List<ObjectValue> existing = pod.objects("spec", "volumes");
     List<ObjectValue> claimed = spec.claimTemplates().stream().map(this::volumeOf).toList();
     if (claimed.stream()
         .allMatch(volume -> existing.stream().anyMatch(other -> isSame(other, volume)))) {

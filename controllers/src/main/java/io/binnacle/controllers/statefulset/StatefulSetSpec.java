@@ -41,12 +41,12 @@ record StatefulSetSpec(ObjectValue set) {
 
   /// Whether pods are created and deleted one after the other.
   boolean isOrdered() {
-    return !set.text("spec", "podManagementPolicy").orElse("").equals("Parallel");
+    return !set.hasTextAt("Parallel", "spec", "podManagementPolicy");
   }
 
   /// Whether pods with an old template are replaced; otherwise users delete them (`OnDelete`).
   boolean isRollingUpdate() {
-    return set.text("spec", "updateStrategy", "type").orElse("").equals("RollingUpdate");
+    return set.hasTextAt("RollingUpdate", "spec", "updateStrategy", "type");
   }
 
   /// Whether a pod keeps the old template during a rolling update, since it is below the partition.
@@ -64,7 +64,7 @@ record StatefulSetSpec(ObjectValue set) {
   }
 
   List<ObjectValue> claimTemplates() {
-    return FieldValues.objects(set, "spec", "volumeClaimTemplates");
+    return set.objects("spec", "volumeClaimTemplates");
   }
 
   /// Returns the name of a pod's claim.
@@ -94,8 +94,6 @@ record StatefulSetSpec(ObjectValue set) {
   }
 
   private boolean deletesClaims(String event) {
-    return set.text("spec", "persistentVolumeClaimRetentionPolicy", event)
-        .filter("Delete"::equals)
-        .isPresent();
+    return set.hasTextAt("Delete", "spec", "persistentVolumeClaimRetentionPolicy", event);
   }
 }

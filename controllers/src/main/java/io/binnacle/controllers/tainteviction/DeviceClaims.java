@@ -1,6 +1,5 @@
 package io.binnacle.controllers.tainteviction;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.controller.Informer;
@@ -35,7 +34,7 @@ final class DeviceClaims {
 
   /// Returns the devices that are allocated to a claim.
   static List<ObjectValue> devices(ObjectValue claim) {
-    return FieldValues.objects(claim, "status", "allocation", "devices", "results");
+    return claim.objects("status", "allocation", "devices", "results");
   }
 
   /// Returns the pods that use devices of a pool.
@@ -45,15 +44,15 @@ final class DeviceClaims {
 
   /// Returns the pods that use a claim.
   static List<ObjectKey> usersOf(ObjectValue claim) {
-    return FieldValues.objects(claim, "status", "reservedFor").stream()
-        .filter(user -> user.text("resource").equals(Optional.of("pods")))
+    return claim.objects("status", "reservedFor").stream()
+        .filter(user -> user.hasTextAt("pods", "resource"))
         .map(user -> new ObjectKey(ObjectMeta.namespace(claim), user.text("name").orElse("")))
         .toList();
   }
 
   /// Returns the claims that a pod uses.
   List<ObjectValue> claimsOf(ObjectValue pod) {
-    return FieldValues.objects(pod, "spec", "resourceClaims").stream()
+    return pod.objects("spec", "resourceClaims").stream()
         .flatMap(reference -> claimOf(pod, reference).stream())
         .filter(claim -> isReservedFor(pod, claim))
         .toList();
@@ -65,7 +64,7 @@ final class DeviceClaims {
       return find(pod, name);
     }
     Optional<String> generated =
-        FieldValues.objects(pod, "status", "resourceClaimStatuses").stream()
+        pod.objects("status", "resourceClaimStatuses").stream()
             .filter(status -> status.text("name").equals(reference.text("name")))
             .findFirst()
             .flatMap(status -> status.text("resourceClaimName"));
@@ -82,7 +81,7 @@ final class DeviceClaims {
   }
 
   private static boolean isReservedFor(ObjectValue pod, ObjectValue claim) {
-    return FieldValues.objects(claim, "status", "reservedFor").stream()
-        .anyMatch(user -> user.text("uid").equals(Optional.of(ObjectMeta.uid(pod))));
+    return claim.objects("status", "reservedFor").stream()
+        .anyMatch(user -> user.hasTextAt(ObjectMeta.uid(pod), "uid"));
   }
 }

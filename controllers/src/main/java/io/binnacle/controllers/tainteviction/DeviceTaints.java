@@ -1,6 +1,5 @@
 package io.binnacle.controllers.tainteviction;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Taint;
 import io.binnacle.controllers.pod.Toleration;
@@ -37,7 +36,7 @@ final class DeviceTaints {
   static List<Object> stateOf(ObjectValue slice) {
     return List.of(
         generation(slice),
-        FieldValues.objects(slice, "spec", "devices").stream()
+        slice.objects("spec", "devices").stream()
             .filter(device -> noExecuteTaints(device).findAny().isPresent())
             .toList());
   }
@@ -47,8 +46,8 @@ final class DeviceTaints {
   }
 
   private static Stream<ObjectValue> noExecuteTaints(ObjectValue device) {
-    return FieldValues.objects(device, "taints").stream()
-        .filter(taint -> taint.text("effect").equals(Optional.of(Taint.NO_EXECUTE)));
+    return device.objects("taints").stream()
+        .filter(taint -> taint.hasTextAt(Taint.NO_EXECUTE, "effect"));
   }
 
   /// Returns when the pods that use a claim must be deleted; empty if they may stay.
@@ -58,7 +57,7 @@ final class DeviceTaints {
 
   private Stream<Instant> evictionsOf(ObjectValue allocated) {
     List<Toleration> tolerations =
-        FieldValues.objects(allocated, "tolerations").stream()
+        allocated.objects("tolerations").stream()
             .map(Toleration::parse)
             .filter(toleration -> toleration.effect().equals(Taint.NO_EXECUTE))
             .toList();
@@ -72,7 +71,7 @@ final class DeviceTaints {
     long newest = slices.stream().mapToLong(DeviceTaints::generation).max().orElse(0);
     return slices.stream()
         .filter(slice -> generation(slice) == newest)
-        .flatMap(slice -> FieldValues.objects(slice, "spec", "devices").stream())
+        .flatMap(slice -> slice.objects("spec", "devices").stream())
         .filter(device -> device.text("name").equals(allocated.text("device")))
         .limit(1)
         .flatMap(DeviceTaints::noExecuteTaints);

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -81,7 +80,7 @@ record Attachment(String driver, String handle, String node) {
   /// Whether a volume may be attached to several nodes. Without access modes this is left to the
   /// driver.
   static boolean canBeShared(ObjectValue volume) {
-    List<String> modes = FieldValues.texts(volume, "spec", "accessModes");
+    List<String> modes = volume.texts("spec", "accessModes");
     return modes.isEmpty() || modes.contains("ReadWriteMany") || modes.contains("ReadOnlyMany");
   }
 }

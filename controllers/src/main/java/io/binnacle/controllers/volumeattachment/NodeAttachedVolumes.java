@@ -1,7 +1,6 @@
 package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -30,8 +29,8 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   /// Whether an administrator has confirmed that the node is switched off.
   boolean isOutOfService() {
     return node.stream()
-        .flatMap(found -> FieldValues.objects(found, "spec", "taints").stream())
-        .anyMatch(taint -> taint.text("key").equals(Optional.of(OUT_OF_SERVICE)));
+        .flatMap(found -> found.objects("spec", "taints").stream())
+        .anyMatch(taint -> taint.hasTextAt(OUT_OF_SERVICE, "key"));
   }
 
   /// Whether the kubelet has a volume mounted or is about to mount it. True for a node that no
@@ -40,8 +39,7 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   /// @param attachmentName the name of the VolumeAttachment
   boolean uses(String attachmentName) {
     return node.isEmpty()
-        || namesOf(FieldValues.texts(node.get(), "status", "volumesInUse"))
-            .contains(attachmentName);
+        || namesOf(node.get().texts("status", "volumesInUse")).contains(attachmentName);
   }
 
   /// Returns the names of the VolumeAttachments for volumes that a node's status names.
@@ -57,7 +55,8 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
     Set<String> names = new LinkedHashSet<>();
     node.ifPresent(
         found ->
-            FieldValues.objects(found, "status", "volumesAttached")
+            found
+                .objects("status", "volumesAttached")
                 .forEach(volume -> volume.text("name").ifPresent(names::add)));
     return names;
   }
@@ -66,8 +65,8 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
   /// volume needs, or a new one. CSI drivers find the device by themselves.
   Value attachedVolume(String statusName) {
     return node.stream()
-        .flatMap(found -> FieldValues.objects(found, "status", "volumesAttached").stream())
-        .filter(entry -> entry.text("name").equals(Optional.of(statusName)))
+        .flatMap(found -> found.objects("status", "volumesAttached").stream())
+        .filter(entry -> entry.hasTextAt(statusName, "name"))
         .findFirst()
         .orElseGet(
             () -> ObjectValue.builder().put("name", statusName).put("devicePath", "").build());
@@ -82,6 +81,6 @@ record NodeAttachedVolumes(String name, Optional<ObjectValue> node) {
         isReady(),
         isOutOfService(),
         attachedVolumes(),
-        node.map(found -> FieldValues.texts(found, "status", "volumesInUse")).orElse(List.of()));
+        node.map(found -> found.texts("status", "volumesInUse")).orElse(List.of()));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.volumeattachment;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.PodClaims;
 import io.binnacle.controllers.pod.Pods;
@@ -73,7 +72,7 @@ final class WantedVolumes {
 
   private List<ObjectValue> volumesOf(ObjectValue pod) {
     List<ObjectValue> found = new ArrayList<>();
-    for (ObjectValue podVolume : FieldValues.objects(pod, "spec", "volumes")) {
+    for (ObjectValue podVolume : pod.objects("spec", "volumes")) {
       PodClaims.claimName(pod, podVolume)
           .flatMap(name -> claims.get(new ObjectKey(ObjectMeta.namespace(pod), name)))
           .filter(claim -> !podVolume.has("ephemeral") || PodClaims.wasCreatedFor(pod, claim))
@@ -88,9 +87,7 @@ final class WantedVolumes {
         .text("spec", "volumeName")
         .filter(_ -> isBound(claim))
         .flatMap(name -> volumes.get(new ObjectKey("", name)))
-        .filter(
-            volume ->
-                volume.text("spec", "claimRef", "uid").equals(Optional.of(ObjectMeta.uid(claim))));
+        .filter(volume -> volume.hasTextAt(ObjectMeta.uid(claim), "spec", "claimRef", "uid"));
   }
 
   /// Whether a pod on a node may have mounted a volume although [#on] does not list it, because the
@@ -104,12 +101,12 @@ final class WantedVolumes {
   private boolean mayBeBound(ObjectKey claim, ObjectValue volume) {
     return claims
         .get(claim)
-        .map(found -> found.text("spec", "volumeName").equals(Optional.of(ObjectMeta.name(volume))))
+        .map(found -> found.hasTextAt(ObjectMeta.name(volume), "spec", "volumeName"))
         .orElseGet(() -> claimOf(volume).equals(Optional.of(claim)));
   }
 
   static boolean isBound(ObjectValue claim) {
-    return claim.text("status", "phase").equals(Optional.of("Bound"));
+    return claim.hasTextAt("Bound", "status", "phase");
   }
 
   static boolean hasClaim(ObjectValue volume) {

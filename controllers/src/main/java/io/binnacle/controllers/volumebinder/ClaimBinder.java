@@ -130,8 +130,9 @@ final class ClaimBinder {
     boolean waitsForFirstConsumer =
         objects
             .storageClass(className)
-            .flatMap(storageClass -> storageClass.text("volumeBindingMode"))
-            .equals(Optional.of("WaitForFirstConsumer"));
+            .filter(
+                storageClass -> storageClass.hasTextAt("WaitForFirstConsumer", "volumeBindingMode"))
+            .isPresent();
     if ((!waitsForFirstConsumer && bindToAvailableVolume(claim, writes))
         || assignDefaultClass(claim, writes)) {
       return;

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
@@ -12,8 +11,7 @@ import java.util.Optional;
 final class VolumeMatch {
   /// The volume that exceeds the request least comes first.
   private static final Comparator<ObjectValue> BY_SURPLUS =
-      Comparator.<ObjectValue>comparingInt(
-              volume -> FieldValues.texts(volume, "spec", "accessModes").size())
+      Comparator.<ObjectValue>comparingInt(volume -> volume.texts("spec", "accessModes").size())
           .thenComparing(StorageFields::capacityOf)
           .thenComparing(ObjectMeta::name);
 
@@ -100,7 +98,6 @@ final class VolumeMatch {
   }
 
   private static boolean hasAccessModes(ObjectValue volume, ObjectValue claim) {
-    return FieldValues.texts(volume, "spec", "accessModes")
-        .containsAll(FieldValues.texts(claim, "spec", "accessModes"));
+    return volume.texts("spec", "accessModes").containsAll(claim.texts("spec", "accessModes"));
   }
 }

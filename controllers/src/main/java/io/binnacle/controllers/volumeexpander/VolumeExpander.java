@@ -58,7 +58,7 @@ final class VolumeExpander implements Controller {
   }
 
   private static boolean needsMore(ObjectValue claim) {
-    return claim.text("status", "phase").equals(Optional.of("Bound"))
+    return claim.hasTextAt("Bound", "status", "phase")
         && request(claim).compareTo(capacity(claim, "status")) > 0;
   }
 
@@ -93,7 +93,7 @@ final class VolumeExpander implements Controller {
   }
 
   private static boolean belongsTo(ObjectValue volume, ObjectValue claim) {
-    return volume.text("spec", "claimRef", "uid").equals(Optional.of(ObjectMeta.uid(claim)));
+    return volume.hasTextAt(ObjectMeta.uid(claim), "spec", "claimRef", "uid");
   }
 
   private static void expand(ObjectValue volume, ObjectValue claim, ControllerClient client)

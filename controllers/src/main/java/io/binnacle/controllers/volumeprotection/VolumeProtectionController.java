@@ -42,6 +42,6 @@ final class VolumeProtectionController implements Controller {
   }
 
   private static boolean isBound(ObjectValue volume) {
-    return volume.text("status", "phase").equals(Optional.of("Bound"));
+    return volume.hasTextAt("Bound", "status", "phase");
   }
 }

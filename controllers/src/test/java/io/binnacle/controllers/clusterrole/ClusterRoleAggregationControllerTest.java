@@ -3,7 +3,6 @@ package io.binnacle.controllers.clusterrole;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,8 +27,8 @@ class ClusterRoleAggregationControllerTest {
   }
 
   private static List<String> resources(TestCluster cluster, String role) {
-    return FieldValues.objects(cluster.get(ROLES, role), "rules").stream()
-        .flatMap(rule -> FieldValues.texts(rule, "resources").stream())
+    return cluster.get(ROLES, role).objects("rules").stream()
+        .flatMap(rule -> rule.texts("resources").stream())
         .toList();
   }
 

@@ -5,7 +5,6 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -99,7 +98,7 @@ class CronJobControllerTest {
   }
 
   private static int active() {
-    return FieldValues.objects(cronJob(), "status", "active").size();
+    return cronJob().objects("status", "active").size();
   }
 
   private static boolean hasEvent(String reason) {

@@ -206,6 +206,6 @@ class DaemonSetControllerTest {
   }
 
   private static String imageOf(ObjectValue pod) {
-    return FieldValues.objects(pod, "spec", "containers").getFirst().text("image").orElse("");
+    return pod.objects("spec", "containers").getFirst().text("image").orElse("");
   }
 }

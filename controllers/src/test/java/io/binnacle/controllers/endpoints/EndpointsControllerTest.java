@@ -5,7 +5,6 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.ServicePods;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -39,7 +38,7 @@ class EndpointsControllerTest {
   }
 
   private static List<ObjectValue> subsets(String name) {
-    return FieldValues.objects(cluster.get(ENDPOINTS, name), "subsets");
+    return cluster.get(ENDPOINTS, name).objects("subsets");
   }
 
   @Test
@@ -81,7 +80,7 @@ class EndpointsControllerTest {
     eventually(
         "they have the pod",
         () ->
-            FieldValues.objects(cluster.get(ENDPOINTS, "web"), "subsets").stream()
+            cluster.get(ENDPOINTS, "web").objects("subsets").stream()
                 .anyMatch(subset -> subset.items("addresses").equals(List.of(address))));
     assertThat(subsets("web").getFirst().items("ports"))
         .containsExactly(

@@ -5,7 +5,6 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.controllers.pod.ManagedSlices;
@@ -127,7 +126,7 @@ class EndpointSliceControllerTest {
   /// Returns the endpoints of all slices by the names of their pods.
   private static Map<String, ObjectValue> endpoints() {
     return slices().stream()
-        .flatMap(slice -> FieldValues.objects(slice, "endpoints").stream())
+        .flatMap(slice -> slice.objects("endpoints").stream())
         .collect(
             Collectors.toMap(
                 endpoint -> endpoint.text("targetRef", "name").orElse(""), endpoint -> endpoint));

@@ -2,7 +2,6 @@ package io.binnacle.controllers.endpointslice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -81,8 +80,8 @@ class SlicePackingTest {
   }
 
   private static String letters(ObjectValue slice) {
-    return FieldValues.objects(slice, "endpoints").stream()
-        .map(endpoint -> FieldValues.texts(endpoint, "addresses").getFirst())
+    return slice.objects("endpoints").stream()
+        .map(endpoint -> endpoint.texts("addresses").getFirst())
         .collect(Collectors.joining());
   }
 }

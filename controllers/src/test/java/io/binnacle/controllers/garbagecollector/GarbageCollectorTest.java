@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.kernel.exchange.Query;
@@ -426,7 +425,7 @@ class GarbageCollectorTest {
         cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {finalizers: [example.com/wait]}");
     cluster.delete(CONFIG_MAPS, "fin-owner", "propagationPolicy: Foreground");
     eventually("the dependent is being deleted", () -> isBeingDeleted("fin-child"));
-    assertThat(FieldValues.texts(cluster.get(CONFIG_MAPS, "fin-owner"), "metadata", "finalizers"))
+    assertThat(cluster.get(CONFIG_MAPS, "fin-owner").texts("metadata", "finalizers"))
         .containsExactly("foregroundDeletion");
     var _ = cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {ownerReferences: null}");
     eventually("the owner is gone", () -> !exists("fin-owner"));

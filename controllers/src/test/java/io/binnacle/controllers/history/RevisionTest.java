@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.ContentHash;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.OptionalLong;
@@ -52,7 +51,7 @@ class RevisionTest {
   void hasTheOrderOfMembersThatKubectlCompares() {
     ObjectValue template = Revision.dataOf(WORKLOAD).object("spec", "template").orElseThrow();
     assertThat(template.names()).containsExactly("$patch", "metadata", "spec");
-    assertThat(FieldValues.objects(template, "spec", "containers").getFirst().names()).isSorted();
+    assertThat(template.objects("spec", "containers").getFirst().names()).isSorted();
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.kernel.exchange.Query;
@@ -115,7 +114,7 @@ class HollowNodesControllerTest {
     assertThat(pod.text("status", "podIP"))
         .hasValueSatisfying(ip -> assertThat(ip).startsWith("10."));
     assertThat(pod.text("status", "qosClass")).contains("BestEffort");
-    ObjectValue container = FieldValues.objects(pod, "status", "containerStatuses").getFirst();
+    ObjectValue container = pod.objects("status", "containerStatuses").getFirst();
     assertThat(container.text("image")).contains("docker.io/library/nginx:latest");
     assertThat(container.object("state", "running")).isPresent();
     remainsAsItIs("web");
@@ -162,8 +161,7 @@ class HollowNodesControllerTest {
         "it waits for its second restart",
         () -> {
           List<ObjectValue> statuses =
-              FieldValues.objects(
-                  cluster.get(Pods.RESOURCE, "crash"), "status", "containerStatuses");
+              cluster.get(Pods.RESOURCE, "crash").objects("status", "containerStatuses");
           return !statuses.isEmpty()
               && statuses.getFirst().integer("restartCount").equals(Optional.of(1L))
               && statuses

@@ -46,8 +46,7 @@ class PodSimulationTest {
       current = step.pod();
       story.append(second).append(' ').append(Pods.phase(current));
       for (String field : List.of("initContainerStatuses", "containerStatuses")) {
-        FieldValues.objects(current, "status", field)
-            .forEach(status -> story.append(' ').append(state(status)));
+        current.objects("status", field).forEach(status -> story.append(' ').append(state(status)));
       }
       assertThat(at(second, current).pod()).as("it does not change twice").isEqualTo(current);
       if (step.next().isEmpty()) {
@@ -124,7 +123,8 @@ class PodSimulationTest {
     PodSimulation.Step last = at(60 + end, deleted);
     assertThat(last.isOver()).isTrue();
     assertThat(
-            FieldValues.objects(last.pod(), "status", "containerStatuses")
+            last.pod()
+                .objects("status", "containerStatuses")
                 .getFirst()
                 .integer("state", "terminated", "exitCode"))
         .contains((long) exitCode);
@@ -159,7 +159,9 @@ class PodSimulationTest {
             .with("metadata", small.object("metadata").orElseThrow())
             .with("status", small.object("status").orElseThrow());
     assertThat(
-            FieldValues.objects(at(1, resized).pod(), "status", "containerStatuses")
+            at(1, resized)
+                .pod()
+                .objects("status", "containerStatuses")
                 .getFirst()
                 .integer("allocatedResources", "cpu"))
         .contains(2L);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.job.PodFailurePolicy.Action;
 import io.binnacle.controllers.job.PodFailurePolicy.Decision;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,8 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PolicyTest {
   private static final PodFailurePolicy FAILURES =
       new PodFailurePolicy(
-          FieldValues.objects(
-              parse(
+          parse(
                   """
                   rules:
                   - action: Ignore
@@ -32,8 +30,8 @@ class PolicyTest {
                     onPodConditions: [{type: ConfigIssue, status: "True"}]
                   - action: Count
                     onExitCodes: {operator: NotIn, values: [1]}
-                  """),
-              "rules"));
+                  """)
+              .objects("rules"));
 
   private static Decision decide(String container, int exitCode, String condition) {
     return FAILURES.decide(

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -64,8 +63,7 @@ class LoadBalancerControllerTest {
   }
 
   private static List<String> addresses(String name) {
-    return FieldValues.objects(cluster.get(SERVICES, name), "status", "loadBalancer", "ingress")
-        .stream()
+    return cluster.get(SERVICES, name).objects("status", "loadBalancer", "ingress").stream()
         .flatMap(ingress -> ingress.text("ip").stream())
         .toList();
   }
@@ -74,7 +72,7 @@ class LoadBalancerControllerTest {
   void givesAddressesAndTakesThemBack() {
     create("one", "loadBalancerIP: 198.51.100.2");
     eventually("it is the one", () -> addresses("one").equals(List.of("198.51.100.2")));
-    assertThat(FieldValues.texts(cluster.get(SERVICES, "one"), "metadata", "finalizers"))
+    assertThat(cluster.get(SERVICES, "one").texts("metadata", "finalizers"))
         .containsExactly("service.kubernetes.io/load-balancer-cleanup");
     create("two", "");
     eventually("it is another one", () -> addresses("two").equals(List.of("198.51.100.1")));
@@ -84,7 +82,7 @@ class LoadBalancerControllerTest {
     var _ = cluster.patch(SERVICES, "two", "", "spec: {type: ClusterIP}");
     eventually("it is given on", () -> addresses("three").equals(List.of("198.51.100.1")));
     assertThat(addresses("two")).isEmpty();
-    assertThat(FieldValues.texts(cluster.get(SERVICES, "two"), "metadata", "finalizers")).isEmpty();
+    assertThat(cluster.get(SERVICES, "two").texts("metadata", "finalizers")).isEmpty();
   }
 
   @ParameterizedTest

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.nio.file.Path;
@@ -78,7 +77,7 @@ class NodeIpamControllerTest {
   }
 
   private static List<String> ranges(TestCluster cluster, String node) {
-    return FieldValues.texts(cluster.get(Nodes.RESOURCE, node), "spec", "podCIDRs");
+    return cluster.get(Nodes.RESOURCE, node).texts("spec", "podCIDRs");
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.binnacle.controllers.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +44,6 @@ class EndpointSubsetsTest {
             .replace("TWO", TWO)
             .replace("HTTP", HTTP)
             .replace("ADMIN", ADMIN);
-    return FieldValues.objects(TestCluster.parse("subsets: [" + yaml + "]"), "subsets");
+    return TestCluster.parse("subsets: [" + yaml + "]").objects("subsets");
   }
 }

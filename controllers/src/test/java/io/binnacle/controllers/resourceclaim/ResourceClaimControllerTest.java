@@ -5,7 +5,6 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.PodClaims;
@@ -151,7 +150,7 @@ class ResourceClaimControllerTest {
     eventually(
         "both have the claim",
         () ->
-            FieldValues.objects(cluster.get(CLAIMS, "direct"), "status", "reservedFor").stream()
+            cluster.get(CLAIMS, "direct").objects("status", "reservedFor").stream()
                 .map(consumer -> consumer.text("uid").orElse(""))
                 .toList()
                 .equals(List.of(ObjectMeta.uid(first), ObjectMeta.uid(second))));

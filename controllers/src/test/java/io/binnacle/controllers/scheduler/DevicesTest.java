@@ -3,7 +3,6 @@ package io.binnacle.controllers.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -35,10 +34,10 @@ class DevicesTest {
       scheduling.createPod("first", "1", claim("one"));
       scheduling.awaitNode("first", "b");
       ObjectValue claim = cluster.get(CLAIMS, "one");
-      assertThat(FieldValues.objects(claim, "status", "allocation", "devices", "results"))
+      assertThat(claim.objects("status", "allocation", "devices", "results"))
           .singleElement()
           .satisfies(result -> assertThat(result.text("device")).contains("large"));
-      assertThat(FieldValues.objects(claim, "status", "reservedFor"))
+      assertThat(claim.objects("status", "reservedFor"))
           .singleElement()
           .satisfies(user -> assertThat(user.text("name")).contains("first"));
 

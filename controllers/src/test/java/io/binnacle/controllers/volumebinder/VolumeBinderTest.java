@@ -3,7 +3,6 @@ package io.binnacle.controllers.volumebinder;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -55,7 +54,7 @@ class VolumeBinderTest {
     ObjectValue claim = storage.cluster().get(CLAIMS, "data");
     assertThat(claim.text("spec", "volumeName")).contains("medium");
     assertThat(claim.text("status", "capacity", "storage")).contains("5Gi");
-    assertThat(FieldValues.texts(claim, "status", "accessModes")).containsExactly("ReadWriteOnce");
+    assertThat(claim.texts("status", "accessModes")).containsExactly("ReadWriteOnce");
     assertThat(ObjectMeta.annotation(claim, "pv.kubernetes.io/bind-completed")).contains("yes");
     assertThat(ObjectMeta.annotation(claim, "pv.kubernetes.io/bound-by-controller"))
         .contains("yes");

@@ -1,6 +1,8 @@
 package io.binnacle.spi.value;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -114,6 +116,12 @@ public final class ObjectValue implements Value {
         .flatMap(v -> v instanceof TextValue t ? Optional.of(t.text()) : Optional.empty());
   }
 
+  /// Whether the value at `path` is the string `text`, as in `pod.hasTextAt("Running", "status",
+  /// "phase")`. A missing value equals no string, not even the empty one.
+  public boolean hasTextAt(String text, String... path) {
+    return at(path).orElse(null) instanceof TextValue found && found.text().equals(text);
+  }
+
   /// The integer at `path`; empty when it is missing or not an integer.
   public Optional<Long> integer(String... path) {
     return at(path)
@@ -139,6 +147,30 @@ public final class ObjectValue implements Value {
     return at(path)
         .map(v -> v instanceof ListValue l ? l.items() : List.<Value>of())
         .orElse(List.of());
+  }
+
+  /// The objects in the list at `path`, without items of other types; an empty list when it is
+  /// missing or not a list. The result is unmodifiable.
+  public List<ObjectValue> objects(String... path) {
+    List<ObjectValue> objects = new ArrayList<>();
+    for (Value item : items(path)) {
+      if (item instanceof ObjectValue object) {
+        objects.add(object);
+      }
+    }
+    return Collections.unmodifiableList(objects);
+  }
+
+  /// The strings in the list at `path`, without items of other types; an empty list when it is
+  /// missing or not a list. The result is unmodifiable.
+  public List<String> texts(String... path) {
+    List<String> texts = new ArrayList<>();
+    for (Value item : items(path)) {
+      if (item instanceof TextValue text) {
+        texts.add(text.text());
+      }
+    }
+    return Collections.unmodifiableList(texts);
   }
 
   /// This object with `name` set to `value`: in place when the member exists, at the end otherwise.

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -19,8 +18,8 @@ record Container(ObjectValue pod, ObjectValue spec, boolean isMain, Optional<Obj
   static List<Container> of(ObjectValue pod) {
     List<Container> containers = new ArrayList<>();
     for (int i = 0; i < KINDS.size(); i++) {
-      List<ObjectValue> statuses = FieldValues.objects(pod, "status", STATUSES.get(i));
-      for (ObjectValue spec : FieldValues.objects(pod, "spec", KINDS.get(i))) {
+      List<ObjectValue> statuses = pod.objects("status", STATUSES.get(i));
+      for (ObjectValue spec : pod.objects("spec", KINDS.get(i))) {
         containers.add(
             new Container(
                 pod,

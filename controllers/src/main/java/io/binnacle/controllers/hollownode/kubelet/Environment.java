@@ -1,6 +1,5 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.LinkedHashMap;
@@ -18,7 +17,7 @@ final class Environment {
     variables.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
     variables.put("HOSTNAME", pod.text("spec", "hostname").orElseGet(() -> ObjectMeta.name(pod)));
     variables.put("HOME", "/root");
-    for (ObjectValue variable : FieldValues.objects(container.spec(), "env")) {
+    for (ObjectValue variable : container.spec().objects("env")) {
       variable
           .text("value")
           .or(

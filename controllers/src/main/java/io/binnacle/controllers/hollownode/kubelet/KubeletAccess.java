@@ -63,12 +63,12 @@ public record KubeletAccess(ControllerClient client, Clock clock) {
     ObjectValue user = review.object("status", "user").orElse(ObjectValue.empty());
     ObjectValue attributes = user.object("extra").orElse(ObjectValue.empty());
     Map<String, List<String>> extra = new HashMap<>();
-    attributes.names().forEach(name -> extra.put(name, FieldValues.texts(attributes, name)));
+    attributes.names().forEach(name -> extra.put(name, attributes.texts(name)));
     return Optional.of(
         new UserInfo(
             user.text("username").orElse(""),
             user.text("uid").orElse(""),
-            FieldValues.texts(user, "groups"),
+            user.texts("groups"),
             extra));
   }
 

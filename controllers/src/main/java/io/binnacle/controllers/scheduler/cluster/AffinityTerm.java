@@ -26,16 +26,16 @@ public record AffinityTerm(
 
   /// Parses the requirements and the preferences of `podAffinity` or `podAntiAffinity`.
   static List<AffinityTerm> required(ObjectValue pod, String field) {
-    return FieldValues.objects(
-            pod, "spec", "affinity", field, "requiredDuringSchedulingIgnoredDuringExecution")
+    return pod
+        .objects("spec", "affinity", field, "requiredDuringSchedulingIgnoredDuringExecution")
         .stream()
         .map(term -> of(term, pod, 0))
         .toList();
   }
 
   static List<AffinityTerm> preferred(ObjectValue pod, String field) {
-    return FieldValues.objects(
-            pod, "spec", "affinity", field, "preferredDuringSchedulingIgnoredDuringExecution")
+    return pod
+        .objects("spec", "affinity", field, "preferredDuringSchedulingIgnoredDuringExecution")
         .stream()
         .map(
             preference ->
@@ -47,7 +47,7 @@ public record AffinityTerm(
   }
 
   private static AffinityTerm of(ObjectValue term, ObjectValue pod, int weight) {
-    List<String> namespaces = FieldValues.texts(term, "namespaces");
+    List<String> namespaces = term.texts("namespaces");
     Optional<ObjectValue> namespaceSelector = term.object("namespaceSelector");
     return new AffinityTerm(
         namespaces.isEmpty() && namespaceSelector.isEmpty()

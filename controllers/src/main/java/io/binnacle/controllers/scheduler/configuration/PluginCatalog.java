@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
@@ -130,8 +129,8 @@ final class PluginCatalog {
   }
 
   private static NodeResourcesFit resourcesFit(ObjectValue arguments) {
-    Set<String> ignored = new HashSet<>(FieldValues.texts(arguments, "ignoredResources"));
-    ignored.addAll(FieldValues.texts(arguments, "ignoredResourceGroups"));
+    Set<String> ignored = new HashSet<>(arguments.texts("ignoredResources"));
+    ignored.addAll(arguments.texts("ignoredResourceGroups"));
     return new NodeResourcesFit(
         arguments
             .object("scoringStrategy")
@@ -141,7 +140,7 @@ final class PluginCatalog {
   }
 
   private PodTopologySpread topologySpread(ObjectValue arguments) {
-    List<ObjectValue> constraints = FieldValues.objects(arguments, "defaultConstraints");
+    List<ObjectValue> constraints = arguments.objects("defaultConstraints");
     boolean isSystemDefault =
         arguments.text("defaultingType").orElse("System").equals("System") && constraints.isEmpty();
     return new PodTopologySpread(

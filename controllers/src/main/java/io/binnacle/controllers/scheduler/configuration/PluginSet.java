@@ -19,10 +19,10 @@ record PluginSet(Map<String, Integer> enabled, Set<String> disabled) {
   /// Parses a `PluginSet`, for example the field `multiPoint`.
   static PluginSet of(ObjectValue plugins, String field) {
     Map<String, Integer> enabled = new LinkedHashMap<>();
-    for (ObjectValue plugin : FieldValues.objects(plugins, field, "enabled")) {
+    for (ObjectValue plugin : plugins.objects(field, "enabled")) {
       enabled.put(plugin.text("name").orElse(""), FieldValues.number(plugin, "weight"));
     }
-    return new PluginSet(enabled, names(FieldValues.objects(plugins, field, "disabled")));
+    return new PluginSet(enabled, names(plugins.objects(field, "disabled")));
   }
 
   private static Set<String> names(List<ObjectValue> plugins) {

@@ -42,7 +42,7 @@ public final class Profiles {
         new Profiles(
             new PluginCatalog(context),
             FieldValues.number(configuration, "percentageOfNodesToScore"));
-    List<ObjectValue> configured = FieldValues.objects(configuration, "profiles");
+    List<ObjectValue> configured = configuration.objects("profiles");
     Map<String, Profile> byName = new LinkedHashMap<>();
     for (ObjectValue value : configured.isEmpty() ? List.of(ObjectValue.empty()) : configured) {
       Profile profile = profiles.create(value);
@@ -58,7 +58,7 @@ public final class Profiles {
     if (configuration.isEmpty()) {
       return;
     }
-    if (!configuration.text("kind").equals(Optional.of(KIND))
+    if (!configuration.hasTextAt(KIND, "kind")
         || !configuration.text("apiVersion").orElse("").startsWith(GROUP)) {
       throw SpiException.misconfigured("the scheduler's configuration must be a " + KIND);
     }
@@ -68,7 +68,7 @@ public final class Profiles {
   private Profile create(ObjectValue profile) throws SpiException {
     ObjectValue plugins = profile.object("plugins").orElse(ObjectValue.empty());
     Map<String, ObjectValue> arguments = new HashMap<>();
-    for (ObjectValue plugin : FieldValues.objects(profile, "pluginConfig")) {
+    for (ObjectValue plugin : profile.objects("pluginConfig")) {
       arguments.put(
           plugin.text("name").orElse(""), plugin.object("args").orElse(ObjectValue.empty()));
     }

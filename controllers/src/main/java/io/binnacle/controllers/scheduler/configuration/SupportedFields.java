@@ -31,14 +31,14 @@ final class SupportedFields {
   private SupportedFields() {}
 
   static void check(ObjectValue configuration) throws SpiException {
-    if (!FieldValues.objects(configuration, "extenders").isEmpty()) {
+    if (!configuration.objects("extenders").isEmpty()) {
       throw SpiException.misconfigured("the scheduler does not support extenders");
     }
     check(configuration.without("extenders"), "a KubeSchedulerConfiguration", OF_CONFIGURATION);
-    for (ObjectValue profile : FieldValues.objects(configuration, "profiles")) {
+    for (ObjectValue profile : configuration.objects("profiles")) {
       check(profile, "a profile", OF_PROFILE);
       checkPlugins(profile.object("plugins").orElse(ObjectValue.empty()));
-      for (ObjectValue plugin : FieldValues.objects(profile, "pluginConfig")) {
+      for (ObjectValue plugin : profile.objects("pluginConfig")) {
         checkArguments(
             plugin.text("name").orElse(""), plugin.object("args").orElse(ObjectValue.empty()));
       }
@@ -99,7 +99,7 @@ final class SupportedFields {
     if (!isByShape && !List.of("LeastAllocated", "MostAllocated").contains(type)) {
       throw SpiException.misconfigured("the scheduler has no scoringStrategy \"" + type + "\"");
     }
-    if (isByShape && FieldValues.objects(strategy, "requestedToCapacityRatio", "shape").isEmpty()) {
+    if (isByShape && strategy.objects("requestedToCapacityRatio", "shape").isEmpty()) {
       throw SpiException.misconfigured("the scoringStrategy \"" + type + "\" needs a shape");
     }
   }

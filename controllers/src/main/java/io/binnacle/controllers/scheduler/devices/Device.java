@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.NodeSelector;
 import io.binnacle.controllers.pod.Taint;
@@ -55,7 +54,7 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
       if (sizes.getOrDefault(pool, 0L) < expected) {
         continue; // Its driver is still writing the other slices.
       }
-      for (ObjectValue device : FieldValues.objects(spec, "devices")) {
+      for (ObjectValue device : spec.objects("devices")) {
         if (isSupported(device)) {
           devices.add(
               new Device(
@@ -91,7 +90,7 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
   ///
   /// @param sort `matchFields` or `matchExpressions`
   List<Value> nodeRequirements(String sort) {
-    return FieldValues.objects(topology(), "nodeSelector", "nodeSelectorTerms").stream()
+    return topology().objects("nodeSelector", "nodeSelectorTerms").stream()
         .flatMap(term -> term.items(sort).stream())
         .toList();
   }
@@ -107,7 +106,7 @@ record Device(Id id, ObjectValue slice, ObjectValue device) {
   }
 
   List<Taint> taints() {
-    return FieldValues.objects(device, "taints").stream()
+    return device.objects("taints").stream()
         .map(Taint::parse)
         .filter(
             taint ->

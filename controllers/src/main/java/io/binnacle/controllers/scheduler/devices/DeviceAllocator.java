@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.spi.controller.Informer;
@@ -39,13 +38,13 @@ record DeviceAllocator(
   ///
   /// @param taken the devices that are allocated; the devices of this claim are added
   Optional<ObjectValue> allocate(ObjectValue claim, Node node, Set<Device.Id> taken) {
-    if (!FieldValues.objects(claim, "spec", "devices", "constraints").isEmpty()) {
+    if (!claim.objects("spec", "devices", "constraints").isEmpty()) {
       return Optional.empty();
     }
     Map<Device.Id, Device> chosen = new LinkedHashMap<>();
     List<Value> results = new ArrayList<>();
     List<Value> configurations = new ArrayList<>();
-    for (ObjectValue request : FieldValues.objects(claim, "spec", "devices", "requests")) {
+    for (ObjectValue request : claim.objects("spec", "devices", "requests")) {
       boolean isSatisfied = false;
       for (DeviceRequest alternative : DeviceRequest.alternatives(request, classes)) {
         List<Device> found = find(ObjectMeta.key(claim), alternative, node, taken, chosen.keySet());
@@ -64,7 +63,7 @@ record DeviceAllocator(
       }
     }
     taken.addAll(chosen.keySet());
-    for (ObjectValue configuration : FieldValues.objects(claim, "spec", "devices", "config")) {
+    for (ObjectValue configuration : claim.objects("spec", "devices", "config")) {
       configurations.add(configuration.with("source", Value.of("FromClaim")));
     }
     ObjectValue.Builder allocated = ObjectValue.builder().put("results", new ListValue(results));
@@ -114,7 +113,7 @@ record DeviceAllocator(
   }
 
   private static void addConfigurations(DeviceRequest request, List<Value> configurations) {
-    for (ObjectValue configuration : FieldValues.objects(request.deviceClass(), "spec", "config")) {
+    for (ObjectValue configuration : request.deviceClass().objects("spec", "config")) {
       configurations.add(
           configuration
               .with("source", Value.of("FromClass"))

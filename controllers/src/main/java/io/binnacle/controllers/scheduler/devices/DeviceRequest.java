@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Toleration;
 import io.binnacle.spi.controller.Informer;
@@ -31,7 +30,7 @@ record DeviceRequest(
     if (exactly.isPresent()) {
       return parse(name, exactly.get(), classes).stream().toList();
     }
-    return FieldValues.objects(request, "firstAvailable").stream()
+    return request.objects("firstAvailable").stream()
         .flatMap(
             alternative ->
                 parse(name + "/" + alternative.text("name").orElse(""), alternative, classes)
@@ -47,14 +46,14 @@ record DeviceRequest(
     if (deviceClass.isEmpty() || request.flag("adminAccess") || request.has("capacity")) {
       return Optional.empty();
     }
-    boolean wantsAll = request.text("allocationMode").equals(Optional.of("All"));
+    boolean wantsAll = request.hasTextAt("All", "allocationMode");
     return Optional.of(
         new DeviceRequest(
             name,
             deviceClass.get(),
             wantsAll ? Optional.empty() : Optional.of(request.integer("count").orElse(1L)),
             request,
-            FieldValues.objects(request, "tolerations").stream().map(Toleration::parse).toList()));
+            request.objects("tolerations").stream().map(Toleration::parse).toList()));
   }
 
   boolean selects(Device device, ObjectKey claim, DeviceSelectorEvaluator selectors) {

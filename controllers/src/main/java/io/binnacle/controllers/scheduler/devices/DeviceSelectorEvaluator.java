@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -28,7 +27,7 @@ final class DeviceSelectorEvaluator {
   /// @param owner names the object in errors, such as `class gpu`
   /// @throws SchedulingException if a selector cannot be compiled or evaluated
   boolean select(String owner, ObjectValue object, Device device) {
-    List<ObjectValue> selectors = FieldValues.objects(object, "selectors");
+    List<ObjectValue> selectors = object.objects("selectors");
     for (int i = 0; i < selectors.size(); i++) {
       String stage = "compile";
       try {

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.NodeSelector;
@@ -76,10 +75,10 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   /// @return empty if one is not created yet
   private static Optional<List<String>> claimNames(PodInfo pod) {
     List<String> names = new ArrayList<>();
-    for (ObjectValue reference : FieldValues.objects(pod.object(), "spec", "resourceClaims")) {
+    for (ObjectValue reference : pod.object().objects("spec", "resourceClaims")) {
       Optional<String> direct = reference.text("resourceClaimName");
       Optional<ObjectValue> created =
-          FieldValues.objects(pod.object(), "status", "resourceClaimStatuses").stream()
+          pod.object().objects("status", "resourceClaimStatuses").stream()
               .filter(status -> status.text("name").equals(reference.text("name")))
               .findFirst();
       if (direct.isEmpty() && created.isEmpty()) {
@@ -126,7 +125,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
                 + ObjectMeta.key(claim.get())
                 + " is in the process of being allocated");
       }
-      if (FieldValues.objects(claim.get(), "status", "reservedFor").size() >= MAX_CONSUMERS) {
+      if (claim.get().objects("status", "reservedFor").size() >= MAX_CONSUMERS) {
         return rejected("resourceclaim in use");
       }
       found.add(claim.get());
@@ -154,9 +153,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   private static void addDevices(ObjectValue allocation, Set<Device.Id> taken) {
-    FieldValues.objects(allocation, "devices", "results").stream()
-        .map(Device.Id::of)
-        .forEach(taken::add);
+    allocation.objects("devices", "results").stream().map(Device.Id::of).forEach(taken::add);
   }
 
   private static Optional<Rejection> check(

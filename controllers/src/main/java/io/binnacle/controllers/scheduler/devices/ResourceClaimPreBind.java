@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.Finalizers;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -104,8 +103,8 @@ final class ResourceClaimPreBind implements PreBind {
   private void writeOnce(Claim claim, ControllerClient client) throws ApiFailure {
     ObjectValue current = claim.object();
     boolean isReserved =
-        FieldValues.objects(current, "status", "reservedFor").stream()
-            .anyMatch(consumer -> consumer.text("uid").equals(Optional.of(pod.uid())));
+        current.objects("status", "reservedFor").stream()
+            .anyMatch(consumer -> consumer.hasTextAt(pod.uid(), "uid"));
     if (isReserved && claim.allocation().isEmpty()) {
       return;
     }

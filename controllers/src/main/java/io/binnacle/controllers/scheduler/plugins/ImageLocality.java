@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -32,7 +31,7 @@ public final class ImageLocality implements SchedulingPlugin {
     addImages(pod.object(), "initContainers", images);
     addImages(pod.object(), "containers", images);
     int containers = images.size();
-    for (ObjectValue volume : FieldValues.objects(pod.object(), "spec", "volumes")) {
+    for (ObjectValue volume : pod.object().objects("spec", "volumes")) {
       volume.text("image", "reference").map(ImageLocality::withTag).ifPresent(images::add);
     }
     return images.stream().allMatch(image -> cluster.nodesWithImage(image) == 0)
@@ -41,7 +40,7 @@ public final class ImageLocality implements SchedulingPlugin {
   }
 
   private static void addImages(ObjectValue pod, String field, List<String> images) {
-    for (ObjectValue container : FieldValues.objects(pod, "spec", field)) {
+    for (ObjectValue container : pod.objects("spec", field)) {
       images.add(withTag(container.text("image").orElse("")));
     }
   }

@@ -64,8 +64,8 @@ public record NodeAffinity(Optional<ObjectValue> added) implements SchedulingPlu
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
     List<ObjectValue> terms = new ArrayList<>();
-    added.ifPresent(affinity -> terms.addAll(FieldValues.objects(affinity, PREFERRED)));
-    terms.addAll(FieldValues.objects(pod.object(), "spec", "affinity", "nodeAffinity", PREFERRED));
+    added.ifPresent(affinity -> terms.addAll(affinity.objects(PREFERRED)));
+    terms.addAll(pod.object().objects("spec", "affinity", "nodeAffinity", PREFERRED));
     List<Preference> preferences =
         terms.stream()
             .map(

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.RequiredNodes;
@@ -47,7 +46,7 @@ public record PodTopologySpread(
   }
 
   private static boolean hasConstraints(PodInfo pod) {
-    return !FieldValues.objects(pod.object(), "spec", "topologySpreadConstraints").isEmpty();
+    return !pod.object().objects("spec", "topologySpreadConstraints").isEmpty();
   }
 
   private List<SpreadConstraint> constraints(PodInfo pod, String action) {

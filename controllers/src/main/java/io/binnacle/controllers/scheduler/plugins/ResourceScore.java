@@ -7,7 +7,6 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /// A `scoringStrategy`, which scores nodes by how much of their resources is in use.
@@ -45,7 +44,7 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
   /// Parses a `scoringStrategy`.
   public static ResourceScore of(ObjectValue strategy) {
     List<Weighted> resources =
-        FieldValues.objects(strategy, "resources").stream()
+        strategy.objects("resources").stream()
             .map(
                 resource ->
                     Weighted.of(
@@ -56,7 +55,7 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
         switch (strategy.text("type").orElse("LeastAllocated")) {
           case "MostAllocated" -> line(0, NodeScorer.MAX_SCORE);
           case "RequestedToCapacityRatio" ->
-              FieldValues.objects(strategy, "requestedToCapacityRatio", "shape").stream()
+              strategy.objects("requestedToCapacityRatio", "shape").stream()
                   .map(
                       point ->
                           new Point(
@@ -71,7 +70,7 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
             ? List.of(Weighted.of(Resources.CPU, 1), Weighted.of(Resources.MEMORY, 1))
             : resources,
         shape,
-        strategy.text("type").equals(Optional.of("RequestedToCapacityRatio")));
+        strategy.hasTextAt("RequestedToCapacityRatio", "type"));
   }
 
   private static List<Point> line(long first, long last) {

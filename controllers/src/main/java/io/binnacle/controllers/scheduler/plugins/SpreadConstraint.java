@@ -11,7 +11,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /// A topology spread constraint: the pods that it selects are spread evenly over topology domains,
@@ -36,12 +35,12 @@ record SpreadConstraint(
 
   /// Returns those constraints of a pod that have a certain `whenUnsatisfiable`.
   static List<SpreadConstraint> of(PodInfo pod, String action) {
-    return of(FieldValues.objects(pod.object(), "spec", "topologySpreadConstraints"), pod, action);
+    return of(pod.object().objects("spec", "topologySpreadConstraints"), pod, action);
   }
 
   static List<SpreadConstraint> of(List<ObjectValue> constraints, PodInfo pod, String action) {
     return constraints.stream()
-        .filter(constraint -> constraint.text("whenUnsatisfiable").equals(Optional.of(action)))
+        .filter(constraint -> constraint.hasTextAt(action, "whenUnsatisfiable"))
         .map(constraint -> of(constraint, pod))
         .toList();
   }
@@ -50,7 +49,7 @@ record SpreadConstraint(
     List<LabelSelector> selectors = new ArrayList<>();
     selectors.add(LabelSelector.of(constraint.object("labelSelector")));
     ObjectValue.Builder sameLabels = ObjectValue.builder();
-    for (String key : FieldValues.texts(constraint, "matchLabelKeys")) {
+    for (String key : constraint.texts("matchLabelKeys")) {
       pod.labels().get(key).ifPresent(value -> sameLabels.put(key, value));
     }
     ObjectValue same = sameLabels.build();

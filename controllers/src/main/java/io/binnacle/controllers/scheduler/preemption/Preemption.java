@@ -81,7 +81,7 @@ public record Preemption(Informer budgets, RandomGenerator random) implements Po
 
   /// Returns why no pods may be evicted for this one.
   private static Optional<String> ineligibility(PodInfo pod, Diagnosis diagnosis, Cluster cluster) {
-    if (pod.object().text("spec", "preemptionPolicy").equals(Optional.of("Never"))) {
+    if (pod.object().hasTextAt("Never", "spec", "preemptionPolicy")) {
       return Optional.of("not eligible due to preemptionPolicy=Never.");
     }
     boolean isUnresolvable =
@@ -103,8 +103,8 @@ public record Preemption(Informer budgets, RandomGenerator random) implements Po
         && other.isBeingDeleted()
         && Conditions.isTrue(other.object(), "DisruptionTarget")
         && Conditions.find(other.object(), "DisruptionTarget")
-            .flatMap(condition -> condition.text("reason"))
-            .equals(Optional.of("PreemptionByScheduler"));
+            .filter(condition -> condition.hasTextAt("PreemptionByScheduler", "reason"))
+            .isPresent();
   }
 
   private static String message(Map<String, Rejection> rejections, Cluster cluster) {

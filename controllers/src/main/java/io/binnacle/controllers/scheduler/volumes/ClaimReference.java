@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.PodClaims;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -17,7 +16,7 @@ record ClaimReference(ObjectKey key, boolean isEphemeral) {
 
   static List<ClaimReference> of(PodInfo pod) {
     List<ClaimReference> references = new ArrayList<>();
-    for (ObjectValue volume : FieldValues.objects(pod.object(), "spec", "volumes")) {
+    for (ObjectValue volume : pod.object().objects("spec", "volumes")) {
       PodClaims.claimName(pod.object(), volume)
           .map(name -> new ObjectKey(pod.namespace(), name))
           .ifPresent(key -> references.add(new ClaimReference(key, volume.has("ephemeral"))));
@@ -41,7 +40,7 @@ record ClaimReference(ObjectKey key, boolean isEphemeral) {
                   + quoted
               : "persistentvolumeclaim " + quoted + " not found");
     }
-    if (claim.get().text("status", "phase").equals(Optional.of("Lost"))) {
+    if (claim.get().hasTextAt("Lost", "status", "phase")) {
       return Optional.of(
           "persistentvolumeclaim %s bound to non-existent persistentvolume \"%s\""
               .formatted(quoted, claim.get().text("spec", "volumeName").orElse("")));

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -98,7 +97,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
   }
 
   private static void addLimits(ObjectValue csiNode, Map<String, Long> limits) {
-    for (ObjectValue driver : FieldValues.objects(csiNode, "spec", "drivers")) {
+    for (ObjectValue driver : csiNode.objects("spec", "drivers")) {
       driver
           .integer("allocatable", "count")
           .ifPresent(count -> limits.put(driver.text("name").orElse(""), count));

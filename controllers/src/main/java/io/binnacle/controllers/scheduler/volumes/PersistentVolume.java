@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
@@ -35,8 +34,8 @@ record PersistentVolume(ObjectValue object) {
   boolean isBoundTo(ObjectValue claim) {
     Optional<ObjectValue> reference = object.object("spec", "claimRef");
     return reference.isPresent()
-        && reference.get().text("name").equals(Optional.of(ObjectMeta.name(claim)))
-        && reference.get().text("namespace").equals(Optional.of(ObjectMeta.namespace(claim)))
+        && reference.get().hasTextAt(ObjectMeta.name(claim), "name")
+        && reference.get().hasTextAt(ObjectMeta.namespace(claim), "namespace")
         && reference
             .get()
             .text("uid")
@@ -99,17 +98,16 @@ record PersistentVolume(ObjectValue object) {
 
   private boolean isAvailableTo(ObjectValue claim) {
     Optional<ObjectValue> selector = claim.object("spec", "selector");
-    Set<String> modes = new HashSet<>(FieldValues.texts(object, "spec", "accessModes"));
-    return object.text("status", "phase").equals(Optional.of("Available"))
+    Set<String> modes = new HashSet<>(object.texts("spec", "accessModes"));
+    return object.hasTextAt("Available", "status", "phase")
         && (selector.isEmpty() || LabelSelector.of(selector).selects(object))
         && VolumeObjects.className(object).equals(VolumeObjects.className(claim))
-        && modes.containsAll(FieldValues.texts(claim, "spec", "accessModes"));
+        && modes.containsAll(claim.texts("spec", "accessModes"));
   }
 
   /// Returns the volume bound to a claim.
   ObjectValue boundTo(ObjectValue claim) {
-    if (isBoundTo(claim)
-        && object.text("spec", "claimRef", "uid").equals(Optional.of(ObjectMeta.uid(claim)))) {
+    if (isBoundTo(claim) && object.hasTextAt(ObjectMeta.uid(claim), "spec", "claimRef", "uid")) {
       return object;
     }
     ObjectValue reference =

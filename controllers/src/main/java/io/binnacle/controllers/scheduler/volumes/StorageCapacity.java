@@ -8,7 +8,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The size that a new volume on certain nodes can have, from a CSIStorageCapacity.
 record StorageCapacity(LabelSelector nodes, Quantity limit) {
@@ -37,7 +36,7 @@ record StorageCapacity(LabelSelector nodes, Quantity limit) {
 
   private static List<StorageCapacity> ofClass(String className, VolumeObjects objects) {
     return objects.capacities().list("").stream()
-        .filter(capacity -> capacity.text("storageClassName").equals(Optional.of(className)))
+        .filter(capacity -> capacity.hasTextAt(className, "storageClassName"))
         .filter(capacity -> capacity.has("nodeTopology"))
         .map(
             capacity ->

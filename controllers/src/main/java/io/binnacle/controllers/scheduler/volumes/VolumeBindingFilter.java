@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -96,10 +95,10 @@ record VolumeBindingFilter(
 
   /// Whether the StorageClass creates volumes that can be used on a node.
   private static boolean isAllowed(ObjectValue storageClass, Node node) {
-    List<ObjectValue> topologies = FieldValues.objects(storageClass, "allowedTopologies");
+    List<ObjectValue> topologies = storageClass.objects("allowedTopologies");
     return topologies.isEmpty()
         || topologies.stream()
-            .map(term -> FieldValues.objects(term, "matchLabelExpressions"))
+            .map(term -> term.objects("matchLabelExpressions"))
             .anyMatch(
                 expressions ->
                     expressions.stream()
@@ -107,7 +106,7 @@ record VolumeBindingFilter(
                             expression ->
                                 node.labels()
                                     .text(expression.text("key").orElse(""))
-                                    .filter(FieldValues.texts(expression, "values")::contains)
+                                    .filter(expression.texts("values")::contains)
                                     .isPresent()));
   }
 

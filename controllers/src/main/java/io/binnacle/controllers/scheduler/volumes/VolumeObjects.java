@@ -69,7 +69,8 @@ public record VolumeObjects(
   /// Whether a claim gets its volume only when a pod needs it.
   boolean waitsForConsumer(ObjectValue claim) {
     return classOf(claim)
-        .flatMap(storageClass -> storageClass.text("volumeBindingMode"))
-        .equals(Optional.of(WAIT_FOR_FIRST_CONSUMER));
+        .filter(
+            storageClass -> storageClass.hasTextAt(WAIT_FOR_FIRST_CONSUMER, "volumeBindingMode"))
+        .isPresent();
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -45,9 +44,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
             Rejection.unresolvable(reference.rejectionReason(claim, pod).orElseThrow()));
       }
       if (claim
-          .filter(
-              object ->
-                  FieldValues.texts(object, "spec", "accessModes").contains("ReadWriteOncePod"))
+          .filter(object -> object.texts("spec", "accessModes").contains("ReadWriteOncePod"))
           .isPresent()) {
         exclusive.add(reference.key());
       }
@@ -66,7 +63,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   }
 
   private static List<ObjectValue> disks(PodInfo pod) {
-    return FieldValues.objects(pod.object(), "spec", "volumes").stream()
+    return pod.object().objects("spec", "volumes").stream()
         .filter(volume -> DISKS.stream().anyMatch(volume::has))
         .toList();
   }
@@ -112,9 +109,7 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
         || (isSame(one, other, "iscsi", "iqn") && !areReadOnly(one, other, "iscsi"))
         || (isSame(one, other, "rbd", "image")
             && isSame(one, other, "rbd", "pool")
-            && !Collections.disjoint(
-                FieldValues.texts(one, "rbd", "monitors"),
-                FieldValues.texts(other, "rbd", "monitors"))
+            && !Collections.disjoint(one.texts("rbd", "monitors"), other.texts("rbd", "monitors"))
             && !areReadOnly(one, other, "rbd"));
   }
 

@@ -1,8 +1,6 @@
 package io.binnacle.apimachinery.pod;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -80,12 +78,12 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
   /// @param field `requests` or `limits`
   private ResourceList containerResources(String field) {
     ResourceList sum = ResourceList.none();
-    for (ObjectValue container : containers("containers")) {
+    for (ObjectValue container : pod.objects("spec", "containers")) {
       sum = sum.plus(resourcesOf(container, "containerStatuses", field));
     }
     ResourceList sidecars = ResourceList.none();
     ResourceList maxOfInit = ResourceList.none();
-    for (ObjectValue container : containers("initContainers")) {
+    for (ObjectValue container : pod.objects("spec", "initContainers")) {
       ResourceList withSidecars;
       if (isSidecar(container)) {
         ResourceList own = resourcesOf(container, "initContainerStatuses", field);
@@ -100,13 +98,8 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
     return sum.max(maxOfInit);
   }
 
-  /// Returns the containers in a field of the pod's specification, e.g. `initContainers`.
-  public List<ObjectValue> containers(String list) {
-    return objects(pod.items("spec", list));
-  }
-
   private static boolean isSidecar(ObjectValue container) {
-    return container.text("restartPolicy").equals(Optional.of("Always"));
+    return container.hasTextAt("Always", "restartPolicy");
   }
 
   /// Returns the resources of a container. During a resize, they are the greater of the old and the
@@ -126,24 +119,17 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
   }
 
   private Optional<ObjectValue> status(ObjectValue container, String statuses) {
-    return objects(pod.items("status", statuses)).stream()
+    return pod.objects("status", statuses).stream()
         .filter(status -> status.text("name").equals(container.text("name")))
         .findFirst();
   }
 
   /// Whether the node rejected a resize for good.
   private boolean isResizeInfeasible() {
-    return objects(pod.items("status", "conditions")).stream()
-        .filter(condition -> condition.text("type").equals(Optional.of("PodResizePending")))
+    return pod.objects("status", "conditions").stream()
+        .filter(condition -> condition.hasTextAt("PodResizePending", "type"))
         .findFirst()
-        .filter(condition -> condition.text("reason").equals(Optional.of("Infeasible")))
+        .filter(condition -> condition.hasTextAt("Infeasible", "reason"))
         .isPresent();
-  }
-
-  private static List<ObjectValue> objects(List<Value> values) {
-    return values.stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast)
-        .toList();
   }
 }

@@ -149,7 +149,7 @@ final class PodEvaluator implements Evaluator {
     }
     SortedMap<String, SortedSet<String>> missing = new TreeMap<>();
     Stream.of("containers", "initContainers")
-        .flatMap(list -> podResources.containers(list).stream())
+        .flatMap(list -> pod.objects("spec", list).stream())
         .forEach(
             container -> {
               ResourceList declared =

@@ -1,8 +1,6 @@
 package io.binnacle.apimachinery.quota;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,13 +16,11 @@ public record QuotaScope(String name, String operator, List<String> values) {
   /// Returns the scopes of a ResourceQuota; an object must match all of them.
   static List<QuotaScope> ofQuota(ObjectValue quota) {
     List<QuotaScope> scopes = new ArrayList<>();
-    for (Value name : quota.items("spec", "scopes")) {
-      scopes.add(new QuotaScope(text(name), EXISTS, List.of()));
+    for (String name : quota.texts("spec", "scopes")) {
+      scopes.add(new QuotaScope(name, EXISTS, List.of()));
     }
-    for (Value value : quota.items("spec", "scopeSelector", "matchExpressions")) {
-      if (value instanceof ObjectValue expression) {
-        scopes.add(QuotaScope.of(expression));
-      }
+    for (ObjectValue expression : quota.objects("spec", "scopeSelector", "matchExpressions")) {
+      scopes.add(QuotaScope.of(expression));
     }
     return scopes;
   }
@@ -33,11 +29,7 @@ public record QuotaScope(String name, String operator, List<String> values) {
     return new QuotaScope(
         expression.text("scopeName").orElse(""),
         expression.text("operator").orElse(""),
-        expression.items("values").stream().map(QuotaScope::text).toList());
-  }
-
-  private static String text(Value value) {
-    return value instanceof TextValue text ? text.text() : "";
+        expression.texts("values"));
   }
 
   /// Whether the scope matches an object with these classes, e.g. its priority class; the list is

@@ -3,7 +3,6 @@ package io.binnacle.apimachinery.quota;
 import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -33,20 +32,16 @@ final class ResourceClaimEvaluator implements Evaluator {
   @Override
   public ResourceList usage(ObjectValue claim) {
     ResourceList used = ResourceList.none().with(COUNT, Quantity.of(1));
-    for (Value value : claim.items("spec", "devices", "requests")) {
-      if (value instanceof ObjectValue request) {
-        used = used.plus(devices(request));
-      }
+    for (ObjectValue request : claim.objects("spec", "devices", "requests")) {
+      used = used.plus(devices(request));
     }
     return used;
   }
 
   private static ResourceList devices(ObjectValue request) {
     ResourceList maximum = ResourceList.none();
-    for (Value value : request.items("firstAvailable")) {
-      if (value instanceof ObjectValue alternative) {
-        maximum = maximum.max(requestedDevices(alternative));
-      }
+    for (ObjectValue alternative : request.objects("firstAvailable")) {
+      maximum = maximum.max(requestedDevices(alternative));
     }
     return maximum.isEmpty()
         ? request.object("exactly").map(ResourceClaimEvaluator::requestedDevices).orElse(maximum)
