@@ -1,5 +1,6 @@
 package io.binnacle.admission.webhook;
 
+import io.binnacle.apimachinery.admission.MatchRule;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.Operation;
@@ -23,7 +24,14 @@ record RequestAttributes(
         request.operation(),
         request.resource(),
         request.subresource(),
-        request.key().namespace().isEmpty(),
+        MatchRule.isClusterScoped(request),
         equivalents);
+  }
+
+  /// Returns whether a rule matches the request.
+  ///
+  /// @param asResource the resource of the request, or an equivalent one
+  boolean match(MatchRule rule, GroupVersionResource asResource) {
+    return rule.coversScope(clusterScoped) && rule.covers(operation, asResource, subresource);
   }
 }

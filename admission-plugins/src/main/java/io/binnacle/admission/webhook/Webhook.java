@@ -1,5 +1,6 @@
 package io.binnacle.admission.webhook;
 
+import io.binnacle.apimachinery.admission.MatchRule;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.admission.MatchConditions;
 import io.binnacle.spi.value.ObjectValue;
@@ -30,7 +31,7 @@ record Webhook(
     String configuration,
     String name,
     ObjectValue clientConfig,
-    List<WebhookRule> rules,
+    List<MatchRule> rules,
     boolean matchesEquivalents,
     LabelSelector namespaceSelector,
     LabelSelector objectSelector,
@@ -72,7 +73,7 @@ record Webhook(
         configuration,
         name,
         webhook.object("clientConfig").orElse(ObjectValue.empty()),
-        webhook.objects("rules").stream().map(WebhookRule::of).toList(),
+        webhook.objects("rules").stream().map(MatchRule::of).toList(),
         webhook.hasTextAt("Equivalent", "matchPolicy"),
         selector(webhook, "namespaceSelector"),
         selector(webhook, "objectSelector"),

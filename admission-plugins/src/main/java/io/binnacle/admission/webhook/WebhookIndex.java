@@ -53,7 +53,7 @@ final class WebhookIndex {
     for (int i = 0; i < webhooks.size(); i++) {
       Webhook webhook = webhooks.get(i);
       if (webhook.rules().stream()
-          .anyMatch(rule -> rule.matches(attributes, attributes.resource()))) {
+          .anyMatch(rule -> attributes.match(rule, attributes.resource()))) {
         found.add(new Match(webhook, i, Optional.empty()));
       } else if (webhook.matchesEquivalents()) {
         Optional<EquivalentResource> equivalent = equivalent(webhook, attributes);
@@ -72,7 +72,7 @@ final class WebhookIndex {
         .flatMap(
             rule ->
                 attributes.equivalents().stream()
-                    .filter(equivalent -> rule.matches(attributes, equivalent.resource())))
+                    .filter(equivalent -> attributes.match(rule, equivalent.resource())))
         .findFirst();
   }
 }

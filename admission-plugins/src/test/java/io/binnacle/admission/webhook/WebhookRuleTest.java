@@ -3,6 +3,7 @@ package io.binnacle.admission.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.Notation;
+import io.binnacle.apimachinery.admission.MatchRule;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -70,11 +71,11 @@ class WebhookRuleTest {
     String wide =
         "{operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*', '*/*']}";
     var parsed =
-        WebhookRule.of(
+        MatchRule.of(
             ObjectValue.builder()
                 .putAll(Notation.object(wide))
                 .putAll(Notation.object(rule))
                 .build());
-    assertThat(parsed.matches(attributes, resource)).isEqualTo(expected);
+    assertThat(attributes.match(parsed, resource)).isEqualTo(expected);
   }
 }

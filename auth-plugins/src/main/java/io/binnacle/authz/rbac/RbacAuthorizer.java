@@ -1,5 +1,6 @@
 package io.binnacle.authz.rbac;
 
+import io.binnacle.apimachinery.rbac.PolicyRule;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.policy;
 
+import io.binnacle.apimachinery.admission.MatchRule;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -7,7 +8,6 @@ import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,18 +27,11 @@ record MatchCriteria(
 
   static MatchCriteria of(ObjectValue resources) {
     return new MatchCriteria(
-        rules(resources.items("resourceRules")),
-        rules(resources.items("excludeResourceRules")),
+        resources.objects("resourceRules").stream().map(MatchRule::of).toList(),
+        resources.objects("excludeResourceRules").stream().map(MatchRule::of).toList(),
         resources.text("matchPolicy").filter("Equivalent"::equals).isPresent(),
         selector(resources, "namespaceSelector"),
         selector(resources, "objectSelector"));
-  }
-
-  private static List<MatchRule> rules(List<Value> rules) {
-    return rules.stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(rule -> MatchRule.of((ObjectValue) rule))
-        .toList();
   }
 
   private static LabelSelector selector(ObjectValue resources, String name) {

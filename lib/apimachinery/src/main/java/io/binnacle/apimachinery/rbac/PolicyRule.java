@@ -1,32 +1,36 @@
-package io.binnacle.kernel.access;
+package io.binnacle.apimachinery.rbac;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.AccessRequest.PathAccess;
+import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// A rule of an RBAC role, which can be compared with other rules. Immutable.
+/// A rule of an RBAC role. Immutable.
 ///
-/// @param paths non-resource URLs; a `*` at the end matches any continuation
-record PolicyRule(
+/// @param groups the `apiGroups`
+/// @param names the `resourceNames`; empty for all
+/// @param paths the `nonResourceURLs`; a `*` at the end matches any continuation
+public record PolicyRule(
     List<String> verbs,
     List<String> groups,
     List<String> resources,
     List<String> names,
     List<String> paths) {
-  static final List<PolicyRule> EVERYTHING =
-      List.of(
-          new PolicyRule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
-          new PolicyRule(List.of("*"), List.of(), List.of(), List.of(), List.of("*")));
+  private static final String ALL = "*";
 
-  PolicyRule {
+  /// Rules that allow every request.
+  public static final List<PolicyRule> EVERYTHING =
+      List.of(
+          new PolicyRule(List.of(ALL), List.of(ALL), List.of(ALL), List.of(), List.of()),
+          new PolicyRule(List.of(ALL), List.of(), List.of(), List.of(), List.of(ALL)));
+
+  public PolicyRule {
     verbs = List.copyOf(verbs);
     groups = List.copyOf(groups);
     resources = List.copyOf(resources);
@@ -35,34 +39,40 @@ record PolicyRule(
   }
 
   /// The rules of a role.
-  static List<PolicyRule> of(ObjectValue role) {
-    return role.items("rules").stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast)
+  public static List<PolicyRule> of(ObjectValue role) {
+    return role.objects("rules").stream()
         .map(
             rule ->
                 new PolicyRule(
-                    texts(rule, "verbs"),
-                    texts(rule, "apiGroups"),
-                    texts(rule, "resources"),
-                    texts(rule, "resourceNames"),
-                    texts(rule, "nonResourceURLs")))
+                    rule.texts("verbs"),
+                    rule.texts("apiGroups"),
+                    rule.texts("resources"),
+                    rule.texts("resourceNames"),
+                    rule.texts("nonResourceURLs")))
         .toList();
   }
 
-  private static List<String> texts(ObjectValue rule, String name) {
-    return rule.get(name).filter(ListValue.class::isInstance).stream()
-        .flatMap(list -> ((ListValue) list).stream())
-        .flatMap(PolicyRule::text)
-        .toList();
+  /// Whether this rule allows a request.
+  public boolean allows(AccessRequest request) {
+    return switch (request) {
+      case PathAccess path -> includes(verbs, path.verb()) && coversPath(path.path());
+      case ResourceAccess access ->
+          includes(verbs, access.verb())
+              && includes(groups, access.group())
+              && allowsResource(access.resource(), access.subresource())
+              && (names.isEmpty() || names.contains(access.name()));
+    };
   }
 
-  private static Stream<String> text(Value value) {
-    return value instanceof TextValue text ? Stream.of(text.text()) : Stream.of();
+  private boolean allowsResource(String resource, String subresource) {
+    return subresource.isEmpty()
+        ? includes(resources, resource)
+        : includes(resources, resource + "/" + subresource)
+            || resources.contains("*/" + subresource);
   }
 
   /// Returns the permissions in `wanted` that none of the `held` rules covers, as atoms.
-  static List<PolicyRule> uncovered(List<PolicyRule> held, List<PolicyRule> wanted) {
+  public static List<PolicyRule> uncovered(List<PolicyRule> held, List<PolicyRule> wanted) {
     return wanted.stream()
         .flatMap(rule -> rule.atoms().stream())
         .filter(atom -> held.stream().noneMatch(rule -> rule.covers(atom)))
@@ -97,36 +107,39 @@ record PolicyRule(
 
   /// Whether this rule grants the permission of an atom.
   private boolean covers(PolicyRule atom) {
-    return includesAll(verbs, atom.verbs)
-        && includesAll(groups, atom.groups)
+    return atom.verbs.stream().allMatch(verb -> includes(verbs, verb))
+        && atom.groups.stream().allMatch(group -> includes(groups, group))
         && atom.resources.stream().allMatch(this::coversResource)
         && (names.isEmpty() || (!atom.names.isEmpty() && names.containsAll(atom.names)))
         && atom.paths.stream().allMatch(this::coversPath);
   }
 
-  private static boolean includesAll(List<String> held, List<String> wanted) {
-    return held.contains("*") || held.containsAll(wanted);
+  private static boolean includes(List<String> held, String wanted) {
+    return held.contains(ALL) || held.contains(wanted);
   }
 
   private boolean coversResource(String resource) {
     int slash = resource.indexOf('/');
-    return resources.contains("*")
-        || resources.contains(resource)
-        || (slash >= 0 && resources.contains("*" + resource.substring(slash)));
+    return includes(resources, resource)
+        || (slash >= 0 && resources.contains(ALL + resource.substring(slash)));
   }
 
   private boolean coversPath(String path) {
-    return paths.stream()
-        .anyMatch(
-            held ->
-                held.equals(path)
-                    || (held.endsWith("*")
-                        && path.startsWith(held.replaceAll("(?<!\\*)\\*++$", ""))));
+    return paths.stream().anyMatch(pattern -> matchesPath(pattern, path));
+  }
+
+  /// As in Kubernetes, several stars at the end of a pattern are the same as one.
+  private static boolean matchesPath(String pattern, String path) {
+    int end = pattern.length();
+    while (end > 0 && pattern.charAt(end - 1) == '*') {
+      end--;
+    }
+    return end == pattern.length() ? path.equals(pattern) : path.regionMatches(0, pattern, 0, end);
   }
 
   /// Lists atoms as upstream's error messages do: sorted, with the verbs on one resource in one
   /// line.
-  static String describe(List<PolicyRule> atoms) {
+  public static String describe(List<PolicyRule> atoms) {
     Map<PolicyRule, List<String>> verbsOf = new LinkedHashMap<>();
     List<PolicyRule> compact = new ArrayList<>();
     for (PolicyRule atom : atoms) {
@@ -168,7 +181,7 @@ record PolicyRule(
   }
 
   /// A list of strings as Go formats it with `%q`.
-  static String quoted(List<String> values) {
+  public static String quoted(List<String> values) {
     return values.stream().map(FieldError::quote).collect(Collectors.joining(" ", "[", "]"));
   }
 }

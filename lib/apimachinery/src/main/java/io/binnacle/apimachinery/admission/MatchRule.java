@@ -1,18 +1,18 @@
-package io.binnacle.kernel.policy;
+package io.binnacle.apimachinery.admission;
 
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import java.util.List;
 
-/// A rule in `resourceRules` or `excludeResourceRules`. In each list, `*` stands for anything.
+/// A rule in the `rules` of a webhook, or in the `resourceRules` or `excludeResourceRules` of a
+/// policy. In each list, `*` stands for anything.
 ///
 /// @param resources resources such as `pods`, `pods/status` or `*/scale`
 /// @param scope `Cluster`, `Namespaced` or `*`
-/// @param names the names of the objects; empty if all
-record MatchRule(
+/// @param names the names of the objects; empty for all, as in every rule of a webhook
+public record MatchRule(
     List<String> operations,
     List<String> groups,
     List<String> versions,
@@ -22,27 +22,21 @@ record MatchRule(
   private static final String ANYTHING = "*";
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
 
-  static MatchRule of(ObjectValue rule) {
+  public static MatchRule of(ObjectValue rule) {
     return new MatchRule(
-        texts(rule, "operations"),
-        texts(rule, "apiGroups"),
-        texts(rule, "apiVersions"),
-        texts(rule, "resources"),
+        rule.texts("operations"),
+        rule.texts("apiGroups"),
+        rule.texts("apiVersions"),
+        rule.texts("resources"),
         rule.text("scope").orElse(ANYTHING),
-        texts(rule, "resourceNames"));
-  }
-
-  private static List<String> texts(ObjectValue rule, String member) {
-    return rule.items(member).stream()
-        .map(item -> item instanceof TextValue(String text) ? text : "")
-        .toList();
+        rule.texts("resourceNames"));
   }
 
   /// Returns whether the rule matches the operation and the resource, regardless of its scope and
   /// its resource names.
   ///
   /// @param resource the resource of the request, or an equivalent one
-  boolean covers(Operation operation, GroupVersionResource resource, String subresource) {
+  public boolean covers(Operation operation, GroupVersionResource resource, String subresource) {
     return includes(operations, operation.name())
         && includes(groups, resource.group())
         && includes(versions, resource.version())
@@ -69,14 +63,19 @@ record MatchRule(
   /// Returns whether the rule matches a request.
   ///
   /// @param resource the resource of the request, or an equivalent one
-  boolean matches(AdmissionRequest request, GroupVersionResource resource) {
+  public boolean matches(AdmissionRequest request, GroupVersionResource resource) {
     return covers(request.operation(), resource, request.subresource())
-        && isInScope(request, resource)
+        && coversScope(isClusterScoped(request))
         && (names.isEmpty() || names.contains(request.key().name()));
   }
 
-  private boolean isInScope(AdmissionRequest request, GroupVersionResource resource) {
-    boolean isClusterScoped = resource.equals(NAMESPACES) || request.key().namespace().isEmpty();
+  /// Returns whether the object of a request is cluster-scoped.
+  public static boolean isClusterScoped(AdmissionRequest request) {
+    return request.resource().equals(NAMESPACES) || request.key().namespace().isEmpty();
+  }
+
+  /// Returns whether the rule's scope includes cluster-scoped objects, or else namespaced ones.
+  public boolean coversScope(boolean isClusterScoped) {
     return switch (scope) {
       case ANYTHING -> true;
       case "Cluster" -> isClusterScoped;

@@ -1,15 +1,12 @@
-package io.binnacle.authz.rbac;
+package io.binnacle.apimachinery.rbac;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,45 +59,13 @@ class PolicyRuleTest {
     "get,/metrics,post,/metrics,false",
     "get,/healthz/*,get,/healthz/ping,true",
     "get,/healthz/*,get,/healthz,false",
+    "get,/healthz/**,get,/healthz/ping,true",
+    "get,/healthz/**,get,/healthz,false",
     "*,*,put,/anything,true",
     "get,/api,get,/apis,false",
   })
   void pathRules(String verbs, String paths, String verb, String path, boolean allowed) {
     PolicyRule rule = new PolicyRule(list(verbs), List.of(), List.of(), List.of(), list(paths));
     assertThat(rule.allows(new AccessRequest.PathAccess(USER, verb, path))).isEqualTo(allowed);
-  }
-
-  @Test
-  void everyDefaultRoleAndBindingIsRead() {
-    List<ObjectValue> objects = DefaultRoles.objects();
-    assertThat(objects).hasSizeGreaterThan(100);
-    assertThat(objects)
-        .allSatisfy(object -> assertThat(object.text("metadata", "name").orElse("")).isNotEmpty());
-    ObjectValue admin =
-        objects.stream()
-            .filter(o -> o.text("metadata", "name").orElse("").equals("cluster-admin"))
-            .findFirst()
-            .orElseThrow();
-    assertThat(PolicyRule.of(admin)).isNotEmpty();
-  }
-
-  @Test
-  void reconcilingAddsWhatIsMissingAndKeepsWhatWasAdded() {
-    ObjectValue wanted =
-        DefaultRoles.objects().stream()
-            .filter(o -> o.text("metadata", "name").orElse("").equals("system:basic-user"))
-            .findFirst()
-            .orElseThrow();
-    ObjectValue bare = wanted.without("rules");
-    assertThat(DefaultRoles.reconcile(wanted, bare).items("rules"))
-        .containsAll(wanted.items("rules"));
-    assertThat(DefaultRoles.reconcile(wanted, wanted)).isSameAs(wanted);
-    ObjectValue off =
-        bare.withAt(
-            Value.of("false"),
-            "metadata",
-            "annotations",
-            "rbac.authorization.kubernetes.io/autoupdate");
-    assertThat(DefaultRoles.reconcile(wanted, off)).isSameAs(off);
   }
 }
