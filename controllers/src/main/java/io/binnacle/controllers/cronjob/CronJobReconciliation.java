@@ -1,5 +1,7 @@
 package io.binnacle.controllers.cronjob;
 
+import io.binnacle.apimachinery.cron.Schedule;
+import io.binnacle.apimachinery.cron.TimeZones;
 import io.binnacle.controllers.meta.ApiFailures;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;

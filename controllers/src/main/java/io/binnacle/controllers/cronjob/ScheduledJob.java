@@ -1,5 +1,6 @@
 package io.binnacle.controllers.cronjob;
 
+import io.binnacle.apimachinery.cron.TimeZones;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.OwnerReference;
 import io.binnacle.spi.value.ListValue;

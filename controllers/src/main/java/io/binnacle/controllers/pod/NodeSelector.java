@@ -1,11 +1,11 @@
 package io.binnacle.controllers.pod;
 
+import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /// A `v1.NodeSelector`: selects the nodes that match one of its terms.
 public record NodeSelector(List<Term> terms) {
@@ -63,7 +63,6 @@ public record NodeSelector(List<Term> terms) {
   /// What a label or a field of a node must be.
   record Requirement(String key, String operator, List<String> values) {
     private static final String NAME = "metadata.name";
-    private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
 
     boolean isMetBy(Optional<String> value) {
       return switch (operator) {
@@ -78,16 +77,9 @@ public record NodeSelector(List<Term> terms) {
     }
 
     private Optional<Integer> compare(Optional<String> value) {
-      Optional<Long> bound = values.size() == 1 ? integer(values.getFirst()) : Optional.empty();
-      return value.flatMap(Requirement::integer).flatMap(number -> bound.map(number::compareTo));
-    }
-
-    private static Optional<Long> integer(String text) {
-      try {
-        return Optional.of(text).filter(INTEGER.asMatchPredicate()).map(Long::valueOf);
-      } catch (NumberFormatException outOfRange) {
-        return Optional.empty();
-      }
+      Optional<Long> bound =
+          values.size() == 1 ? GoInteger.parse(values.getFirst()) : Optional.empty();
+      return value.flatMap(GoInteger::parse).flatMap(number -> bound.map(number::compareTo));
     }
 
     private Optional<String> fieldOf(Node node) {

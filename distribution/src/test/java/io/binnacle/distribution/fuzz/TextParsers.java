@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.address.NetipAddress;
+import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
@@ -99,7 +100,7 @@ final class TextParsers {
         Parser.ofText("address", TextParsers::address),
         Parser.ofText("cidr", TextParsers::cidr),
         Parser.ofText("url", TextParsers::url),
-        Parser.ofText("cron", TextParsers::cron),
+        Parser.ofText("cron", text -> Schedule.parse(text, ZoneOffset.UTC).next(NOW)),
         Parser.ofText("indexes", TextParsers::indexes),
         Parser.ofText("version", TextParsers::version),
         Parser.ofText("image", text -> call("controllers.hollownode.ContainerImage.parse", text)),
@@ -176,16 +177,6 @@ final class TextParsers {
     call("kernel.outbound.LocationRewriter.rewrite", rewriter, text);
     GoUrl url = GoUrl.parse(text);
     return List.of(url.hostname(), url.port(), url.escapedPath(), url.parameters(), "" + url);
-  }
-
-  /// The controller can read each schedule that validation lets through.
-  private static Object cron(String text) throws Throwable {
-    Parser.Step parse = () -> call("controllers.cronjob.Schedule.parse", text, ZoneOffset.UTC);
-    Object error = call("kernel.validation.batch.CronScheduleCheck.error", text);
-    // Other rules refuse schedules with a zone.
-    boolean isValid = error.equals(Optional.empty()) && !text.contains("TZ");
-    Object schedule = isValid ? Parser.surely(parse) : parse.run();
-    return call("controllers.cronjob.Schedule.next", schedule, NOW);
   }
 
   private static Object indexes(String text) throws Throwable {

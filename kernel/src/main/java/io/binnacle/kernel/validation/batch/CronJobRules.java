@@ -1,8 +1,12 @@
 package io.binnacle.kernel.validation.batch;
 
+import io.binnacle.apimachinery.cron.Schedule;
+import io.binnacle.apimachinery.cron.TimeZones;
 import io.binnacle.kernel.validation.KindRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
+import java.text.ParseException;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,7 +58,11 @@ public final class CronJobRules implements KindRules {
 
   private static void checkSchedule(
       ValidatedField schedule, ValidatedField zone, boolean oldScheduleHasZone) {
-    CronScheduleCheck.error(schedule.text()).ifPresent(schedule::reportInvalid);
+    try {
+      var _ = Schedule.parse(schedule.text(), ZoneOffset.UTC);
+    } catch (ParseException malformed) {
+      schedule.reportInvalid(String.valueOf(malformed.getMessage()));
+    }
     if (!schedule.text().contains("TZ")) {
       return;
     }
@@ -85,7 +93,7 @@ public final class CronJobRules implements KindRules {
       zone.reportInvalid(
           "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
     }
-    if (!CronScheduleCheck.isKnownZone(name)) {
+    if (!name.equals("Local") && TimeZones.find(name).isEmpty()) {
       zone.reportInvalid(unknown);
     }
   }

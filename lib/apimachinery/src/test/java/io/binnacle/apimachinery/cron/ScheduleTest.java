@@ -1,4 +1,4 @@
-package io.binnacle.controllers.cronjob;
+package io.binnacle.apimachinery.cron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,6 +1,6 @@
-package io.binnacle.controllers.cronjob;
+package io.binnacle.apimachinery.cron;
 
-import io.binnacle.controllers.cronjob.CronField.Kind;
+import io.binnacle.apimachinery.cron.CronField.Kind;
 import java.text.ParseException;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -37,10 +37,16 @@ record CronSchedule(
   private static final int MAX_YEARS = 5;
 
   static CronSchedule parse(String text, ZoneId zone) throws ParseException {
-    String[] fields = ALIASES.getOrDefault(text, text).strip().split("\\s+", -1);
+    if (text.startsWith("@") && !ALIASES.containsKey(text)) {
+      throw new ParseException("unrecognized descriptor: " + text, 0);
+    }
+    String expanded = ALIASES.getOrDefault(text, text).strip();
+    String[] fields = expanded.isEmpty() ? new String[0] : expanded.split("\\s+", -1);
     if (fields.length != Kind.values().length) {
       throw new ParseException(
-          "expected exactly 5 fields, found %d: %s".formatted(fields.length, text), 0);
+          "expected exactly 5 fields, found %d: [%s]"
+              .formatted(fields.length, String.join(" ", fields)),
+          0);
     }
     return new CronSchedule(
         CronField.parse(fields[0], Kind.MINUTE),

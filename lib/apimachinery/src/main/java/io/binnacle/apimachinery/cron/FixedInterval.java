@@ -1,4 +1,4 @@
-package io.binnacle.controllers.cronjob;
+package io.binnacle.apimachinery.cron;
 
 import io.binnacle.apimachinery.time.GoDuration;
 import java.text.ParseException;
@@ -14,11 +14,12 @@ record FixedInterval(Duration interval) implements Schedule {
   static final String PREFIX = "@every ";
 
   static FixedInterval parse(String text) throws ParseException {
-    if (!(GoDuration.parse(text.substring(PREFIX.length()))
-        instanceof GoDuration.Valid(Duration interval))) {
-      throw new ParseException("failed to parse duration " + text, PREFIX.length());
-    }
-    return new FixedInterval(Duration.ofSeconds(Math.max(1, interval.toSeconds())));
+    return switch (GoDuration.parse(text.substring(PREFIX.length()))) {
+      case GoDuration.Valid(Duration interval) ->
+          new FixedInterval(Duration.ofSeconds(Math.max(1, interval.toSeconds())));
+      case GoDuration.Malformed(String why) ->
+          throw new ParseException("failed to parse duration " + text + ": " + why, 0);
+    };
   }
 
   @Override
