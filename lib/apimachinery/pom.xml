@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>apimachinery</artifactId>
-  <description>The one parser of each format that the server and the built-in plugins share</description>
+  <description>The parsers and the API logic that the server and the built-in plugins share</description>
 
   <dependencies>
     <dependency>

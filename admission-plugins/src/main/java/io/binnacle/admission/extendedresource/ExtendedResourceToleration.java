@@ -1,16 +1,17 @@
 package io.binnacle.admission.extendedresource;
 
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /// The admission plugin ExtendedResourceToleration: a pod that requests `example.com/gpu` tolerates
@@ -30,23 +31,18 @@ final class ExtendedResourceToleration implements MutatingAdmission {
   @Override
   public Mutation mutate(AdmissionRequest request) {
     ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    List<Value> declared = pod.items("spec", "tolerations");
-    List<Value> tolerations = new ArrayList<>(declared);
+    List<Toleration> declared = Toleration.of(pod);
+    List<Toleration> added = new ArrayList<>();
     for (String resource : extendedResources(pod)) {
-      ObjectValue toleration =
-          ObjectValue.builder()
-              .put("key", resource)
-              .put("operator", "Exists")
-              .put("effect", "NoSchedule")
-              .build();
+      Toleration toleration =
+          new Toleration(resource, "Exists", "", Taint.NO_SCHEDULE, Optional.empty());
       if (!declared.contains(toleration)) {
-        tolerations.add(toleration);
+        added.add(toleration);
       }
     }
-    return tolerations.size() == declared.size()
+    return added.isEmpty()
         ? new Mutation.Unchanged()
-        : new Mutation.Changed(
-            pod.withAt(new ListValue(tolerations), "spec", "tolerations"), List.of());
+        : new Mutation.Changed(Toleration.addAll(pod, added), List.of());
   }
 
   private static NavigableSet<String> extendedResources(ObjectValue pod) {

@@ -1,8 +1,8 @@
 package io.binnacle.admission.runtimeclass;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.admission.Tolerations;
 import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -13,7 +13,6 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -113,9 +112,10 @@ final class RuntimeClassAdmission implements MutatingAdmission, ValidatingAdmiss
     for (int i = 0; i < selector.size(); i++) {
       result = result.withAt(selector.valueAt(i), "spec", "nodeSelector", selector.nameAt(i));
     }
-    List<Value> merged =
-        Tolerations.merge(pod.items("spec", "tolerations"), scheduling.items("tolerations"));
-    return merged.isEmpty() ? result : result.withAt(new ListValue(merged), "spec", "tolerations");
+    List<Toleration> added =
+        scheduling.objects("tolerations").stream().map(Toleration::parse).toList();
+    List<Toleration> merged = Toleration.merge(Toleration.of(pod), added);
+    return merged.isEmpty() ? result : Toleration.replaceAll(result, merged);
   }
 
   @Override

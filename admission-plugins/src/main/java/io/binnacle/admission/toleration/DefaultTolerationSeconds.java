@@ -1,15 +1,16 @@
 package io.binnacle.admission.toleration;
 
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The admission plugin DefaultTolerationSeconds: pods tolerate nodes that are not ready or
 /// unreachable for five minutes, unless they have such tolerations themselves. Thread-safe.
@@ -17,7 +18,6 @@ final class DefaultTolerationSeconds implements MutatingAdmission {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final List<String> TAINTS =
       List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
-  private static final String NO_EXECUTE = "NoExecute";
   private static final long SECONDS = 300;
 
   @Override
@@ -30,32 +30,16 @@ final class DefaultTolerationSeconds implements MutatingAdmission {
   @Override
   public Mutation mutate(AdmissionRequest request) {
     ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    List<Value> declared = pod.items("spec", "tolerations");
-    List<Value> tolerations = new ArrayList<>(declared);
-    for (String taint : TAINTS) {
-      if (declared.stream().noneMatch(toleration -> matchesTaint(toleration, taint))) {
-        tolerations.add(
-            ObjectValue.builder()
-                .put("key", taint)
-                .put("operator", "Exists")
-                .put("effect", NO_EXECUTE)
-                .put("tolerationSeconds", SECONDS)
-                .build());
+    List<Toleration> declared = Toleration.of(pod);
+    List<Toleration> added = new ArrayList<>();
+    for (String key : TAINTS) {
+      Taint taint = new Taint(key, "", Taint.NO_EXECUTE);
+      if (declared.stream().noneMatch(toleration -> toleration.appliesTo(taint))) {
+        added.add(new Toleration(key, "Exists", "", taint.effect(), Optional.of(SECONDS)));
       }
     }
-    return tolerations.size() == declared.size()
+    return added.isEmpty()
         ? new Mutation.Unchanged()
-        : new Mutation.Changed(
-            pod.withAt(new ListValue(tolerations), "spec", "tolerations"), List.of());
-  }
-
-  /// A toleration without key or effect matches all taints or effects.
-  private static boolean matchesTaint(Value value, String taint) {
-    if (!(value instanceof ObjectValue toleration)) {
-      return false;
-    }
-    String key = toleration.text("key").orElse("");
-    String effect = toleration.text("effect").orElse("");
-    return (key.isEmpty() || key.equals(taint)) && (effect.isEmpty() || effect.equals(NO_EXECUTE));
+        : new Mutation.Changed(Toleration.addAll(pod, added), List.of());
   }
 }

@@ -1,7 +1,8 @@
 package io.binnacle.admission.tolerationrestriction;
 
-import io.binnacle.admission.Tolerations;
 import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
@@ -13,7 +14,6 @@ import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -26,26 +26,25 @@ final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdm
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final String DEFAULTS = "scheduler.alpha.kubernetes.io/defaultTolerations";
   private static final String ALLOWED = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
-  private static final Value MEMORY_PRESSURE =
-      ObjectValue.builder()
-          .put("key", "node.kubernetes.io/memory-pressure")
-          .put("operator", "Exists")
-          .put("effect", "NoSchedule")
-          .build();
+  private static final Toleration MEMORY_PRESSURE =
+      new Toleration(
+          "node.kubernetes.io/memory-pressure", "Exists", "", Taint.NO_SCHEDULE, Optional.empty());
 
-  private final List<Value> clusterDefaults;
-  private final List<Value> clusterAllowed;
+  private final List<Toleration> clusterDefaults;
+  private final List<Toleration> clusterAllowed;
   private final PluginContext server;
 
   PodTolerationRestriction(
-      List<Toleration> clusterDefaults, List<Toleration> clusterAllowed, PluginContext server) {
-    this.clusterDefaults = values(clusterDefaults);
-    this.clusterAllowed = values(clusterAllowed);
+      List<ConfiguredToleration> clusterDefaults,
+      List<ConfiguredToleration> clusterAllowed,
+      PluginContext server) {
+    this.clusterDefaults = tolerations(clusterDefaults);
+    this.clusterAllowed = tolerations(clusterAllowed);
     this.server = server;
   }
 
-  private static List<Value> values(List<Toleration> tolerations) {
-    return tolerations.stream().<Value>map(Toleration::toValue).toList();
+  private static List<Toleration> tolerations(List<ConfiguredToleration> configured) {
+    return configured.stream().map(ConfiguredToleration::toleration).toList();
   }
 
   @Override
@@ -58,7 +57,7 @@ final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdm
   @Override
   public Mutation mutate(AdmissionRequest request, AdmissionContext context) throws SpiException {
     ObjectValue pod = request.object().orElse(ObjectValue.empty());
-    List<Value> added = new ArrayList<>();
+    List<Toleration> added = new ArrayList<>();
     if (request.operation() == Operation.CREATE) {
       added.addAll(ofNamespace(DEFAULTS, context).orElse(clusterDefaults));
     }
@@ -66,38 +65,35 @@ final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdm
       // Kubelets under memory pressure evict best-effort pods only.
       added.add(MEMORY_PRESSURE);
     }
-    List<Value> declared = pod.items("spec", "tolerations");
-    List<Value> merged = added.isEmpty() ? declared : Tolerations.merge(declared, added);
+    List<Toleration> declared = Toleration.of(pod);
+    List<Toleration> merged = added.isEmpty() ? declared : Toleration.merge(declared, added);
     Optional<Status> refusal = refusal(merged, context);
     if (refusal.isPresent()) {
       return new Mutation.Denied(refusal.get());
     }
     return merged.equals(declared)
         ? new Mutation.Unchanged()
-        : new Mutation.Changed(pod.withAt(new ListValue(merged), "spec", "tolerations"), List.of());
+        : new Mutation.Changed(Toleration.replaceAll(pod, merged), List.of());
   }
 
   @Override
   public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
-    List<Value> tolerations =
-        request.object().orElse(ObjectValue.empty()).items("spec", "tolerations");
+    List<Toleration> tolerations = Toleration.of(request.object().orElse(ObjectValue.empty()));
     return refusal(tolerations, context)
         .<Verdict>map(Verdict.Denied::new)
         .orElse(Verdict.allowed());
   }
 
-  private Optional<Status> refusal(List<Value> tolerations, AdmissionContext context)
+  private Optional<Status> refusal(List<Toleration> tolerations, AdmissionContext context)
       throws SpiException {
     if (tolerations.isEmpty()) {
       return Optional.empty();
     }
-    Optional<List<Value>> ofNamespace = ofNamespace(ALLOWED, context);
-    List<Value> allowed = ofNamespace.orElse(clusterAllowed);
+    Optional<List<Toleration>> ofNamespace = ofNamespace(ALLOWED, context);
+    List<Toleration> allowed = ofNamespace.orElse(clusterAllowed);
     if (allowed.isEmpty()
         || tolerations.stream()
-            .allMatch(
-                toleration ->
-                    allowed.stream().anyMatch(wide -> Tolerations.covers(wide, toleration)))) {
+            .allMatch(toleration -> allowed.stream().anyMatch(wide -> wide.covers(toleration)))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -112,7 +108,7 @@ final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdm
 
   /// Returns the tolerations in an annotation of the request's namespace; empty if it does not have
   /// the annotation.
-  private Optional<List<Value>> ofNamespace(String annotation, AdmissionContext context)
+  private Optional<List<Toleration>> ofNamespace(String annotation, AdmissionContext context)
       throws SpiException {
     ObjectValue namespace = context.namespace().orElse(ObjectValue.empty());
     Optional<String> text = namespace.text("metadata", "annotations", annotation);
@@ -125,12 +121,11 @@ final class PodTolerationRestriction implements MutatingAdmission, ValidatingAdm
             + " of namespace "
             + namespace.text("metadata", "name").orElse("");
     ObjectValue parsed = server.parseObject(source, "{\"tolerations\": " + text.get() + "}");
-    List<Value> tolerations = new ArrayList<>();
+    List<Toleration> tolerations = new ArrayList<>();
     for (Value toleration : parsed.items("tolerations")) {
+      ObjectValue fields = toleration instanceof ObjectValue object ? object : ObjectValue.empty();
       try {
-        tolerations.add(
-            Toleration.of(toleration instanceof ObjectValue object ? object : ObjectValue.empty())
-                .toValue());
+        tolerations.add(ConfiguredToleration.of(Toleration.parse(fields)).toleration());
       } catch (IllegalArgumentException e) {
         throw SpiException.misconfigured(source + ": " + e.getMessage());
       }

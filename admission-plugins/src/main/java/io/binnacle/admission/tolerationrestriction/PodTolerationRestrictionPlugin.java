@@ -15,7 +15,7 @@ public final class PodTolerationRestrictionPlugin implements Plugin {
   /// @param whitelist what pods may tolerate if their namespace does not say it; everything if
   ///   empty
   record PodTolerationRestrictionSettings(
-      List<Toleration> defaultTolerations, List<Toleration> whitelist) {}
+      List<ConfiguredToleration> defaultTolerations, List<ConfiguredToleration> whitelist) {}
 
   private record Factory() implements AdmissionFactory<PodTolerationRestrictionSettings> {
     @Override

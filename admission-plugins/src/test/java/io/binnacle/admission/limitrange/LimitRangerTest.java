@@ -111,6 +111,8 @@ class LimitRangerTest {
         "maxLimitRequestRatio: {cpu: '2'} | {} | cpu max limit to request ratio per Container is 2,"
             + " but no request is specified or request is 0",
         "maxLimitRequestRatio: {cpu: '2'} | {requests: {cpu: 1}, limits: {}} | cpu max limit to"
+            + " request ratio per Container is 2, but no limit is specified or limit is 0",
+        "maxLimitRequestRatio: {cpu: '2'} | {requests: {cpu: 0}, limits: {}} | cpu max limit to"
             + " request ratio per Container is 2, but no request is specified or request is 0",
         "maxLimitRequestRatio: {cpu: '2'} | {requests: {cpu: '1'}} | cpu max limit to request ratio"
             + " per Container is 2, but no limit is specified or limit is 0",

@@ -1,15 +1,14 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.HostPort;
 import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.PodRequests;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.RequiredNodes;
 import io.binnacle.controllers.pod.Resources;
-import io.binnacle.controllers.pod.Taint;
-import io.binnacle.controllers.pod.Toleration;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
@@ -76,14 +75,12 @@ record PodAdmission(Node node, List<ObjectValue> running) {
     if (running.size() >= node.maxPods()) {
       return outOf("pods", 1, running.size(), node.maxPods());
     }
-    Resources requested = new PodRequests(pod).total();
+    Resources requested = Resources.requestedBy(pod);
     if (requested.equals(Resources.NONE)) {
       return Optional.empty();
     }
     Resources used =
-        running.stream()
-            .map(other -> new PodRequests(other).total())
-            .reduce(Resources.NONE, Resources::plus);
+        running.stream().map(Resources::requestedBy).reduce(Resources.NONE, Resources::plus);
     List<String> names =
         new ArrayList<>(List.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE));
     // An extended resource that the node does not list may be one of the whole cluster.

@@ -37,7 +37,7 @@ public final class Conditions {
   public static ObjectValue with(ObjectValue object, Condition condition, Instant now) {
     Optional<ObjectValue> before = find(object, condition.type());
     boolean hasChanged =
-        !before.filter(previous -> previous.hasTextAt(condition.status(), "status")).isPresent();
+        before.filter(previous -> previous.hasTextAt(condition.status(), "status")).isEmpty();
     String transition =
         hasChanged
             ? Timestamps.seconds(now)

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.pod;
 
+import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ public record Node(
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   public static Node of(ObjectValue node) {
-    ObjectValue allocatable = node.object("status", "allocatable").orElse(ObjectValue.empty());
+    ResourceList allocatable = ResourceList.at(node, "status", "allocatable");
     Map<String, Long> images = new HashMap<>();
     for (ObjectValue image : node.objects("status", "images")) {
       long size = image.integer("sizeBytes").orElse(0L);
@@ -39,7 +41,7 @@ public record Node(
         ObjectMeta.labels(node),
         node.flag("spec", "unschedulable"),
         Taint.of(node),
-        Resources.of(node.object("status", "allocatable")),
+        Resources.of(allocatable),
         Resources.amount(allocatable, "pods", 0),
         Map.copyOf(images),
         node.text("metadata", "labels", REGION).orElse("")

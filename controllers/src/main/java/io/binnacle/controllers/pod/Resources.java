@@ -1,12 +1,12 @@
 package io.binnacle.controllers.pod;
 
-import io.binnacle.spi.model.Quantity;
+import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.spi.value.ObjectValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongBinaryOperator;
 import java.util.function.ToLongFunction;
 
@@ -32,22 +32,27 @@ public record Resources(
     others = Map.copyOf(others);
   }
 
-  /// Parses a `v1.ResourceList`. Ignores the number of pods, which pods do not request.
-  public static Resources of(Optional<ObjectValue> list) {
-    if (list.isEmpty() || list.get().isEmpty()) {
+  /// Returns what a pod requests of its node.
+  public static Resources requestedBy(ObjectValue pod) {
+    return of(PodResources.onNode(pod).requests());
+  }
+
+  /// Converts a list of quantities. Ignores the number of pods, which pods do not request.
+  public static Resources of(ResourceList list) {
+    if (list.isEmpty()) {
       return NONE;
     }
     long milliCpu = 0;
     long memory = 0;
     long ephemeralStorage = 0;
     Map<String, Long> others = new HashMap<>();
-    for (String name : list.get().names()) {
+    for (String name : list.names()) {
       switch (name) {
-        case CPU -> milliCpu = amount(list.get(), name, 3);
-        case MEMORY -> memory = amount(list.get(), name, 0);
-        case EPHEMERAL_STORAGE -> ephemeralStorage = amount(list.get(), name, 0);
+        case CPU -> milliCpu = amount(list, name, 3);
+        case MEMORY -> memory = amount(list, name, 0);
+        case EPHEMERAL_STORAGE -> ephemeralStorage = amount(list, name, 0);
         case PODS -> {}
-        default -> others.put(name, amount(list.get(), name, 0));
+        default -> others.put(name, amount(list, name, 0));
       }
     }
     return new Resources(milliCpu, memory, ephemeralStorage, others);
@@ -56,11 +61,9 @@ public record Resources(
   /// Returns a whole number, rounded up.
   ///
   /// @param exponent the power of ten by which the amount is multiplied
-  static long amount(ObjectValue list, String name, int exponent) {
-    return list.text(name)
-        .flatMap(Quantity::parse)
-        .map(Quantity::amount)
-        .orElseGet(() -> BigDecimal.valueOf(list.integer(name).orElse(0L)))
+  static long amount(ResourceList list, String name, int exponent) {
+    return list.quantity(name)
+        .amount()
         .scaleByPowerOfTen(exponent)
         .min(MAX_AMOUNT)
         .setScale(0, RoundingMode.UP)

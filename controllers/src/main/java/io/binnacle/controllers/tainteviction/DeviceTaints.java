@@ -1,8 +1,8 @@
 package io.binnacle.controllers.tainteviction;
 
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.Timestamps;
-import io.binnacle.controllers.pod.Taint;
-import io.binnacle.controllers.pod.Toleration;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;

@@ -4,14 +4,14 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.meta.Conditions;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.Nodes;
 import io.binnacle.controllers.pod.Pods;
-import io.binnacle.controllers.pod.Taint;
-import io.binnacle.controllers.pod.Toleration;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
@@ -102,9 +102,7 @@ class TaintEvictionControllerTest {
         fields[1],
         fields[2],
         "",
-        fields[3].isEmpty()
-            ? Optional.empty()
-            : Optional.of(Duration.ofSeconds(Long.parseLong(fields[3]))));
+        fields[3].isEmpty() ? Optional.empty() : Optional.of(Long.parseLong(fields[3])));
   }
 
   private static void createNode() {

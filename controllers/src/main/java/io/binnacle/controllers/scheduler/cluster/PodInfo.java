@@ -1,14 +1,15 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.apimachinery.pod.Taint;
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.FieldValues;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.controllers.meta.Timestamps;
 import io.binnacle.controllers.pod.HostPort;
-import io.binnacle.controllers.pod.PodRequests;
 import io.binnacle.controllers.pod.Pods;
 import io.binnacle.controllers.pod.Resources;
-import io.binnacle.controllers.pod.Taint;
-import io.binnacle.controllers.pod.Toleration;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -35,8 +36,13 @@ public record PodInfo(
     List<Toleration> tolerations,
     PodAffinity affinity) {
 
+  /// The default requests of a container without any, used for the scores of nodes, so that such
+  /// containers are spread as well.
+  private static final ResourceList NON_ZERO_DEFAULTS =
+      ResourceList.at(
+          ObjectValue.builder().put(Resources.CPU, "100m").put(Resources.MEMORY, "200Mi").build());
+
   public static PodInfo of(ObjectValue pod) {
-    PodRequests requests = new PodRequests(pod);
     return new PodInfo(
         pod,
         ObjectMeta.key(pod),
@@ -44,8 +50,8 @@ public record PodInfo(
         ObjectMeta.labels(pod),
         FieldValues.number(pod, "spec", "priority"),
         Pods.node(pod),
-        requests.total(),
-        requests.nonZeroTotal(),
+        Resources.requestedBy(pod),
+        Resources.of(PodResources.onNode(pod).requests(NON_ZERO_DEFAULTS)),
         HostPort.of(pod),
         Toleration.of(pod),
         PodAffinity.of(pod));

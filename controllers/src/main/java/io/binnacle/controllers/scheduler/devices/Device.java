@@ -1,8 +1,8 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.pod.Node;
 import io.binnacle.controllers.pod.NodeSelector;
-import io.binnacle.controllers.pod.Taint;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;

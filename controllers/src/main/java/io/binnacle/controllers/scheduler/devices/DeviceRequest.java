@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.pod.Toleration;
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.pod.Toleration;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
-import io.binnacle.controllers.pod.Taint;
+import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.apimachinery.pod.Taint;
 import io.binnacle.controllers.pod.Node;
-import io.binnacle.controllers.pod.Taint;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;

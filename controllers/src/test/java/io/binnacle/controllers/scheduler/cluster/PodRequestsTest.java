@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.controllers.pod.PodRequests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
@@ -25,12 +24,13 @@ class PodRequestsTest {
           more than there is    | spec: {containers: [{name: a, resources: {requests: {cpu: "18446744073709551616"}}}]} | 36028797018963968 | 36028797018963968
           overhead              | spec: {overhead: {cpu: 250m}, containers: [ONE]} | 1250 | 1250
           for the whole pod     | spec: {resources: {requests: {cpu: 4}}, containers: [ONE, {name: b}]} | 4000 | 4000
+          pod being made smaller | {spec: {resources: {requests: {cpu: 1}}, containers: [ONE]}, status: {resources: {requests: {cpu: 2}}}} | 2000 | 2000
           being made smaller    | {spec: {containers: [ONE]}, status: {containerStatuses: [{name: a, allocatedResources: {cpu: 2}, resources: {requests: {cpu: 2}}}]}} | 2000 | 2000
           impossible resize     | {spec: {containers: [ONE]}, status: {conditions: [{type: PodResizePending, reason: Infeasible}], containerStatuses: [{name: a, allocatedResources: {cpu: 500m}, resources: {requests: {cpu: 500m}}}]}} | 500 | 500
           """)
   void addsUpWhatAPodNeeds(String story, String pod, long cpu, long nonZeroCpu) {
-    PodRequests requests = new PodRequests(TestCluster.parse(pod.replace("ONE", ONE)));
-    assertThat(requests.total().milliCpu()).as(story).isEqualTo(cpu);
-    assertThat(requests.nonZeroTotal().milliCpu()).as(story).isEqualTo(nonZeroCpu);
+    PodInfo info = PodInfo.of(TestCluster.parse(pod.replace("ONE", ONE)));
+    assertThat(info.requests().milliCpu()).as(story).isEqualTo(cpu);
+    assertThat(info.nonZeroRequests().milliCpu()).as(story).isEqualTo(nonZeroCpu);
   }
 }

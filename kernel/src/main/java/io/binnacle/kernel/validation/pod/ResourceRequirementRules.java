@@ -2,13 +2,13 @@ package io.binnacle.kernel.validation.pod;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.ResourceList;
 import io.binnacle.kernel.validation.ResourceRules;
 import io.binnacle.kernel.validation.ValidatedField;
 import io.binnacle.spi.model.Quantity;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -175,10 +175,11 @@ public final class ResourceRequirementRules {
   }
 
   private static void checkSums(ValidatedField spec, ValidatedField resources) {
-    checkAtLeast(resources.field("requests"), sum(spec, "requests"), "requests");
-    Map<String, Quantity> limits = sum(spec, "limits");
-    limits.keySet().removeIf(name -> !ResourceRules.isHugePages(name));
-    checkAtLeast(resources.field("limits"), limits, "limits");
+    ResourceList requests = PodResources.ofContainers(spec.object(), "requests");
+    checkAtLeast(resources.field("requests"), requests, "requests");
+    ResourceList limits = PodResources.ofContainers(spec.object(), "limits");
+    List<String> hugePages = limits.names().stream().filter(ResourceRules::isHugePages).toList();
+    checkAtLeast(resources.field("limits"), limits.only(hugePages), "limits");
     List<ValidatedField> containers = spec.field("containers").items();
     for (int i = 0; i < containers.size(); i++) {
       ValidatedField containerLimits = containers.get(i).field("resources", "limits");
@@ -200,12 +201,11 @@ public final class ResourceRequirementRules {
     }
   }
 
-  private static void checkAtLeast(
-      ValidatedField amounts, Map<String, Quantity> sums, String kind) {
+  private static void checkAtLeast(ValidatedField amounts, ResourceList sums, String kind) {
     for (String name : amounts.keys()) {
       ValidatedField amount = amounts.entry(name);
-      Quantity sum = sums.get(name);
-      if (sum != null && sum.amount().compareTo(ResourceRules.valueOf(amount)) > 0) {
+      Quantity sum = sums.quantity(name);
+      if (sums.has(name) && sum.amount().compareTo(ResourceRules.valueOf(amount)) > 0) {
         amount.reportInvalid(
             "must be greater than or equal to aggregate container "
                 + kind
@@ -214,49 +214,5 @@ public final class ResourceRequirementRules {
             FieldError.quote(ResourceRules.quantityText(amount)));
       }
     }
-  }
-
-  /// Returns the effective resources of all containers: those of the regular containers and the
-  /// sidecars together, or those of an init container and the sidecars before it, whichever is
-  /// greater.
-  private static Map<String, Quantity> sum(ValidatedField spec, String kind) {
-    Map<String, Quantity> running = new HashMap<>();
-    for (ValidatedField container : spec.field("containers").items()) {
-      add(running, amounts(container, kind));
-    }
-    Map<String, Quantity> sidecars = new HashMap<>();
-    Map<String, Quantity> initPeak = new HashMap<>();
-    for (ValidatedField container : spec.field("initContainers").items()) {
-      Map<String, Quantity> amounts = amounts(container, kind);
-      if (container.field("restartPolicy").is("Always")) {
-        add(running, amounts);
-        add(sidecars, amounts);
-        raiseTo(initPeak, sidecars);
-      } else {
-        add(amounts, sidecars);
-        raiseTo(initPeak, amounts);
-      }
-    }
-    raiseTo(running, initPeak);
-    return running;
-  }
-
-  private static Map<String, Quantity> amounts(ValidatedField container, String kind) {
-    ValidatedField amounts = container.field("resources", kind);
-    Map<String, Quantity> result = new HashMap<>();
-    for (String name : amounts.keys()) {
-      ResourceRules.quantity(amounts.entry(name)).ifPresent(amount -> result.put(name, amount));
-    }
-    return result;
-  }
-
-  private static void add(Map<String, Quantity> sums, Map<String, Quantity> amounts) {
-    amounts.forEach((name, amount) -> sums.merge(name, amount, Quantity::plus));
-  }
-
-  private static void raiseTo(Map<String, Quantity> sums, Map<String, Quantity> others) {
-    others.forEach(
-        (name, amount) ->
-            sums.merge(name, amount, (sum, other) -> other.compareTo(sum) > 0 ? other : sum));
   }
 }

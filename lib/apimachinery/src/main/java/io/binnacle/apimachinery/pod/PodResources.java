@@ -3,24 +3,54 @@ package io.binnacle.apimachinery.pod;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Computes the effective requests and limits of a pod, as upstream's `PodRequests` and `PodLimits`
 /// do: the sum of its containers and sidecars, or an init container with the sidecars before it,
-/// whichever is more. Resources at pod level take precedence.
-///
-/// @param pod the pod
-/// @param forQuota whether to compute the resources that a quota counts, which include the
-///   overhead, pod-level huge pages, and the resources in container statuses
-public record PodResources(ObjectValue pod, boolean forQuota) {
+/// whichever is more. Resources at pod level take precedence. Immutable.
+public final class PodResources {
+  private static final String REQUESTS = "requests";
+  private static final String LIMITS = "limits";
   private static final String HUGE_PAGES = "hugepages-";
   private static final Set<String> CPU_AND_MEMORY = Set.of("cpu", "memory");
 
-  public static PodResources of(ObjectValue pod) {
-    return new PodResources(pod, /* forQuota= */ false);
+  /// The combinations of upstream's `PodResourcesOptions` that Kubernetes uses.
+  private enum Purpose {
+    SPEC,
+    QUOTA,
+    NODE
   }
 
+  private final ObjectValue pod;
+  private final Purpose purpose;
+
+  private PodResources(ObjectValue pod, Purpose purpose) {
+    this.pod = pod;
+    this.purpose = purpose;
+  }
+
+  /// The resources in the pod's spec, without overhead and pod-level huge pages.
+  public static PodResources of(ObjectValue pod) {
+    return new PodResources(pod, Purpose.SPEC);
+  }
+
+  /// The resources that a quota counts, which include the overhead, pod-level huge pages, and the
+  /// resources in container statuses.
   public static PodResources forQuota(ObjectValue pod) {
-    return new PodResources(pod, /* forQuota= */ true);
+    return new PodResources(pod, Purpose.QUOTA);
+  }
+
+  /// The resources that the scheduler and kubelets count: those of [#forQuota], and the pod-level
+  /// resources in the status.
+  public static PodResources onNode(ObjectValue pod) {
+    return new PodResources(pod, Purpose.NODE);
+  }
+
+  /// Returns the resources of all containers in a pod spec together.
+  ///
+  /// @param field `requests` or `limits`
+  public static ResourceList ofContainers(ObjectValue spec, String field) {
+    return aggregate(spec, container -> ResourceList.at(container, "resources", field));
   }
 
   /// Whether a pod has the QoS class BestEffort.
@@ -36,64 +66,70 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
 
   /// The effective requests.
   public ResourceList requests() {
-    ResourceList sum = containerResources("requests");
-    ResourceList podLevel = podLevel("requests");
-    if (!podLevel.isEmpty()) {
-      sum = sum.withOverrides(podLevel);
-    }
-    return forQuota ? sum.plus(ResourceList.at(pod, "spec", "overhead")) : sum;
+    return requests(ResourceList.none());
+  }
+
+  /// The effective requests, with `defaults` for each container that does not request them.
+  public ResourceList requests(ResourceList defaults) {
+    return withoutOverhead(REQUESTS, defaults).plus(overhead());
   }
 
   /// The effective limits. Overhead is only added to resources that have a limit.
   public ResourceList limits() {
-    ResourceList sum = containerResources("limits");
-    ResourceList podLevel = podLevel("limits");
-    if (!podLevel.isEmpty()) {
-      sum = sum.withOverrides(podLevel);
-    }
-    return forQuota
-        ? sum.plus(ResourceList.at(pod, "spec", "overhead").only(sum.withoutZeros().names()))
-        : sum;
+    ResourceList limits = withoutOverhead(LIMITS, ResourceList.none());
+    return limits.plus(overhead().only(limits.withoutZeros().names()));
   }
 
   /// Whether the pod has resources at pod level.
   public boolean hasPodLevelResources() {
-    return !podLevel("requests").isEmpty() || !podLevel("limits").isEmpty();
+    return !podLevel(REQUESTS).isEmpty() || !podLevel(LIMITS).isEmpty();
   }
 
-  /// Returns the resources at pod level.
-  ///
-  /// @param field `requests` or `limits`
+  private ResourceList overhead() {
+    return purpose == Purpose.SPEC ? ResourceList.none() : ResourceList.at(pod, "spec", "overhead");
+  }
+
+  private ResourceList withoutOverhead(String field, ResourceList defaults) {
+    ResourceList total =
+        aggregate(
+            pod.object("spec").orElse(ObjectValue.empty()),
+            container -> defaults.withOverrides(ofContainer(container, field)));
+    ResourceList declared = podLevel(field);
+    Optional<ObjectValue> status =
+        purpose == Purpose.NODE ? pod.object("status") : Optional.empty();
+    for (String name : declared.names()) {
+      total = total.with(name, duringResize(declared, status, field).quantity(name));
+    }
+    return total;
+  }
+
   private ResourceList podLevel(String field) {
     ResourceList declared = ResourceList.at(pod, "spec", "resources", field);
-    return declared.only(
-        declared.names().stream()
-            .filter(
-                name -> CPU_AND_MEMORY.contains(name) || (forQuota && name.startsWith(HUGE_PAGES)))
-            .toList());
+    return declared.only(declared.names().stream().filter(this::countsAtPodLevel).toList());
   }
 
-  /// Returns the resources of all containers together, without those at pod level.
-  ///
-  /// @param field `requests` or `limits`
-  private ResourceList containerResources(String field) {
+  private boolean countsAtPodLevel(String name) {
+    return CPU_AND_MEMORY.contains(name)
+        || (purpose != Purpose.SPEC && name.startsWith(HUGE_PAGES));
+  }
+
+  private static ResourceList aggregate(
+      ObjectValue spec, Function<ObjectValue, ResourceList> resourcesOf) {
     ResourceList sum = ResourceList.none();
-    for (ObjectValue container : pod.objects("spec", "containers")) {
-      sum = sum.plus(resourcesOf(container, "containerStatuses", field));
+    for (ObjectValue container : spec.objects("containers")) {
+      sum = sum.plus(resourcesOf.apply(container));
     }
     ResourceList sidecars = ResourceList.none();
     ResourceList maxOfInit = ResourceList.none();
-    for (ObjectValue container : pod.objects("spec", "initContainers")) {
-      ResourceList withSidecars;
+    for (ObjectValue container : spec.objects("initContainers")) {
+      ResourceList own = resourcesOf.apply(container);
       if (isSidecar(container)) {
-        ResourceList own = resourcesOf(container, "initContainerStatuses", field);
         sum = sum.plus(own);
         sidecars = sidecars.plus(own);
-        withSidecars = sidecars;
+        maxOfInit = maxOfInit.max(sidecars);
       } else {
-        withSidecars = ResourceList.at(container, "resources", field).plus(sidecars);
+        maxOfInit = maxOfInit.max(own.plus(sidecars));
       }
-      maxOfInit = maxOfInit.max(withSidecars);
     }
     return sum.max(maxOfInit);
   }
@@ -102,26 +138,41 @@ public record PodResources(ObjectValue pod, boolean forQuota) {
     return container.hasTextAt("Always", "restartPolicy");
   }
 
-  /// Returns the resources of a container. During a resize, they are the greater of the old and the
-  /// new quantity of each resource.
-  private ResourceList resourcesOf(ObjectValue container, String statuses, String field) {
+  private ResourceList ofContainer(ObjectValue container, String field) {
     ResourceList desired = ResourceList.at(container, "resources", field);
-    Optional<ObjectValue> status = forQuota ? status(container, statuses) : Optional.empty();
+    if (purpose == Purpose.SPEC) {
+      return desired;
+    }
+    // Of the init containers, only sidecars can be resized.
+    String name = container.text("name").orElse("");
+    Optional<ObjectValue> status = status("containerStatuses", name);
+    if (status.isEmpty() && isSidecar(container)) {
+      status = status("initContainerStatuses", name);
+    }
+    return duringResize(desired, status, field);
+  }
+
+  private Optional<ObjectValue> status(String list, String container) {
+    return pod.objects("status", list).stream()
+        .filter(status -> status.hasTextAt(container, "name"))
+        .findFirst();
+  }
+
+  /// Returns the greater of the desired and the current quantity of each resource, or only the
+  /// current one if the resize is infeasible.
+  ///
+  /// @param status the status of a container or of the pod
+  private ResourceList duringResize(
+      ResourceList desired, Optional<ObjectValue> status, String field) {
     if (status.isEmpty() || status.get().object("resources").isEmpty()) {
       return desired;
     }
     ResourceList actual = ResourceList.at(status.get(), "resources", field);
     ResourceList current =
-        field.equals("requests")
+        field.equals(REQUESTS)
             ? actual.max(ResourceList.at(status.get(), "allocatedResources"))
             : actual;
     return isResizeInfeasible() ? current : desired.max(current);
-  }
-
-  private Optional<ObjectValue> status(ObjectValue container, String statuses) {
-    return pod.objects("status", statuses).stream()
-        .filter(status -> status.text("name").equals(container.text("name")))
-        .findFirst();
   }
 
   /// Whether the node rejected a resize for good.

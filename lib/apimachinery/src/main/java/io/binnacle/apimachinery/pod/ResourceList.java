@@ -1,6 +1,7 @@
 package io.binnacle.apimachinery.pod;
 
 import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -41,6 +42,8 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
       String name = list.nameAt(i);
       if (list.valueAt(i) instanceof TextValue text) {
         Quantity.parse(text.text()).ifPresent(quantity -> found.put(name, quantity));
+      } else if (list.valueAt(i) instanceof NumberValue.IntegerNumber(long number)) {
+        found.put(name, Quantity.of(number));
       }
     }
     return found.isEmpty() ? NONE : new ResourceList(found);
@@ -78,9 +81,7 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
 
   /// Returns this list with the quantities of another in place of its own.
   public ResourceList withOverrides(ResourceList overrides) {
-    TreeMap<String, Quantity> result = new TreeMap<>(byName);
-    result.putAll(overrides.byName);
-    return new ResourceList(result);
+    return combine(overrides, (_, override) -> override);
   }
 
   public ResourceList plus(ResourceList other) {
@@ -95,6 +96,9 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
   private ResourceList combine(ResourceList other, BinaryOperator<Quantity> combine) {
     if (other.isEmpty()) {
       return this;
+    }
+    if (isEmpty()) {
+      return other;
     }
     TreeMap<String, Quantity> combined = new TreeMap<>(byName);
     other.byName.forEach((name, quantity) -> combined.merge(name, quantity, combine));

@@ -1,4 +1,4 @@
-package io.binnacle.controllers.pod;
+package io.binnacle.apimachinery.pod;
 
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
