@@ -1,6 +1,7 @@
 package io.binnacle.benchmarks;
 
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -62,7 +63,7 @@ public class WatchCacheBenchmark {
       new ObjectStore(
           backend,
           List.of(new StoredResource(Pods.DEFINITION, StorageConversion.none())),
-          new StorageMetrics(),
+          new StorageMetrics(new MetricRegistry()),
           ServerTime.system());
   private final List<Watcher> activeWatchers = new ArrayList<>();
   private final ObjectValue pod = Pods.value(0);

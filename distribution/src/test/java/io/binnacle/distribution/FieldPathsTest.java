@@ -6,7 +6,6 @@ import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.distribution.LiteralPaths.LiteralPath;
-import io.binnacle.kernel.resource.BuiltInResourceDefinitions;
 import io.binnacle.kernel.schema.AnySchema;
 import io.binnacle.kernel.schema.Field;
 import io.binnacle.kernel.schema.ListSchema;

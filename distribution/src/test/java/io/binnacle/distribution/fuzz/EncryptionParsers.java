@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
+import io.binnacle.kernel.encryption.EncryptionMetrics;
 import io.binnacle.kernel.encryption.KeyService;
 import io.binnacle.kernel.encryption.StorageResources;
 import io.binnacle.kernel.encryption.ValueEncryption;
-import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
@@ -64,19 +65,17 @@ final class EncryptionParsers {
         """
             .formatted(provider, settings);
     ObjectValue configuration = FileParsers.object(file.getBytes(UTF_8));
-    ValueEncryption values;
-    try (Metrics metrics = new Metrics()) {
-      EncryptionFactory factory =
-          new EncryptionFactory(
-              new StorageResources(Map.of("secrets", "secrets")),
-              metrics.encryption(),
-              metrics.encryption().registerEnvelopes("", Clock.systemUTC()),
-              new Random(1),
-              _ -> new PlainKeyService());
-      values =
-          new ValueEncryption(
-              factory.create(EncryptionConfiguration.of(configuration, Optional.empty())));
-    }
+    EncryptionMetrics metrics = new EncryptionMetrics(new MetricRegistry());
+    EncryptionFactory factory =
+        new EncryptionFactory(
+            new StorageResources(Map.of("secrets", "secrets")),
+            metrics,
+            metrics.registerEnvelopes("", Clock.systemUTC()),
+            new Random(1),
+            _ -> new PlainKeyService());
+    ValueEncryption values =
+        new ValueEncryption(
+            factory.create(EncryptionConfiguration.of(configuration, Optional.empty())));
     return Parser.ofBytes(
         "stored-" + provider,
         List.of(values.encrypt(KEY, SECRET).toArray()),

@@ -2,7 +2,7 @@ package io.binnacle.kernel.admission;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
-import io.binnacle.kernel.metrics.PolicyMetrics;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.spi.admission.AdmissionContext;
@@ -16,8 +16,8 @@ public interface KernelAdmissionContext extends AdmissionContext {
   /// were before mutating admission.
   AdmissionRequest original();
 
-  /// Returns the metrics of admission policies.
-  PolicyMetrics policyMetrics();
+  /// Returns the registry for the plugin's own metrics.
+  MetricRegistry metricRegistry();
 
   /// Returns the metrics of a webhook's `matchConditions`.
   ///

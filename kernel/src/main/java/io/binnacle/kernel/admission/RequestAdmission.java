@@ -1,12 +1,12 @@
 package io.binnacle.kernel.admission;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
-import io.binnacle.kernel.metrics.PolicyMetrics;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.schema.IllTypedException;
 import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.trace.RequestTrace;
@@ -98,8 +98,8 @@ final class RequestAdmission {
     }
 
     @Override
-    public PolicyMetrics policyMetrics() {
-      return metrics.policies();
+    public MetricRegistry metricRegistry() {
+      return metrics.registry();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.binnacle.kernel.aggregation;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.discovery.RemoteApis;
-import io.binnacle.kernel.metrics.AggregationMetrics;
 import io.binnacle.kernel.namespace.RemoteObjectDeleter;
 import io.binnacle.kernel.namespace.TaskScope;
 import io.binnacle.kernel.outbound.CertificateObserver;

@@ -1,8 +1,7 @@
 package io.binnacle.kernel.aggregation;
 
-import io.binnacle.kernel.time.ShutdownLogging;
-import io.binnacle.kernel.metrics.AggregationMetrics;
 import io.binnacle.kernel.namespace.TaskScope;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;

@@ -2,7 +2,6 @@ package io.binnacle.kernel.audit;
 
 import io.binnacle.kernel.audit.AuditPolicy.Decision;
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.metrics.AuditMetrics;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.model.UserInfo;

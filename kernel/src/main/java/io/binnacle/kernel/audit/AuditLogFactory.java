@@ -7,7 +7,6 @@ import io.binnacle.kernel.audit.BatchOptions.Mode;
 import io.binnacle.kernel.audit.BatchOptions.Throttle;
 import io.binnacle.kernel.audit.LogBackend.LineWriter;
 import io.binnacle.kernel.file.FileErrors;
-import io.binnacle.kernel.metrics.AuditMetrics;
 import io.binnacle.kernel.outbound.CertificateObserver;
 import io.binnacle.kernel.webhook.KubeconfigReviewClient;
 import io.binnacle.kernel.webhook.ServiceResolver;

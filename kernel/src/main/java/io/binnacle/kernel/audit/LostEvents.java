@@ -1,6 +1,5 @@
 package io.binnacle.kernel.audit;
 
-import io.binnacle.kernel.metrics.AuditMetrics;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package io.binnacle.kernel.controller;
 
-import io.binnacle.kernel.metrics.WorkQueueMetrics;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ObjectReader.Following;

@@ -1,9 +1,8 @@
 package io.binnacle.kernel.controller;
 
 import io.binnacle.kernel.controller.ControllerLease.State;
-import io.binnacle.kernel.time.ShutdownLogging;
-import io.binnacle.kernel.metrics.WorkQueueMetrics;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
 import org.slf4j.Logger;

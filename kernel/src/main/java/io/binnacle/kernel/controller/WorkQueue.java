@@ -1,7 +1,7 @@
 package io.binnacle.kernel.controller;
 
-import io.binnacle.kernel.metrics.WorkQueueMetrics.QueueState;
-import io.binnacle.kernel.metrics.WorkQueueMetrics.Recorder;
+import io.binnacle.kernel.controller.WorkQueueMetrics.QueueState;
+import io.binnacle.kernel.controller.WorkQueueMetrics.Recorder;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.TimedWork;
 import io.binnacle.spi.controller.ReconcileQueue;

@@ -4,8 +4,6 @@ import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.kernel.encryption.EncryptionProvider.NamedKey;
-import io.binnacle.kernel.metrics.EncryptionMetrics;
-import io.binnacle.kernel.metrics.EnvelopeMetrics;
 import io.binnacle.spi.SpiException;
 import java.util.ArrayList;
 import java.util.HashMap;

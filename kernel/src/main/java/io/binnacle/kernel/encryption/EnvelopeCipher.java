@@ -2,10 +2,8 @@ package io.binnacle.kernel.encryption;
 
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.ProtobufMessage;
+import io.binnacle.kernel.encryption.EncryptionMetrics.Direction;
 import io.binnacle.kernel.encryption.KeyService.EncryptedKey;
-import io.binnacle.kernel.metrics.EncryptionMetrics;
-import io.binnacle.kernel.metrics.EncryptionMetrics.Direction;
-import io.binnacle.kernel.metrics.EnvelopeMetrics;
 import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;

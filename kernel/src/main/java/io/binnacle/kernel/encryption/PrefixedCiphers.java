@@ -1,7 +1,6 @@
 package io.binnacle.kernel.encryption;
 
-import io.binnacle.kernel.metrics.EncryptionMetrics;
-import io.binnacle.kernel.metrics.EncryptionMetrics.Direction;
+import io.binnacle.kernel.encryption.EncryptionMetrics.Direction;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import java.util.Arrays;

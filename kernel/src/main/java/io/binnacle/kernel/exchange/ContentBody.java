@@ -15,12 +15,6 @@ public interface ContentBody {
 
   void writeTo(OutputStream out) throws IOException;
 
-  /// Whether the body is text whose lines mostly repeat earlier ones, which is compressed faster in
-  /// another way.
-  default boolean isRepetitiveText() {
-    return false;
-  }
-
   /// Returns the whole body in a new array.
   default byte[] toArray() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(Math.toIntExact(length()));

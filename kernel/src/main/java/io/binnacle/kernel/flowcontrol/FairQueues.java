@@ -1,8 +1,8 @@
 package io.binnacle.kernel.flowcontrol;
 
+import io.binnacle.kernel.flowcontrol.FlowControlMetrics.Bounds;
+import io.binnacle.kernel.flowcontrol.FlowControlMetrics.Turns;
 import io.binnacle.kernel.flowcontrol.PriorityLevelSpec.Queuing;
-import io.binnacle.kernel.metrics.FlowControlMetrics.Bounds;
-import io.binnacle.kernel.metrics.FlowControlMetrics.Turns;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.binnacle.kernel.flowcontrol;
 
-import io.binnacle.kernel.metrics.FlowMeter;
-
 /// The flow that a request belongs to.
 ///
 /// @param name what distinguishes the flow from others of the schema; empty at a level without

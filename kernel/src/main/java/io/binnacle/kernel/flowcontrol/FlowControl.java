@@ -1,8 +1,6 @@
 package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.exchange.Header;
-import io.binnacle.kernel.metrics.FlowControlMetrics;
-import io.binnacle.kernel.metrics.FlowMeter;
 import io.binnacle.kernel.metrics.InflightRequests;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.authorization.AccessRequest;

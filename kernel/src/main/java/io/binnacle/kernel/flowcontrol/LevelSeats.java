@@ -1,8 +1,7 @@
 package io.binnacle.kernel.flowcontrol;
 
+import io.binnacle.kernel.flowcontrol.FlowMeter.Refusal;
 import io.binnacle.kernel.flowcontrol.SeatRequest.State;
-import io.binnacle.kernel.metrics.FlowMeter.Refusal;
-import io.binnacle.kernel.metrics.LevelMeter;
 import io.binnacle.spi.authorization.AccessRequest;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,8 +1,6 @@
 package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.flowcontrol.SeatAllocation.Claimant;
-import io.binnacle.kernel.metrics.FlowControlMetrics;
-import io.binnacle.kernel.metrics.LevelMeter;
 import java.util.function.LongSupplier;
 
 /// A priority level in force. Any thread may read it; one at a time changes it.
@@ -144,8 +142,8 @@ final class PriorityLevel {
     seats.configure(spec, currentSeats);
   }
 
-  FlowControlMetrics.LevelSeats measured() {
-    return new FlowControlMetrics.LevelSeats(
+  FlowControlMetrics.LevelState measured() {
+    return new FlowControlMetrics.LevelState(
         spec.name(),
         limits.nominal(),
         limits.lower(),

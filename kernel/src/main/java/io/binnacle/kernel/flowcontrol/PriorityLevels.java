@@ -2,7 +2,6 @@ package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.flowcontrol.PriorityLevel.Limits;
 import io.binnacle.kernel.flowcontrol.SeatAllocation.Claimant;
-import io.binnacle.kernel.metrics.FlowControlMetrics;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.binnacle.kernel.flowcontrol;
 
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.flowcontrol.CollectionSizes.Size;
-import io.binnacle.kernel.metrics.FlowMeter;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -133,9 +133,7 @@ final class ResponseWriter {
       throws IOException {
     response.addHeader("Content-Encoding", "gzip");
     response.addHeader("Vary", "Accept-Encoding");
-    OutputStream out = response.getOutputStream();
-    try (OutputStream zipped =
-        content.body().isRepetitiveText() ? new RepetitiveTextGzip(out) : new FastGzip(out)) {
+    try (OutputStream zipped = new FastGzip(response.getOutputStream())) {
       YieldingOutputStream.writeBody(content.body()::writeTo, zipped);
     }
   }

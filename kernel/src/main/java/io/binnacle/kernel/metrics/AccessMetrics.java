@@ -2,7 +2,6 @@ package io.binnacle.kernel.metrics;
 
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.Set;
 
@@ -30,7 +29,7 @@ public final class AccessMetrics {
   private final Counter impersonationChecks;
   private final Histogram impersonationCheckDuration;
 
-  AccessMetrics(PrometheusRegistry registry) {
+  AccessMetrics(MetricRegistry registry) {
     authenticationDuration =
         histogram(
             registry,
@@ -38,8 +37,7 @@ public final class AccessMetrics {
             "Authentication duration in seconds broken out by result.",
             "result");
     authorizations =
-        counter(
-            registry,
+        registry.counter(
             "authorization_attempts_total",
             "Counter of authorization attempts broken down by result. It can be either 'allowed',"
                 + " 'denied', 'no-opinion' or 'error'.",
@@ -51,8 +49,7 @@ public final class AccessMetrics {
             "Authorization duration in seconds broken out by result.",
             "result");
     impersonations =
-        counter(
-            registry,
+        registry.counter(
             "apiserver_impersonation_attempts_total",
             "Total number of impersonation attempts split by mode and decision.",
             "mode",
@@ -65,8 +62,7 @@ public final class AccessMetrics {
             "mode",
             "decision");
     impersonationChecks =
-        counter(
-            registry,
+        registry.counter(
             "apiserver_impersonation_authorization_attempts_total",
             "Total number of authorization checks made by the impersonation handler split by mode"
                 + " and decision.",
@@ -82,26 +78,9 @@ public final class AccessMetrics {
             "decision");
   }
 
-  private static Counter counter(
-      PrometheusRegistry registry, String name, String help, String... labels) {
-    return Counter.builder()
-        .name(name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .register(registry);
-  }
-
   private static Histogram histogram(
-      PrometheusRegistry registry, String name, String help, String... labels) {
-    return Histogram.builder()
-        .name(name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .classicOnly()
-        .classicExponentialUpperBounds(0.001, 2, 15)
-        .register(registry);
+      MetricRegistry registry, String name, String help, String... labels) {
+    return registry.histogram(name, help, MetricRegistry.doublingBuckets(0.001, 15), labels);
   }
 
   /// Records that a request was authenticated.

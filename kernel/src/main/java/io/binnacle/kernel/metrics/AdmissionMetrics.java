@@ -3,7 +3,6 @@ package io.binnacle.kernel.metrics;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 
 /// The metrics `apiserver_admission_*`, with kube-apiserver's names, labels and buckets.
@@ -29,13 +28,12 @@ public final class AdmissionMetrics {
   private final Gauge webhookFailOpen;
   private final Counter conditionErrors;
   private final Counter conditionExclusions;
-  private final PolicyMetrics policies;
+  private final MetricRegistry registry;
 
-  AdmissionMetrics(PrometheusRegistry registry) {
+  AdmissionMetrics(MetricRegistry registry) {
     stepDuration =
-        histogram(
-            registry,
-            "step_admission_duration_seconds",
+        registry.histogram(
+            "apiserver_admission_step_admission_duration_seconds",
             "Admission sub-step latency histogram in seconds, broken out for each operation and API"
                 + " resource and step type (validate or admit).",
             BUCKETS,
@@ -43,9 +41,8 @@ public final class AdmissionMetrics {
             "operation",
             "rejected");
     pluginDuration =
-        histogram(
-            registry,
-            "controller_admission_duration_seconds",
+        registry.histogram(
+            "apiserver_admission_controller_admission_duration_seconds",
             "Admission controller latency histogram in seconds, identified by name and broken out"
                 + " for each operation and API resource and type (validate or admit).",
             BUCKETS,
@@ -54,9 +51,8 @@ public final class AdmissionMetrics {
             "operation",
             "rejected");
     webhookDuration =
-        histogram(
-            registry,
-            "webhook_admission_duration_seconds",
+        registry.histogram(
+            "apiserver_admission_webhook_admission_duration_seconds",
             "Admission webhook latency histogram in seconds, identified by name and broken out for"
                 + " each operation and API resource and type (validate or admit).",
             WEBHOOK_BUCKETS,
@@ -65,9 +61,8 @@ public final class AdmissionMetrics {
             "operation",
             "rejected");
     conditionDuration =
-        histogram(
-            registry,
-            "match_condition_evaluation_seconds",
+        registry.histogram(
+            "apiserver_admission_match_condition_evaluation_seconds",
             "Admission match condition evaluation time in seconds, identified by name and broken"
                 + " out for each kind containing matchConditions (webhook or policy), operation and"
                 + " type (validate or admit).",
@@ -77,9 +72,8 @@ public final class AdmissionMetrics {
             "type",
             "operation");
     webhookRequests =
-        counter(
-            registry,
-            "webhook_request_total",
+        registry.counter(
+            "apiserver_admission_webhook_request_total",
             "Admission webhook request total, identified by name and broken out for each admission"
                 + " type (validating or admit) and operation.",
             "name",
@@ -87,10 +81,10 @@ public final class AdmissionMetrics {
             "operation",
             "code",
             "rejected");
+    // These two are gauges because the client would add `_total` to the name of a counter.
     webhookRejections =
-        countWithoutSuffix(
-            registry,
-            "webhook_rejection_count",
+        registry.gauge(
+            "apiserver_admission_webhook_rejection_count",
             "Admission webhook rejection count, identified by name and broken out for each"
                 + " admission type (validating or admit) and operation.",
             "name",
@@ -99,17 +93,15 @@ public final class AdmissionMetrics {
             "error_type",
             "rejection_code");
     webhookFailOpen =
-        countWithoutSuffix(
-            registry,
-            "webhook_fail_open_count",
+        registry.gauge(
+            "apiserver_admission_webhook_fail_open_count",
             "Admission webhook fail open count, identified by name and broken out for each"
                 + " admission type (validating or admit).",
             "name",
             "type");
     conditionErrors =
-        counter(
-            registry,
-            "match_condition_evaluation_errors_total",
+        registry.counter(
+            "apiserver_admission_match_condition_evaluation_errors_total",
             "Admission match condition evaluation errors count, identified by name of resource"
                 + " containing the match condition.",
             "name",
@@ -117,55 +109,20 @@ public final class AdmissionMetrics {
             "type",
             "operation");
     conditionExclusions =
-        counter(
-            registry,
-            "match_condition_exclusions_total",
+        registry.counter(
+            "apiserver_admission_match_condition_exclusions_total",
             "Admission match condition evaluation exclusions count, identified by name of resource"
                 + " containing the match condition.",
             "name",
             "kind",
             "type",
             "operation");
-    policies = new PolicyMetrics(registry);
+    this.registry = registry;
   }
 
-  /// Returns the metrics of admission policies.
-  public PolicyMetrics policies() {
-    return policies;
-  }
-
-  private static Histogram histogram(
-      PrometheusRegistry registry, String name, String help, double[] buckets, String... labels) {
-    return Histogram.builder()
-        .name("apiserver_admission_" + name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .classicOnly()
-        .classicUpperBounds(buckets)
-        .register(registry);
-  }
-
-  /// Creates a metric that only grows. It is no counter for the library, which would add `_total`
-  /// to its name.
-  private static Gauge countWithoutSuffix(
-      PrometheusRegistry registry, String name, String help, String... labels) {
-    return Gauge.builder()
-        .name("apiserver_admission_" + name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .register(registry);
-  }
-
-  private static Counter counter(
-      PrometheusRegistry registry, String name, String help, String... labels) {
-    return Counter.builder()
-        .name("apiserver_admission_" + name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .register(registry);
+  /// Returns the registry, for admission plugins that have their own metrics.
+  public MetricRegistry registry() {
+    return registry;
   }
 
   /// Records a run through all plugins.
@@ -234,7 +191,7 @@ public final class AdmissionMetrics {
     return Integer.toString(Math.min(code, MAX_CODE));
   }
 
-  static double seconds(Duration duration) {
+  private static double seconds(Duration duration) {
     return duration.toNanos() / 1e9;
   }
 }

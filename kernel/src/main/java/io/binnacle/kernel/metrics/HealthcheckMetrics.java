@@ -1,37 +1,30 @@
 package io.binnacle.kernel.metrics;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.nio.charset.StandardCharsets;
 
 /// The metrics of `/metrics/slis`: the results of health checks. They are service level indicators,
 /// few enough to be scraped often. Thread-safe.
 public final class HealthcheckMetrics {
-  private final PrometheusMeterRegistry registry =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final MetricRegistry registry = new MetricRegistry();
   private final Gauge last;
   private final Counter total;
 
   public HealthcheckMetrics() {
-    PrometheusRegistry prometheus = registry.getPrometheusRegistry();
     last =
-        Gauge.builder()
-            .name("kubernetes_healthcheck")
-            .help("This metric records the result of a single healthcheck.")
-            .labelNames("name", "type")
-            .withoutExemplars()
-            .register(prometheus);
+        registry.gauge(
+            "kubernetes_healthcheck",
+            "This metric records the result of a single healthcheck.",
+            "name",
+            "type");
     total =
-        Counter.builder()
-            .name("kubernetes_healthchecks_total")
-            .help("This metric records the results of all healthcheck.")
-            .labelNames("name", "type", "status")
-            .withoutExemplars()
-            .register(prometheus);
-    ProcessMetrics.registerStartTime(prometheus);
+        registry.counter(
+            "kubernetes_healthchecks_total",
+            "This metric records the results of all healthcheck.",
+            "name",
+            "type",
+            "status");
+    ProcessMetrics.registerStartTime(registry);
   }
 
   /// Records the result of a check.
@@ -45,6 +38,6 @@ public final class HealthcheckMetrics {
 
   /// All of these metrics in Prometheus' text format.
   public byte[] scrape() {
-    return registry.scrape().getBytes(StandardCharsets.UTF_8);
+    return registry.scrape();
   }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.metrics;
 
-import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.spi.Meters;
+import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
@@ -10,17 +10,15 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
@@ -28,7 +26,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
-/// The metrics of `/metrics`. Thread-safe.
+/// The kernel's metrics, and the registry behind `/metrics`. Thread-safe.
 public final class Metrics implements AutoCloseable {
   /// The default buckets of Prometheus' client library for Go.
   private static final Duration[] DEFAULT_BUCKETS =
@@ -42,54 +40,36 @@ public final class Metrics implements AutoCloseable {
     31104000
   };
 
-  private final PrometheusMeterRegistry registry =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final MetricRegistry registry = new MetricRegistry();
+  private final PrometheusMeterRegistry micrometer =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry.prometheus(), Clock.SYSTEM);
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
-  private final RequestMetrics requests = new RequestMetrics();
-  private final StorageMetrics storage = new StorageMetrics();
-
-  /// The size of the last scrape, by which the next one is prepared.
-  private volatile int lastPieces;
-
-  private volatile Optional<CounterFamily> buildInfo = Optional.empty();
+  private final RequestMetrics requests = new RequestMetrics(registry);
+  private final InflightMetrics inflight = new InflightMetrics(registry);
+  private final StorageMetrics storage = new StorageMetrics(registry);
+  private final AdmissionMetrics admission = new AdmissionMetrics(registry);
+  private final AccessMetrics access = new AccessMetrics(registry);
+  private final Histogram certificateLifetimes =
+      registry.histogram(
+          "apiserver_client_certificate_expiration_seconds",
+          "Distribution of the remaining lifetime on the certificate used to authenticate a"
+              + " request.",
+          LIFETIMES);
   private final Map<String, Info> infos = new ConcurrentHashMap<>();
 
   /// Keeps the suppliers of counters, to which Micrometer has only weak references.
   private final Collection<DoubleSupplier> totals = new ConcurrentLinkedQueue<>();
 
-  private final UtilizationMetrics utilization = new UtilizationMetrics();
-  private final Histogram certificateLifetimes;
-  private final AdmissionMetrics admission;
-  private final AggregationMetrics aggregation;
-  private final AccessMetrics access;
-  private final WorkQueueMetrics workQueues;
-  private final EncryptionMetrics encryption;
-  private final FlowControlMetrics flowControl;
-  private final AuditMetrics audit;
-
   public Metrics() {
-    new JvmMemoryMetrics().bindTo(registry);
-    new ProcessorMetrics().bindTo(registry);
-    garbageCollections.bindTo(registry);
-    PrometheusRegistry prometheus = registry.getPrometheusRegistry();
-    ProcessMetrics.register(prometheus);
-    certificateLifetimes =
-        Histogram.builder()
-            .name("apiserver_client_certificate_expiration_seconds")
-            .help(
-                "Distribution of the remaining lifetime on the certificate used to authenticate a"
-                    + " request.")
-            .withoutExemplars()
-            .classicOnly()
-            .classicUpperBounds(LIFETIMES)
-            .register(prometheus);
-    admission = new AdmissionMetrics(prometheus);
-    aggregation = new AggregationMetrics(prometheus);
-    workQueues = new WorkQueueMetrics(prometheus);
-    access = new AccessMetrics(prometheus);
-    encryption = new EncryptionMetrics(prometheus);
-    flowControl = new FlowControlMetrics(prometheus, utilization);
-    audit = new AuditMetrics(prometheus);
+    new JvmMemoryMetrics().bindTo(micrometer);
+    new ProcessorMetrics().bindTo(micrometer);
+    garbageCollections.bindTo(micrometer);
+    ProcessMetrics.register(registry);
+  }
+
+  /// Returns the registry, on which the server's features register their own metrics.
+  public MetricRegistry registry() {
+    return registry;
   }
 
   /// Returns the metrics of authentication, impersonation and authorization.
@@ -97,29 +77,9 @@ public final class Metrics implements AutoCloseable {
     return access;
   }
 
-  /// Returns the metrics of the audit log.
-  public AuditMetrics audit() {
-    return audit;
-  }
-
   /// Returns the metrics of admission.
   public AdmissionMetrics admission() {
     return admission;
-  }
-
-  /// Returns the metrics of aggregated APIs.
-  public AggregationMetrics aggregation() {
-    return aggregation;
-  }
-
-  /// Returns the metrics of encryption at rest.
-  public EncryptionMetrics encryption() {
-    return encryption;
-  }
-
-  /// Returns the metrics of the controllers' queues and Leases.
-  public WorkQueueMetrics workQueues() {
-    return workQueues;
   }
 
   /// Returns the metrics of the watch cache and of requests to the store.
@@ -132,20 +92,9 @@ public final class Metrics implements AutoCloseable {
     return requests;
   }
 
-  /// Returns the metrics of API priority and fairness.
-  public FlowControlMetrics flowControl() {
-    return flowControl;
-  }
-
-  /// Returns the counter of read-only requests in flight, without watches and other long-running
-  /// ones.
-  public InflightRequests readOnlyInflight() {
-    return utilization.handledReads;
-  }
-
-  /// Returns the counter of mutating requests in flight.
-  public InflightRequests mutatingInflight() {
-    return utilization.handledWrites;
+  /// Returns the metrics of executing and waiting requests.
+  public InflightMetrics inflight() {
+    return inflight;
   }
 
   /// Records a request with a valid client certificate.
@@ -160,51 +109,35 @@ public final class Metrics implements AutoCloseable {
   /// @param hasLeader returns whether there is a leader
   /// @param changes returns how many changes of the leader this server has seen
   public void registerLeaderMetrics(BooleanSupplier hasLeader, LongSupplier changes) {
-    PrometheusRegistry prometheus = registry.getPrometheusRegistry();
-    GaugeWithCallback.builder()
-        .name("etcd_server_has_leader")
-        .help("Whether or not a leader exists. 1 is existence, 0 is not.")
-        .callback(value -> value.call(hasLeader.getAsBoolean() ? 1 : 0))
-        .register(prometheus);
-    CounterWithCallback.builder()
-        .name("etcd_server_leader_changes_seen_total")
-        .help("The number of leader changes seen.")
-        .callback(value -> value.call((double) changes.getAsLong()))
-        .register(prometheus);
+    registry.gaugeFrom(
+        "etcd_server_has_leader",
+        "Whether or not a leader exists. 1 is existence, 0 is not.",
+        () -> hasLeader.getAsBoolean() ? 1 : 0);
+    registry.counterFrom(
+        "etcd_server_leader_changes_seen_total",
+        "The number of leader changes seen.",
+        changes::getAsLong);
   }
 
   /// Shows the version of the server as `kubernetes_build_info`. To be called once.
   public void showVersion(Map<String, String> labels) {
-    CounterFamily info =
-        CounterFamily.gauge(
-            "kubernetes_build_info",
+    Info.builder()
+        .name("kubernetes_build_info")
+        .help(
             "A metric with a constant '1' value labeled by major, minor, git version, git commit,"
                 + " git tree state, build date, Go version, and compiler from which Kubernetes was"
-                + " built, and platform on which it is running.",
-            labels.keySet().toArray(String[]::new));
-    info.series(labels.values().toArray(String[]::new)).increment();
-    buildInfo = Optional.of(info);
+                + " built, and platform on which it is running.")
+        .labelNames(labels.keySet().toArray(String[]::new))
+        .register(registry.prometheus())
+        .addLabelValues(labels.values().toArray(String[]::new));
   }
 
   /// All metrics in Prometheus' text format.
   public byte[] scrape() {
-    return snapshot().toArray();
-  }
-
-  /// All metrics in Prometheus' text format, with the values that they have now.
-  public ContentBody snapshot() {
-    ScrapeOutput out = new ScrapeOutput(lastPieces + (lastPieces >> 3));
-    registry.getPrometheusRegistry().scrape().forEach(new PrometheusTextWriter(out)::write);
-    out.add(aggregation.scrapeCounters()).add(access.scrapeCounters());
-    buildInfo.ifPresent(info -> info.write(out));
-    // Before the histograms of the levels: reading a level brings them up to date.
-    flowControl.write(out);
-    utilization.write(out);
-    requests.write(out);
-    storage.write(out);
-    workQueues.write(out);
-    lastPieces = out.pieces();
-    return out.toBody();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    registry.writeTo(out);
+    out.writeBytes(access.scrapeCounters().getBytes(StandardCharsets.UTF_8));
+    return out.toByteArray();
   }
 
   /// Creates metrics for an extension.
@@ -220,7 +153,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   private Timer timerOf(String name, Duration[] buckets, String... tags) {
-    return Timer.builder(name).tags(tags).serviceLevelObjectives(buckets).register(registry);
+    return Timer.builder(name).tags(tags).serviceLevelObjectives(buckets).register(micrometer);
   }
 
   private final class PrefixedMeters implements Meters {
@@ -234,7 +167,7 @@ public final class Metrics implements AutoCloseable {
 
     @Override
     public Counter counter(String name, String... tags) {
-      return registry.counter(prefix + name, tags)::increment;
+      return micrometer.counter(prefix + name, tags)::increment;
     }
 
     @Override
@@ -252,12 +185,12 @@ public final class Metrics implements AutoCloseable {
       totals.add(total);
       FunctionCounter.builder(prefix + name, total, DoubleSupplier::getAsDouble)
           .tags(tags)
-          .register(registry);
+          .register(micrometer);
     }
 
     @Override
     public void gauge(String name, DoubleSupplier value, String... tags) {
-      Gauge.builder(prefix + name, value::getAsDouble).tags(tags).register(registry);
+      Gauge.builder(prefix + name, value::getAsDouble).tags(tags).register(micrometer);
     }
 
     @Override
@@ -276,7 +209,7 @@ public final class Metrics implements AutoCloseable {
                   io.prometheus.metrics.core.metrics.Info.builder()
                       .name(full)
                       .labelNames(labels.toArray(String[]::new))
-                      .register(registry.getPrometheusRegistry()));
+                      .register(registry.prometheus()));
       return new SingleRowInfo(metric, values);
     }
   }
@@ -309,6 +242,6 @@ public final class Metrics implements AutoCloseable {
   @Override
   public void close() {
     garbageCollections.close();
-    registry.close();
+    micrometer.close();
   }
 }

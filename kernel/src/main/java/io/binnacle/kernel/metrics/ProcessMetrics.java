@@ -2,15 +2,11 @@ package io.binnacle.kernel.metrics;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.function.DoubleSupplier;
 
 /// The metrics about the process that all Prometheus client libraries export: CPU, memory, file
 /// descriptors.
@@ -19,23 +15,20 @@ final class ProcessMetrics {
 
   private ProcessMetrics() {}
 
-  static void register(PrometheusRegistry registry) {
+  static void register(MetricRegistry registry) {
     registerStartTime(registry);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-      CounterWithCallback.builder()
-          .name("process_cpu_seconds_total")
-          .help("Total user and system CPU time spent in seconds.")
-          .callback(value -> value.call(system.getProcessCpuTime() / 1e9))
-          .register(registry);
+      registry.counterFrom(
+          "process_cpu_seconds_total",
+          "Total user and system CPU time spent in seconds.",
+          () -> system.getProcessCpuTime() / 1e9);
     }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-      registerGauge(
-          registry,
+      registry.gaugeFrom(
           "process_open_fds",
           "Number of open file descriptors.",
           system::getOpenFileDescriptorCount);
-      registerGauge(
-          registry,
+      registry.gaugeFrom(
           "process_max_fds",
           "Maximum number of open file descriptors.",
           system::getMaxFileDescriptorCount);
@@ -46,32 +39,18 @@ final class ProcessMetrics {
         registry, "process_virtual_memory_bytes", "Virtual memory size in bytes.", "VmSize:");
   }
 
-  static void registerStartTime(PrometheusRegistry registry) {
+  static void registerStartTime(MetricRegistry registry) {
     double started = ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3;
-    GaugeWithCallback.builder()
-        .name("process_start_time_seconds")
-        .help("Start time of the process since unix epoch in seconds.")
-        .callback(value -> value.call(started))
-        .register(registry);
-  }
-
-  private static void registerGauge(
-      PrometheusRegistry registry, String name, String help, DoubleSupplier figure) {
-    GaugeWithCallback.builder()
-        .name(name)
-        .help(help)
-        .callback(value -> value.call(figure.getAsDouble()))
-        .register(registry);
+    registry.gaugeFrom(
+        "process_start_time_seconds",
+        "Start time of the process since unix epoch in seconds.",
+        () -> started);
   }
 
   /// Registers a metric from `/proc`, which only Linux has; elsewhere it has no value.
   private static void registerMemory(
-      PrometheusRegistry registry, String name, String help, String line) {
-    GaugeWithCallback.builder()
-        .name(name)
-        .help(help)
-        .callback(value -> readBytes(line).ifPresent(value::call))
-        .register(registry);
+      MetricRegistry registry, String name, String help, String line) {
+    registry.gaugesFrom(name, help, series -> readBytes(line).ifPresent(series::call));
   }
 
   private static OptionalLong readBytes(String line) {

@@ -1,5 +1,12 @@
 package io.binnacle.kernel.metrics;
 
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,152 +33,132 @@ public final class RequestMetrics {
 
   private static final Set<String> READING = Set.of("GET", "LIST");
 
-  /// Labels of this many requests are remembered with their time series.
-  private static final int MAX_REMEMBERED = 50_000;
+  private static final String[] LABELS = {
+    "component", "group", "resource", "scope", "subresource", "verb", "version"
+  };
+  private static final String[] LABELS_WITH_DRY_RUN = {
+    "component", "dry_run", "group", "resource", "scope", "subresource", "verb", "version"
+  };
 
-  private final CounterFamily total =
-      CounterFamily.counter(
-          "apiserver_request_total",
-          "Counter of apiserver requests broken out for each verb, dry run value, group, version,"
-              + " resource, scope, component, and HTTP response code.",
-          "code",
-          "component",
-          "dry_run",
-          "group",
-          "resource",
-          "scope",
-          "subresource",
-          "verb",
-          "version");
-  private final HistogramFamily duration =
-      new HistogramFamily(
-          "apiserver_request_duration_seconds",
-          "Response latency distribution in seconds for each verb, dry run value, group, version,"
-              + " resource, subresource, scope and component.",
-          DURATIONS,
-          "component",
-          "dry_run",
-          "group",
-          "resource",
-          "scope",
-          "subresource",
-          "verb",
-          "version");
-  private final MaximumFamily longest =
-      new MaximumFamily(
-          "apiserver_request_duration_seconds_max",
-          "The longest response latency in the last minutes, in seconds.",
-          "component",
-          "dry_run",
-          "group",
-          "resource",
-          "scope",
-          "subresource",
-          "verb",
-          "version");
-  private final HistogramFamily sliDuration =
-      new HistogramFamily(
-          "apiserver_request_sli_duration_seconds",
-          "Response latency distribution (not counting webhook duration and priority & fairness"
-              + " queue wait times) in seconds for each verb, group, version, resource,"
-              + " subresource, scope and component.",
-          SLI_DURATIONS,
-          "component",
-          "group",
-          "resource",
-          "scope",
-          "subresource",
-          "verb",
-          "version");
-  private final HistogramFamily responseSizes =
-      new HistogramFamily(
-          "apiserver_response_sizes",
-          "Response size distribution in bytes for each group, version, verb, resource,"
-              + " subresource, scope and component.",
-          RESPONSE_SIZES,
-          "component",
-          "group",
-          "resource",
-          "scope",
-          "subresource",
-          "verb",
-          "version");
-  private final CounterFamily longRunning =
-      CounterFamily.gauge(
-          "apiserver_longrunning_requests",
-          "Gauge of all active long-running apiserver requests broken out by verb, group, version,"
-              + " resource, scope and component. Not all requests are tracked this way.",
-          "component",
-          "group",
-          "resource",
-          "scope",
-          "subresource",
-          "verb",
-          "version");
-  private final CounterFamily terminations =
-      CounterFamily.counter(
-          "apiserver_request_terminations_total",
-          "Number of requests which apiserver terminated in self-defense.",
-          "code",
-          "component",
-          "group",
-          "resource",
-          "scope",
-          "subresource",
-          "verb",
-          "version");
-  private final CounterFamily deprecated =
-      CounterFamily.gauge(
-          "apiserver_requested_deprecated_apis",
-          "1 for each deprecated API that was requested.",
-          "group",
-          "removed_release",
-          "resource",
-          "subresource",
-          "version");
-  private final CounterFamily watchEvents =
-      CounterFamily.counter(
-          "apiserver_watch_events_total",
-          "Number of events sent in watch clients",
-          "group",
-          "resource",
-          "version");
-  private final HistogramFamily watchEventSizes =
-      new HistogramFamily(
-          "apiserver_watch_events_sizes",
-          "Watch event size distribution in bytes",
-          EVENT_SIZES,
-          "group",
-          "resource",
-          "version");
+  /// More label combinations than the resources and verbs of any cluster need. Further ones are
+  /// counted as [#OVERFLOW], so that no client can fill the memory.
+  private static final int MAX_COMBINATIONS = 50_000;
 
-  private final List<MetricFamily<?>> families =
-      List.of(
-          total,
-          duration,
-          longest,
-          sliDuration,
-          responseSizes,
-          longRunning,
-          terminations,
-          deprecated,
-          watchEvents,
-          watchEventSizes);
+  private static final RequestLabels OVERFLOW =
+      new RequestLabels("other", "other", "other", "other", "other", "other", "other", 0, "other");
+
+  private final Counter total;
+  private final Histogram duration;
+  private final Histogram sliDuration;
+  private final Histogram responseSizes;
+  private final Gauge longRunning;
+  private final Counter terminations;
+  private final Gauge deprecated;
+  private final Counter watchEvents;
+  private final Histogram watchEventSizes;
 
   private final RecentRequests recent = new RecentRequests(System::nanoTime);
   private final Map<RequestLabels, RequestSeries> remembered = new ConcurrentHashMap<>();
+  private final Map<List<String>, RecentMaximum> longest = new ConcurrentHashMap<>();
+  private final Set<RequestLabels> combinations = ConcurrentHashMap.newKeySet();
 
   /// The time series of requests with the same labels.
   ///
   /// @param responseSizes only for requests that read
   private record RequestSeries(
-      CounterFamily.Series total,
-      HistogramFamily.Series duration,
-      MaximumFamily.Series longest,
-      HistogramFamily.Series sliDuration,
-      Optional<HistogramFamily.Series> responseSizes) {}
+      CounterDataPoint total,
+      DistributionDataPoint duration,
+      RecentMaximum longest,
+      DistributionDataPoint sliDuration,
+      Optional<DistributionDataPoint> responseSizes) {}
 
-  RequestMetrics() {}
+  RequestMetrics(MetricRegistry registry) {
+    total =
+        registry.counter(
+            "apiserver_request_total",
+            "Counter of apiserver requests broken out for each verb, dry run value, group, version,"
+                + " resource, scope, component, and HTTP response code.",
+            "code",
+            "component",
+            "dry_run",
+            "group",
+            "resource",
+            "scope",
+            "subresource",
+            "verb",
+            "version");
+    duration =
+        registry.histogram(
+            "apiserver_request_duration_seconds",
+            "Response latency distribution in seconds for each verb, dry run value, group, version,"
+                + " resource, subresource, scope and component.",
+            DURATIONS,
+            LABELS_WITH_DRY_RUN);
+    sliDuration =
+        registry.histogram(
+            "apiserver_request_sli_duration_seconds",
+            "Response latency distribution (not counting webhook duration and priority & fairness"
+                + " queue wait times) in seconds for each verb, group, version, resource,"
+                + " subresource, scope and component.",
+            SLI_DURATIONS,
+            LABELS);
+    responseSizes =
+        registry.histogram(
+            "apiserver_response_sizes",
+            "Response size distribution in bytes for each group, version, verb, resource,"
+                + " subresource, scope and component.",
+            RESPONSE_SIZES,
+            LABELS);
+    longRunning =
+        registry.gauge(
+            "apiserver_longrunning_requests",
+            "Gauge of all active long-running apiserver requests broken out by verb, group, version,"
+                + " resource, scope and component. Not all requests are tracked this way.",
+            LABELS);
+    terminations =
+        registry.counter(
+            "apiserver_request_terminations_total",
+            "Number of requests which apiserver terminated in self-defense.",
+            "code",
+            "component",
+            "group",
+            "resource",
+            "scope",
+            "subresource",
+            "verb",
+            "version");
+    deprecated =
+        registry.gauge(
+            "apiserver_requested_deprecated_apis",
+            "1 for each deprecated API that was requested.",
+            "group",
+            "removed_release",
+            "resource",
+            "subresource",
+            "version");
+    watchEvents =
+        registry.counter(
+            "apiserver_watch_events_total",
+            "Number of events sent in watch clients",
+            "group",
+            "resource",
+            "version");
+    watchEventSizes =
+        registry.histogram(
+            "apiserver_watch_events_sizes",
+            "Watch event size distribution in bytes",
+            EVENT_SIZES,
+            "group",
+            "resource",
+            "version");
+    registry.gaugesFrom(
+        "apiserver_request_duration_seconds_max",
+        "The longest response latency in the last minutes, in seconds.",
+        series ->
+            longest.forEach(
+                (labels, maximum) -> series.call(maximum.read(), labels.toArray(String[]::new))),
+        LABELS_WITH_DRY_RUN);
+  }
 
   /// Records a request that has been answered.
   ///
@@ -180,7 +167,7 @@ public final class RequestMetrics {
   public void record(RequestLabels labels, Duration time, Duration excluded) {
     RequestSeries series = seriesOf(labels);
     double seconds = time.toNanos() / 1e9;
-    series.total.increment();
+    series.total.inc();
     series.duration.observe(seconds);
     series.longest.observe(seconds);
     if (labels.dryRun().isEmpty()) {
@@ -195,7 +182,10 @@ public final class RequestMetrics {
 
   /// Returns how many long-running requests, such as watches, are under way.
   public long longRunning() {
-    return longRunning.sum();
+    return (long)
+        longRunning.collect().getDataPoints().stream()
+            .mapToDouble(GaugeDataPointSnapshot::getValue)
+            .sum();
   }
 
   /// All requests so far with the same labels.
@@ -207,14 +197,14 @@ public final class RequestMetrics {
   /// Returns the totals of all labels.
   public List<RequestTotal> totals() {
     List<RequestTotal> totals = new ArrayList<>();
-    Set<HistogramFamily.Series> added = new HashSet<>();
+    Set<DistributionDataPoint> added = new HashSet<>();
     remembered.forEach(
         (labels, series) ->
             totals.add(
                 new RequestTotal(
                     labels,
-                    series.total.sum(),
-                    added.add(series.duration) ? series.duration.sum() : 0)));
+                    series.total.getLongValue(),
+                    added.add(series.duration) ? series.duration.getSum() : 0)));
     return totals;
   }
 
@@ -224,9 +214,10 @@ public final class RequestMetrics {
   }
 
   /// Records a request that was refused to protect the server, or that took too long.
-  public void countTermination(RequestLabels labels) {
+  public void countTermination(RequestLabels requested) {
+    RequestLabels labels = bounded(requested);
     terminations
-        .series(
+        .labelValues(
             Integer.toString(labels.code()),
             labels.component(),
             labels.group(),
@@ -235,29 +226,32 @@ public final class RequestMetrics {
             labels.subresource(),
             labels.verb(),
             labels.version())
-        .increment();
+        .inc();
   }
 
   /// Records that a deprecated API was requested. None that is served has a release for its
   /// removal.
-  public void markDeprecated(RequestLabels labels) {
-    CounterFamily.Series mark =
-        deprecated.series(
-            labels.group(), "", labels.resource(), labels.subresource(), labels.version());
-    synchronized (deprecated) {
-      mark.add(1 - mark.sum());
-    }
+  public void markDeprecated(RequestLabels requested) {
+    RequestLabels labels = bounded(requested);
+    deprecated
+        .labelValues(labels.group(), "", labels.resource(), labels.subresource(), labels.version())
+        .set(1);
   }
 
   private RequestSeries seriesOf(RequestLabels labels) {
     RequestSeries series = remembered.get(labels);
-    if (series == null) {
-      series = newSeries(labels);
-      if (remembered.size() < MAX_REMEMBERED) {
-        remembered.put(labels, series);
-      }
+    return series == null ? remembered.computeIfAbsent(bounded(labels), this::newSeries) : series;
+  }
+
+  private RequestLabels bounded(RequestLabels labels) {
+    if (combinations.contains(labels)) {
+      return labels;
     }
-    return series;
+    if (combinations.size() >= MAX_COMBINATIONS) {
+      return OVERFLOW;
+    }
+    combinations.add(labels);
+    return labels;
   }
 
   private RequestSeries newSeries(RequestLabels labels) {
@@ -275,12 +269,12 @@ public final class RequestMetrics {
     withCode[0] = Integer.toString(labels.code());
     System.arraycopy(common, 0, withCode, 1, common.length);
     return new RequestSeries(
-        total.series(withCode),
-        duration.series(common),
-        longest.series(common),
-        sliDuration.series(withoutDryRun(labels)),
+        total.labelValues(withCode),
+        duration.labelValues(common),
+        longest.computeIfAbsent(List.of(common), _ -> new RecentMaximum()),
+        sliDuration.labelValues(withoutDryRun(labels)),
         READING.contains(labels.verb())
-            ? Optional.of(responseSizes.series(withoutDryRun(labels)))
+            ? Optional.of(responseSizes.labelValues(withoutDryRun(labels)))
             : Optional.empty());
   }
 
@@ -297,10 +291,11 @@ public final class RequestMetrics {
   }
 
   /// Counts a long-running request, such as a watch, until the result is closed.
-  public LongRunning beginLongRunning(RequestLabels labels) {
-    CounterFamily.Series active = longRunning.series(withoutDryRun(labels));
-    active.increment();
-    return active::decrement;
+  public LongRunning beginLongRunning(RequestLabels requested) {
+    RequestLabels labels = bounded(requested);
+    GaugeDataPoint active = longRunning.labelValues(withoutDryRun(labels));
+    active.inc();
+    return active::dec;
   }
 
   /// A long-running request that is under way. To be closed once.
@@ -311,12 +306,13 @@ public final class RequestMetrics {
   }
 
   /// Returns what counts the events of watches of a resource.
-  public WatchEventMeter watchEvents(RequestLabels labels) {
+  public WatchEventMeter watchEvents(RequestLabels requested) {
+    RequestLabels labels = bounded(requested);
     String[] values = {labels.group(), labels.resource(), labels.version()};
-    CounterFamily.Series count = watchEvents.series(values);
-    HistogramFamily.Series sizes = watchEventSizes.series(values);
+    CounterDataPoint count = watchEvents.labelValues(values);
+    DistributionDataPoint sizes = watchEventSizes.labelValues(values);
     return frames -> {
-      count.add(frames.size());
+      count.inc(frames.size());
       for (byte[] frame : frames) {
         sizes.observe(frame.length);
       }
@@ -327,9 +323,5 @@ public final class RequestMetrics {
   @FunctionalInterface
   public interface WatchEventMeter {
     void sent(List<byte[]> frames);
-  }
-
-  void write(ScrapeOutput out) {
-    families.forEach(family -> family.write(out));
   }
 }

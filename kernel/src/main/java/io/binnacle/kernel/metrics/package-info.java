@@ -1,4 +1,5 @@
-/// Metrics for Prometheus, with the names of kube-apiserver and etcd that dashboards use.
+/// Metrics for Prometheus, with the names of kube-apiserver and etcd that dashboards use. Features
+/// keep their metrics in their own packages and register them on the `MetricRegistry`.
 @NullMarked
 package io.binnacle.kernel.metrics;
 

@@ -1,6 +1,5 @@
 package io.binnacle.kernel.policy;
 
-import io.binnacle.kernel.metrics.PolicyMetrics;
 import java.time.Duration;
 
 /// Records the metrics of a policy with one of its bindings. Thread-safe.
@@ -11,7 +10,9 @@ record PolicyMeter(PolicyMetrics metrics, String policy, String binding) {
 
   static PolicyMeter of(PolicyRequest request, SelectedPolicy.Applicable<?> selected) {
     return new PolicyMeter(
-        request.context().policyMetrics(), selected.policy().name(), selected.binding().name());
+        request.context().metricRegistry().shared(PolicyMetrics.class, PolicyMetrics::new),
+        selected.policy().name(),
+        selected.binding().name());
   }
 
   /// @param message why the request does not meet the validation

@@ -54,7 +54,9 @@ record LimitedRequests(RequestLimiter limiter, Metrics metrics) {
       return seat;
     }
     InflightRequests inFlight =
-        arrival.isRead() ? metrics.readOnlyInflight() : metrics.mutatingInflight();
+        arrival.isRead()
+            ? metrics.inflight().executing().readOnly()
+            : metrics.inflight().executing().mutating();
     inFlight.enter();
     return () -> {
       inFlight.leave();

@@ -57,9 +57,9 @@ final class ConfiguredEncryption {
             server.options(),
             new EncryptionFactory(
                 builtInResources(),
-                server.metrics().encryption(),
+                server.featureMetrics().encryption(),
                 server
-                    .metrics()
+                    .featureMetrics()
                     .encryption()
                     .registerEnvelopes(server.names().serverId(), server.clock()),
                 server.random(),
@@ -68,7 +68,9 @@ final class ConfiguredEncryption {
                         .filter(_ -> provider.isKeyProvider(choice.orElseThrow().name()))
                         .<KeyService>map(ExtensionKeyService::new)
                         .orElseGet(
-                            () -> new GrpcKeyService(provider, server.metrics().encryption()))),
+                            () ->
+                                new GrpcKeyService(
+                                    provider, server.featureMetrics().encryption()))),
             server.fileWatcher(),
             new ConfigurationMetrics(
                 server.metrics().kubernetesMeters(),

@@ -2,11 +2,11 @@ package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.ProtobufMessage;
+import io.binnacle.kernel.encryption.EncryptionMetrics;
 import io.binnacle.kernel.encryption.EncryptionProvider;
 import io.binnacle.kernel.encryption.KeyService;
 import io.binnacle.kernel.http.grpc.GrpcClient;
 import io.binnacle.kernel.http.grpc.GrpcException;
-import io.binnacle.kernel.metrics.EncryptionMetrics;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;

@@ -7,7 +7,6 @@ import io.binnacle.kernel.health.HealthReporter;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.PathHandler;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,7 +28,7 @@ final class HealthAndMetricsHandler implements PathHandler {
   public Optional<Response> answer(RawRequest request) {
     String path = request.path();
     if (path.equals("/metrics")) {
-      return Optional.of(new Response.Content(200, METRICS_TYPE, List.of(), metrics.snapshot()));
+      return Optional.of(new Response.Content(200, METRICS_TYPE, metrics.scrape()));
     }
     if (path.equals("/metrics/slis")) {
       return Optional.of(new Response.Content(200, METRICS_TYPE, sliMetrics.scrape()));

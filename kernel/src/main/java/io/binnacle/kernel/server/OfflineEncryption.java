@@ -2,6 +2,7 @@ package io.binnacle.kernel.server;
 
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionFactory;
+import io.binnacle.kernel.encryption.EncryptionMetrics;
 import io.binnacle.kernel.encryption.ValueEncryption;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.SpiException;
@@ -29,13 +30,14 @@ public final class OfflineEncryption implements AutoCloseable {
           metrics, Encryption.none(ConfiguredEncryption.builtInResources()));
     }
     try {
+      EncryptionMetrics encryptionMetrics = new EncryptionMetrics(metrics.registry());
       EncryptionFactory factory =
           new EncryptionFactory(
               ConfiguredEncryption.builtInResources(),
-              metrics.encryption(),
-              metrics.encryption().registerEnvelopes("", clock),
+              encryptionMetrics,
+              encryptionMetrics.registerEnvelopes("", clock),
               new SecureRandom(),
-              provider -> new GrpcKeyService(provider, metrics.encryption()));
+              provider -> new GrpcKeyService(provider, encryptionMetrics));
       return new OfflineEncryption(
           metrics, factory.create(ConfiguredEncryption.read(file.get(), Optional.empty())));
     } catch (SpiException e) {

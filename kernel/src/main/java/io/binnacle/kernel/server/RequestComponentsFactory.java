@@ -69,7 +69,7 @@ final class RequestComponentsFactory {
         new RequestLimits(
             server.options().flowControl(),
             new CachedCollectionSizes(server.catalog(), storage::cached),
-            server.metrics().flowControl());
+            server.featureMetrics().flowControl());
   }
 
   /// Opens the audit log, which the caller must close.
@@ -79,7 +79,7 @@ final class RequestComponentsFactory {
       sinks.put(choice.name(), server.extensions().start(ExtensionPoint.AUDIT, choice));
     }
     return new AuditLogFactory(
-            server.metrics().audit(),
+            server.featureMetrics().audit(),
             new EndpointServiceResolver(server.client(), server.random()),
             CertificateDefectReporter.ofWebhooks(server.metrics().kubernetesMeters()),
             server.random(),
@@ -132,7 +132,7 @@ final class RequestComponentsFactory {
             new EndpointServiceResolver(server.client(), server.random()),
             CertificateDefectReporter.ofAggregatedApis(server.metrics().kubernetesMeters()),
             new VirtualThreadScope(server.time()),
-            server.metrics().aggregation(),
+            server.featureMetrics().aggregation(),
             server.time());
     RequestPipeline pipeline =
         new RequestPipeline(

@@ -146,7 +146,7 @@ final class ServerBootstrap {
             },
             server.objects()::followWhenServed,
             wanted -> newReconciler(server, components).reconcile(wanted),
-            server.metrics().workQueues(),
+            server.featureMetrics().workQueues(),
             server.time());
     return new ControllerManagerFactory(server.plugins(), server.extensions(), server.catalog())
         .create(

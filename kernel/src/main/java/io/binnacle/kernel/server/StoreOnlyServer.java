@@ -1,12 +1,12 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.encryption.Encryption;
-import io.binnacle.kernel.encryption.StorageResources;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.client.LoopbackClient;
 import io.binnacle.kernel.cluster.JoinHandler;
 import io.binnacle.kernel.cluster.StoredJoinTokens;
 import io.binnacle.kernel.discovery.ServerVersion;
+import io.binnacle.kernel.encryption.Encryption;
+import io.binnacle.kernel.encryption.StorageResources;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthReporter;
@@ -83,6 +83,7 @@ final class StoreOnlyServer implements NodeServer {
             fileWatcher,
             lifecycle::fail);
     metrics.showVersion(ServerVersion.labels());
+    var _ = FeatureMetrics.register(metrics);
   }
 
   /// See [NodeServer#begin].

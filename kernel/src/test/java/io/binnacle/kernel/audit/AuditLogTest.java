@@ -61,6 +61,7 @@ class AuditLogTest {
   @TempDir private Path folder;
 
   private final Metrics metrics = new Metrics();
+  private final AuditMetrics auditMetrics = new AuditMetrics(metrics.registry());
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final PrintStream standardOutput = new PrintStream(output, true, StandardCharsets.UTF_8);
   private final Queue<ObjectValue> received = new ConcurrentLinkedQueue<>();
@@ -96,7 +97,7 @@ class AuditLogTest {
 
   private AuditLog open(AuditOptions options, Map<String, AuditSink> sinks) throws SpiException {
     return new AuditLogFactory(
-            metrics.audit(),
+            auditMetrics,
             (_, _, _) -> {
               throw new IllegalStateException("no Service is called");
             },
@@ -268,13 +269,12 @@ class AuditLogTest {
           return true;
         };
     AuditBackend buffered =
-        new BufferedBackend(
-            defective, batches(10, 1), 1, new LostEvents("buffered", metrics.audit()));
+        new BufferedBackend(defective, batches(10, 1), 1, new LostEvents("buffered", auditMetrics));
     try (AuditLog log =
         new AuditLog(
             AuditPolicyReader.read(policy().orElseThrow()),
             List.of(new AuditLog.ConnectedBackend(buffered, false)),
-            metrics.audit(),
+            auditMetrics,
             Clock.systemUTC())) {
       request(log);
       await(() -> calls.get() == 2);

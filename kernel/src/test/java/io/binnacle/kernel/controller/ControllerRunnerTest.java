@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class ControllerRunnerTest {
   private final Metrics metrics = new Metrics();
+  private final WorkQueueMetrics queueMetrics = new WorkQueueMetrics(metrics.registry());
   private final WrittenObjects client = new WrittenObjects();
 
   @AfterEach
@@ -41,7 +42,7 @@ class ControllerRunnerTest {
             (user, fieldManager) -> client,
             client::follow,
             objects -> {},
-            metrics.workQueues(),
+            queueMetrics,
             ServerTime.system());
     return new ControllerRunner(
         enabled,

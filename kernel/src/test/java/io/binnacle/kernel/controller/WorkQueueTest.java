@@ -22,8 +22,8 @@ class WorkQueueTest {
   private static final ObjectKey B = new ObjectKey("default", "b");
 
   private final Metrics metrics = new Metrics();
-  private final WorkQueue queue =
-      new WorkQueue(metrics.workQueues().recorder("test"), ServerTime.system());
+  private final WorkQueueMetrics queueMetrics = new WorkQueueMetrics(metrics.registry());
+  private final WorkQueue queue = new WorkQueue(queueMetrics.recorder("test"), ServerTime.system());
 
   @AfterEach
   void close() {
@@ -58,7 +58,7 @@ class WorkQueueTest {
   @Test
   void delayedKeysComeInTheOrderOfTheirTimes() throws Exception {
     ControlledTime time = new ControlledTime(Duration.ZERO);
-    WorkQueue timed = new WorkQueue(metrics.workQueues().recorder("timed"), time);
+    WorkQueue timed = new WorkQueue(queueMetrics.recorder("timed"), time);
     timed.addAfter(A, Duration.ofDays(365_000_000));
     timed.addAfter(A, Duration.ofHours(2));
     timed.addAfter(B, Duration.ofHours(1));

@@ -2,7 +2,6 @@ package io.binnacle.kernel.encryption;
 
 import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.kernel.metrics.EnvelopeMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
@@ -47,9 +46,10 @@ final class EncryptionFixture {
 
   static Encryption of(String yaml, KeyService keys, Metrics metrics) throws SpiException {
     try {
-      EnvelopeMetrics envelopes = metrics.encryption().registerEnvelopes("here", CLOCK);
+      EncryptionMetrics encryptionMetrics = new EncryptionMetrics(metrics.registry());
+      EnvelopeMetrics envelopes = encryptionMetrics.registerEnvelopes("here", CLOCK);
       return new EncryptionFactory(
-              RESOURCES, metrics.encryption(), envelopes, new SecureRandom(), _ -> keys)
+              RESOURCES, encryptionMetrics, envelopes, new SecureRandom(), _ -> keys)
           .create(
               EncryptionConfiguration.of(
                   (ObjectValue) YamlReader.parse(yaml).value(), Optional.empty()));

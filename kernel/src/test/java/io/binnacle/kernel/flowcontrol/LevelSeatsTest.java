@@ -26,6 +26,8 @@ final class LevelSeatsTest {
 
   private final SimulatedTime time = new SimulatedTime();
   private final Metrics metrics = new Metrics();
+  private final FlowControlMetrics flowMetrics =
+      new FlowControlMetrics(metrics.registry(), metrics.inflight());
 
   /// The seat-milliseconds that each flow has had.
   private final Map<String, Long> served = new HashMap<>();
@@ -42,8 +44,7 @@ final class LevelSeatsTest {
 
   private LevelSeats level(int seats, Optional<Queuing> queuing) {
     PriorityLevelSpec spec = new PriorityLevelSpec("l", "", false, 1, 0, Optional.empty(), queuing);
-    LevelSeats level =
-        new LevelSeats(spec, time::nanoTime, time, metrics.flowControl().levelMeter("l"));
+    LevelSeats level = new LevelSeats(spec, time::nanoTime, time, flowMetrics.levelMeter("l"));
     level.configure(spec, seats);
     return level;
   }
@@ -55,7 +56,7 @@ final class LevelSeatsTest {
             FlowSchema.DEFAULT_CATCH_ALL,
             flow,
             ShuffleSharding.hash("s", flow),
-            metrics.flowControl().meter("l", "s")),
+            flowMetrics.meter("l", "s")),
         new PathAccess(UserInfo.of(flow), "get", "/"),
         work,
         patient);

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Test;
 final class PriorityLevelsTest {
   private final SimulatedTime time = new SimulatedTime();
   private final Metrics metrics = new Metrics();
-  private final PriorityLevels levels =
-      new PriorityLevels(600, time::nanoTime, time, metrics.flowControl());
+  private final FlowControlMetrics flowMetrics =
+      new FlowControlMetrics(metrics.registry(), metrics.inflight());
+  private final PriorityLevels levels = new PriorityLevels(600, time::nanoTime, time, flowMetrics);
 
   PriorityLevelsTest() {
     levels.configure(
@@ -58,7 +59,7 @@ final class PriorityLevelsTest {
                   FlowSchema.DEFAULT_CATCH_ALL,
                   user,
                   ShuffleSharding.hash("s", user),
-                  metrics.flowControl().meter(level, "s")),
+                  flowMetrics.meter(level, "s")),
               new PathAccess(UserInfo.of(user), "get", "/"),
               WorkEstimate.ofSeats(1),
               false)

@@ -22,6 +22,8 @@ final class WorkEstimatorTest {
   private static final int WIDEST = 37;
 
   private final Metrics metrics = new Metrics();
+  private final FlowControlMetrics flowMetrics =
+      new FlowControlMetrics(metrics.registry(), metrics.inflight());
   private final WatchCounts watches = new WatchCounts();
 
   @AfterEach
@@ -35,7 +37,7 @@ final class WorkEstimatorTest {
 
   private WorkEstimate estimate(ResourceAccess access, String query, Optional<Size> size) {
     return new WorkEstimator(_ -> size, watches)
-        .estimate(access, Query.parse(query), WIDEST, metrics.flowControl().meter("l", "s"));
+        .estimate(access, Query.parse(query), WIDEST, flowMetrics.meter("l", "s"));
   }
 
   @ParameterizedTest

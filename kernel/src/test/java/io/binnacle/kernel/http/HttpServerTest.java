@@ -4,10 +4,10 @@ import static io.binnacle.kernel.http.ServedFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.exchange.ContentBody;
+import io.binnacle.kernel.controller.WorkQueueMetrics;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.SpiException;
@@ -179,15 +179,13 @@ class HttpServerTest {
 
   @Test
   void metricsAreTheSameWithGzip() throws Exception {
-    ContentBody text;
-    try (Metrics metrics = new Metrics()) {
-      for (int i = 0; i < 100; i++) {
-        var _ = metrics.workQueues().recorder("controller-" + i);
-      }
-      text = metrics.snapshot();
+    MetricRegistry registry = new MetricRegistry();
+    WorkQueueMetrics metrics = new WorkQueueMetrics(registry);
+    for (int i = 0; i < 100; i++) {
+      var _ = metrics.recorder("controller-" + i);
     }
-    try (ServedFixture served =
-        serve(_ -> new Response.Content(200, "text/plain", List.of(), text))) {
+    byte[] text = registry.scrape();
+    try (ServedFixture served = serve(_ -> new Response.Content(200, "text/plain", text))) {
       HttpClient client = served.client(Version.HTTP_2);
       byte[] zipped =
           client
@@ -197,7 +195,7 @@ class HttpServerTest {
               .body();
       assertThat(new GZIPInputStream(new ByteArrayInputStream(zipped)).readAllBytes())
           .isEqualTo(client.send(served.request("/").build(), BodyHandlers.ofByteArray()).body())
-          .isEqualTo(text.toArray());
+          .isEqualTo(text);
     }
   }
 

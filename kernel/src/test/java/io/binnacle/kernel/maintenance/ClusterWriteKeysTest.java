@@ -1,31 +1,32 @@
 package io.binnacle.kernel.maintenance;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.binnacle.spi.value.Bytes;
-import java.time.Clock;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
-import io.binnacle.kernel.metrics.EncryptionMetrics;
-import java.util.concurrent.FutureTask;
+import io.binnacle.kernel.encryption.EncryptionMetrics;
+import io.binnacle.kernel.encryption.StorageResources;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.binnacle.testing.Polling;
-import io.binnacle.spi.storage.ReadOptions;
-import java.security.SecureRandom;
-import io.binnacle.kernel.encryption.StorageResources;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.binnacle.kernel.codec.YamlReader;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /// Node `a` of three compares the keys; the others respond, or do not.
 @Timeout(60)
@@ -50,7 +51,7 @@ class ClusterWriteKeysTest {
         resources: [{resources: [secrets], providers: [{aesgcm: {keys: [%s]}}]}]
         """
             .formatted(keys);
-    EncryptionMetrics metrics = new Metrics().encryption();
+    EncryptionMetrics metrics = new EncryptionMetrics(new MetricRegistry());
     Encryption encryption =
         new EncryptionFactory(
                 new StorageResources(Map.of()),

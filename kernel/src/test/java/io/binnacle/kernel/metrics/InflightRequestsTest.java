@@ -9,9 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class InflightRequestsTest {
   private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
-  private final HistogramFamily utilization =
-      new HistogramFamily("u", "", new double[] {0, 0.5}, "l");
-  private final InflightRequests peak = new InflightRequests(now::get, utilization.series("k"));
+  private final MetricRegistry registry = new MetricRegistry();
+  private final TimingHistogram utilization =
+      registry.timingHistogram("u", "", new double[] {0, 0.5}, "l");
+  private final InflightRequests peak =
+      new InflightRequests(now::get, utilization.labelValues("k"));
 
   private void pass(long millis) {
     now.addAndGet(Duration.ofMillis(millis).toNanos());
@@ -53,9 +55,7 @@ class InflightRequestsTest {
     peak.enter();
     pass(4);
     peak.leave();
-    ScrapeOutput out = new ScrapeOutput(1);
-    utilization.write(out);
-    assertThat(new String(out.toArray(), StandardCharsets.UTF_8))
+    assertThat(new String(registry.scrape(), StandardCharsets.UTF_8))
         .endsWith(
             """
             u_bucket{l="k",le="0.0"} 1000000

@@ -7,6 +7,8 @@ import io.binnacle.testing.Tier;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +76,36 @@ class MetricsTest {
     assertThat(value("apiserver_request_duration_seconds_bucket", "le=\"+Inf\"")).isEqualTo(3);
     assertThat(value("apiserver_request_duration_seconds_count")).isEqualTo(3);
     assertThat(value("apiserver_request_duration_seconds_sum")).isBetween(90.09, 90.11);
+  }
+
+  @Test
+  void theLongestRequestIsExportedOnceForAllStatusCodes() {
+    metrics.requests().record(labels(200), Duration.ofSeconds(2), Duration.ZERO);
+    metrics.requests().record(labels(404), Duration.ofSeconds(1), Duration.ZERO);
+    assertThat(value("apiserver_request_duration_seconds_max")).isEqualTo(2);
+  }
+
+  @Test
+  void aChildRegistryAllowsACounterNamedLikeAGauge() {
+    metrics.registry().gauge("x", "Help.").set(1);
+    metrics.registry().newChild().counter("x_total", "Help.").inc(2);
+    assertThat(scrape())
+        .contains("# TYPE x gauge\nx 1.0\n", "# TYPE x_total counter\nx_total 2.0\n");
+  }
+
+  @Test
+  void callbackGaugesShowOnlyWhatExistsAtTheScrape() {
+    Map<String, Double> values = new HashMap<>(Map.of("\"a", 255.0));
+    metrics
+        .registry()
+        .gaugesFrom(
+            "g",
+            "Help.",
+            series -> values.forEach((name, value) -> series.call(value, name)),
+            "name");
+    assertThat(scrape()).contains("# HELP g Help.\n# TYPE g gauge\ng{name=\"\\\"a\"} 255.0\n");
+    values.clear();
+    assertThat(scrape()).doesNotContain("# TYPE g ");
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.outbound.OutboundClient;
 import io.binnacle.kernel.outbound.Proxy;
@@ -71,7 +72,10 @@ public final class EngineFixture implements AutoCloseable {
     backend.start();
     store =
         new ObjectStore(
-            backend, BuiltInApis.storedResources(), new StorageMetrics(), ServerTime.system());
+            backend,
+            BuiltInApis.storedResources(),
+            new StorageMetrics(new MetricRegistry()),
+            ServerTime.system());
     store.start();
     Clock clock = Clock.systemUTC();
     Random random = new Random(7);

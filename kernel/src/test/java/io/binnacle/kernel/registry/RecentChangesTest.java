@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ResourceCache.Update;
 import io.binnacle.kernel.time.ServerTime;
@@ -39,7 +40,7 @@ class RecentChangesTest {
             () -> revision,
             timer,
             changes,
-            new StorageMetrics().of(stored.definition().address()),
+            new StorageMetrics(new MetricRegistry()).of(stored.definition().address()),
             _ -> {});
     cache.load(List.of(), revision);
     return cache;

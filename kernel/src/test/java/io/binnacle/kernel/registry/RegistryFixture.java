@@ -4,8 +4,8 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
-import io.binnacle.kernel.metrics.StorageScrape;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -16,6 +16,7 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,8 @@ final class RegistryFixture implements AutoCloseable {
 
   final InterceptedBackend backend = new InterceptedBackend();
   final ObjectStore store;
-  private final StorageMetrics metrics = new StorageMetrics();
+  private final MetricRegistry metricRegistry = new MetricRegistry();
+  private final StorageMetrics metrics = new StorageMetrics(metricRegistry);
 
   RegistryFixture() throws Exception {
     backend.start();
@@ -67,9 +69,10 @@ final class RegistryFixture implements AutoCloseable {
   /// Returns the value of a counter for config maps, as it is scraped.
   long counted(String metric) {
     String start = metric + "{group=\"\",resource=\"configmaps\"} ";
-    return StorageScrape.lines(metrics).stream()
+    return new String(metricRegistry.scrape(), StandardCharsets.UTF_8)
+        .lines()
         .filter(line -> line.startsWith(start))
-        .mapToLong(line -> Long.parseLong(line.substring(start.length())))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(start.length())))
         .sum();
   }
 

@@ -15,9 +15,9 @@ import io.binnacle.kernel.encryption.EncryptedStore;
 import io.binnacle.kernel.encryption.Encryption;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.encryption.EncryptionFactory;
+import io.binnacle.kernel.encryption.EncryptionMetrics;
 import io.binnacle.kernel.encryption.StorageResources;
-import io.binnacle.kernel.metrics.EncryptionMetrics;
-import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
@@ -79,7 +79,7 @@ class UnreadableObjectsTest {
             .formatted(
                 keys.replaceAll(
                     "\\w+", "{name: $0, secret: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}"));
-    EncryptionMetrics metrics = new Metrics().encryption();
+    EncryptionMetrics metrics = new EncryptionMetrics(new MetricRegistry());
     return new EncryptionFactory(
             new StorageResources(Map.of("configmaps", "configmaps", "limitranges", "limitranges")),
             metrics,
@@ -101,7 +101,7 @@ class UnreadableObjectsTest {
                 new StoredResource(MAPS, StorageConversion.none()),
                 new StoredResource(OTHERS, StorageConversion.none())),
             new RecentChanges(),
-            new StorageMetrics(),
+            new StorageMetrics(new MetricRegistry()),
             ServerTime.system());
     store.start();
     return store;
@@ -193,7 +193,7 @@ class UnreadableObjectsTest {
               new WrappedBackend(backend, new EncryptedStore(backend.store(), newer::get)),
               List.of(new StoredResource(MAPS, StorageConversion.none())),
               new RecentChanges(),
-              new StorageMetrics(),
+              new StorageMetrics(new MetricRegistry()),
               ServerTime.system());
       try (other) {
         other.start();

@@ -14,6 +14,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.flowcontrol.FlowControl;
+import io.binnacle.kernel.flowcontrol.FlowControlMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.operation.StatusRendering;
 import io.binnacle.kernel.time.ServerTime;
@@ -42,6 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class FlowClassificationTest {
   private static final ObjectValue TABLE = table();
   private final Metrics metrics = new Metrics();
+  private final FlowControlMetrics flowMetrics =
+      new FlowControlMetrics(metrics.registry(), metrics.inflight());
   private RequestPipeline pipeline;
 
   private static ObjectValue table() {
@@ -86,8 +89,7 @@ final class FlowClassificationTest {
       schemas.add(withNameAsUid((ObjectValue) schema));
     }
     FlowControl flowControl =
-        new FlowControl(
-            600, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, metrics.flowControl());
+        new FlowControl(600, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, flowMetrics);
     flowControl.configure(levels, schemas);
     return flowControl;
   }

@@ -75,7 +75,7 @@ class RequestMeterTest {
         .containsExactly(
             name
                 + "{group=\"\",removed_release=\"\",resource=\"endpoints\",subresource=\"\","
-                + "version=\"v1\"} 1");
+                + "version=\"v1\"} 1.0");
   }
 
   @Test
@@ -102,14 +102,17 @@ class RequestMeterTest {
           .singleElement()
           .asString()
           .contains("resource=\"pods\"", "verb=\"WATCH\"")
-          .endsWith(" 1");
+          .endsWith(" 1.0");
       assertThat(lines("apiserver_request_total{")).isEmpty();
     }
-    assertThat(lines("apiserver_longrunning_requests{")).singleElement().asString().endsWith(" 0");
-    assertThat(lines("apiserver_request_total{")).singleElement().asString().endsWith(" 1");
+    assertThat(lines("apiserver_longrunning_requests{"))
+        .singleElement()
+        .asString()
+        .endsWith(" 0.0");
+    assertThat(lines("apiserver_request_total{")).singleElement().asString().endsWith(" 1.0");
     assertThat(lines("apiserver_watch_events_total{"))
         .containsExactly(
-            "apiserver_watch_events_total{group=\"\",resource=\"pods\",version=\"v1\"} 2");
+            "apiserver_watch_events_total{group=\"\",resource=\"pods\",version=\"v1\"} 2.0");
     assertThat(lines("apiserver_watch_events_sizes_bucket{"))
         .filteredOn(line -> line.contains("le=\"2048.0\""))
         .singleElement()

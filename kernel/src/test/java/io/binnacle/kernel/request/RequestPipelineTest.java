@@ -17,6 +17,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.flowcontrol.FlowControl;
+import io.binnacle.kernel.flowcontrol.FlowControlMetrics;
 import io.binnacle.kernel.flowcontrol.MaxInFlightLimits;
 import io.binnacle.kernel.flowcontrol.RequestLimiter;
 import io.binnacle.kernel.metrics.Metrics;
@@ -64,6 +65,8 @@ class RequestPipelineTest {
       new StatusRendering(BuiltInApis.catalog().schemas());
 
   private final Metrics metrics = new Metrics();
+  private final FlowControlMetrics flowMetrics =
+      new FlowControlMetrics(metrics.registry(), metrics.inflight());
   private final List<AccessRequest> asked = new ArrayList<>();
   private final List<OperationRequest> done = new ArrayList<>();
   private volatile boolean allowed = true;
@@ -504,8 +507,7 @@ class RequestPipelineTest {
   @Test
   void aWatchOfAnAggregatedApiKeepsNoSeat() {
     limiter =
-        new FlowControl(
-            1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, metrics.flowControl());
+        new FlowControl(1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, flowMetrics);
     RequestPipeline pipeline = pipeline();
     assertThat(
             Stream.of("?watch=true", "?watch=true", "", "")
@@ -517,8 +519,7 @@ class RequestPipelineTest {
   @Test
   void aFullPriorityLevelTellsWhenToTryAgain() {
     limiter =
-        new FlowControl(
-            1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, metrics.flowControl());
+        new FlowControl(1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, flowMetrics);
     RequestPipeline pipeline = pipeline();
     assertThat(pipeline.handle(unendingRequest("/api/v1/pods")).status()).isEqualTo(200);
     Response refused = pipeline.handle(request("/api/v1/pods"));

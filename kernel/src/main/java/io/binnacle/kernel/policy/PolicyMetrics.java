@@ -1,14 +1,14 @@
-package io.binnacle.kernel.metrics;
+package io.binnacle.kernel.policy;
 
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 
 /// The metrics `apiserver_validating_admission_policy_*` and
 /// `apiserver_mutating_admission_policy_*`, with kube-apiserver's names, labels and buckets.
 /// Thread-safe.
-public final class PolicyMetrics {
+final class PolicyMetrics {
   private static final double[] BUCKETS = {0.0000005, 0.001, 0.01, 0.1, 1.0};
 
   private final Counter validations;
@@ -16,7 +16,7 @@ public final class PolicyMetrics {
   private final Counter mutations;
   private final Histogram mutationDuration;
 
-  PolicyMetrics(PrometheusRegistry registry) {
+  PolicyMetrics(MetricRegistry registry) {
     String[] validationLabels = {"policy", "policy_binding", "error_type", "enforcement_action"};
     validations =
         counter(
@@ -50,46 +50,33 @@ public final class PolicyMetrics {
   }
 
   private static Counter counter(
-      PrometheusRegistry registry, String type, String help, String... labels) {
-    return Counter.builder()
-        .name("apiserver_" + type + "_admission_policy_check_total")
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .register(registry);
+      MetricRegistry registry, String type, String help, String... labels) {
+    return registry.counter("apiserver_" + type + "_admission_policy_check_total", help, labels);
   }
 
   private static Histogram histogram(
-      PrometheusRegistry registry, String type, String help, String... labels) {
-    return Histogram.builder()
-        .name("apiserver_" + type + "_admission_policy_check_duration_seconds")
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .classicOnly()
-        .classicUpperBounds(BUCKETS)
-        .register(registry);
+      MetricRegistry registry, String type, String help, String... labels) {
+    return registry.histogram(
+        "apiserver_" + type + "_admission_policy_check_duration_seconds", help, BUCKETS, labels);
   }
 
   /// Records a validation that a request did not meet, or that failed.
   ///
   /// @param errorType `invalid_error`, `compile_error` or `out_of_budget`
   /// @param action what was done about it: `deny`, `warn`, `audit`, or `allow` for ignored failures
-  public void observeValidation(
+  void observeValidation(
       String policy, String binding, String errorType, String action, Duration duration) {
     validations.labelValues(policy, binding, errorType, action).inc();
     validationDuration
         .labelValues(policy, binding, errorType, action)
-        .observe(AdmissionMetrics.seconds(duration));
+        .observe(duration.toNanos() / 1e9);
   }
 
   /// Records a mutation.
   ///
   /// @param errorType `no_error` if it succeeded
-  public void observeMutation(String policy, String binding, String errorType, Duration duration) {
+  void observeMutation(String policy, String binding, String errorType, Duration duration) {
     mutations.labelValues(policy, binding, errorType).inc();
-    mutationDuration
-        .labelValues(policy, binding, errorType)
-        .observe(AdmissionMetrics.seconds(duration));
+    mutationDuration.labelValues(policy, binding, errorType).observe(duration.toNanos() / 1e9);
   }
 }

@@ -1,10 +1,10 @@
-package io.binnacle.kernel.metrics;
+package io.binnacle.kernel.encryption;
 
 import io.binnacle.apimachinery.crypto.Sha256;
-import io.binnacle.kernel.metrics.EncryptionMetrics.Direction;
+import io.binnacle.kernel.encryption.EncryptionMetrics.Direction;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -37,39 +37,35 @@ public final class EnvelopeMetrics {
 
   private record Use(Key key, Direction direction) {}
 
-  EnvelopeMetrics(PrometheusRegistry registry, String server, Clock clock) {
+  EnvelopeMetrics(MetricRegistry registry, String server, Clock clock) {
     this.server = hash(server);
     this.clock = clock;
     uses =
-        counter("key_id_hash_total", "Values that were encrypted or decrypted, by key.")
-            .labelNames(USE_LABELS)
-            .register(registry);
+        registry.counter(
+            PREFIX + "key_id_hash_total",
+            "Values that were encrypted or decrypted, by key.",
+            USE_LABELS);
     lastUses =
-        gauge("key_id_hash_last_timestamp_seconds", "When a key was last used.")
-            .labelNames(USE_LABELS)
-            .register(registry);
+        registry.gauge(
+            PREFIX + "key_id_hash_last_timestamp_seconds", "When a key was last used.", USE_LABELS);
     lastStatuses =
-        gauge(
-                "key_id_hash_status_last_timestamp_seconds",
-                "When a provider last named a key as its current one.")
-            .labelNames(PROVIDER, KEY, SERVER)
-            .register(registry);
+        registry.gauge(
+            PREFIX + "key_id_hash_status_last_timestamp_seconds",
+            "When a provider last named a key as its current one.",
+            PROVIDER,
+            KEY,
+            SERVER);
     invalidIds =
-        counter("invalid_key_id_from_status_total", "Ids of current keys that were not valid.")
-            .labelNames(PROVIDER, "error")
-            .register(registry);
+        registry.counter(
+            PREFIX + "invalid_key_id_from_status_total",
+            "Ids of current keys that were not valid.",
+            PROVIDER,
+            "error");
     cacheSizes =
-        gauge("dek_source_cache_size", "Data keys in memory, which a start asks the provider for.")
-            .labelNames(PROVIDER)
-            .register(registry);
-  }
-
-  private static Counter.Builder counter(String name, String help) {
-    return Counter.builder().name(PREFIX + name).help(help).withoutExemplars();
-  }
-
-  private static Gauge.Builder gauge(String name, String help) {
-    return Gauge.builder().name(PREFIX + name).help(help).withoutExemplars();
+        registry.gauge(
+            PREFIX + "dek_source_cache_size",
+            "Data keys in memory, which a start asks the provider for.",
+            PROVIDER);
   }
 
   private static String hash(String text) {

@@ -1,4 +1,4 @@
-package io.binnacle.kernel.metrics;
+package io.binnacle.kernel.flowcontrol;
 
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
@@ -73,19 +73,19 @@ public final class FlowMeter {
   }
 
   /// A request is expected to need so many seats.
-  public void estimated(int count) {
+  void estimated(int count) {
     estimatedSeats.observe(count);
   }
 
   /// A write concerns so many watches.
-  public void concerns(int watches) {
+  void concerns(int watches) {
     metrics.watchCounts.labelValues(level, schema).observe(watches);
   }
 
   /// A request waits in a queue.
   ///
   /// @param queueLength the length of the queue, with the request
-  public void queued(int requestSeats, int queueLength) {
+  void queued(int requestSeats, int queueLength) {
     QueueSeries series = queueSeries();
     series.requests.inc();
     series.seats.inc(requestSeats);
@@ -93,23 +93,23 @@ public final class FlowMeter {
   }
 
   /// A request has left its queue.
-  public void dequeued(int requestSeats) {
+  void dequeued(int requestSeats) {
     QueueSeries series = queueSeries();
     series.requests.dec();
     series.seats.dec(requestSeats);
   }
 
   /// A request was at the head of the queues, and there were not enough free seats.
-  public void notAccommodated() {
+  void notAccommodated() {
     metrics.notAccommodated.labelValues(level, schema).inc();
   }
 
-  public void refused(Refusal reason) {
+  void refused(Refusal reason) {
     metrics.refused.labelValues(level, schema, reason.label).inc();
   }
 
   /// A request has stopped waiting.
-  public void waited(long nanos, boolean hasSeats) {
+  void waited(long nanos, boolean hasSeats) {
     DistributionDataPoint times =
         hasSeats
             ? queueSeries().waitingTimes
@@ -118,7 +118,7 @@ public final class FlowMeter {
   }
 
   /// A request has got its seats.
-  public void started(int requestSeats) {
+  void started(int requestSeats) {
     dispatched.inc();
     handledRequests.inc();
     seats.inc(requestSeats);
@@ -126,7 +126,7 @@ public final class FlowMeter {
   }
 
   /// A request was handled; it may still have its seats.
-  public void ended(long nanos, boolean isWatch) {
+  void ended(long nanos, boolean isWatch) {
     handledRequests.dec();
     double seconds = nanos / NANOS_PER_SECOND;
     if (isWatch) {
@@ -137,7 +137,7 @@ public final class FlowMeter {
   }
 
   /// The seats of a request are free.
-  public void freed(int requestSeats) {
+  void freed(int requestSeats) {
     seats.dec(requestSeats);
     seatsByOldName.dec(requestSeats);
   }

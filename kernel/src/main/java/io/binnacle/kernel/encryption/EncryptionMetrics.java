@@ -1,11 +1,11 @@
-package io.binnacle.kernel.metrics;
+package io.binnacle.kernel.encryption;
 
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.spi.SpiException;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Clock;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class EncryptionMetrics {
   /// The status of a failure that no key provider has reported.
   private static final String OWN_FAILURE = "unknown-non-grpc";
 
-  private final PrometheusRegistry registry;
+  private final MetricRegistry registry;
   private final Counter operations;
   private final Histogram durations;
   private final Counter cacheMisses;
@@ -44,39 +44,35 @@ public final class EncryptionMetrics {
 
   private record Success(CounterDataPoint count, DistributionDataPoint duration) {}
 
-  EncryptionMetrics(PrometheusRegistry registry) {
+  public EncryptionMetrics(MetricRegistry registry) {
     this.registry = registry;
     operations =
-        Counter.builder()
-            .name("apiserver_storage_transformation_operations_total")
-            .help("Total number of transformations, with the status OK if they succeeded.")
-            .labelNames("resource", "transformation_type", "transformer_prefix", "status")
-            .withoutExemplars()
-            .register(registry);
+        registry.counter(
+            "apiserver_storage_transformation_operations_total",
+            "Total number of transformations, with the status OK if they succeeded.",
+            "resource",
+            "transformation_type",
+            "transformer_prefix",
+            "status");
     durations =
-        Histogram.builder()
-            .name("apiserver_storage_transformation_duration_seconds")
-            .help("Latencies in seconds of value transformation operations.")
-            .labelNames("transformation_type", "transformer_prefix")
-            .withoutExemplars()
-            .classicOnly()
-            .classicExponentialUpperBounds(5e-6, 2, 25)
-            .register(registry);
+        registry.histogram(
+            "apiserver_storage_transformation_duration_seconds",
+            "Latencies in seconds of value transformation operations.",
+            MetricRegistry.doublingBuckets(5e-6, 25),
+            "transformation_type",
+            "transformer_prefix");
     cacheMisses =
-        Counter.builder()
-            .name("apiserver_storage_envelope_transformation_cache_misses_total")
-            .help("Total number of data keys that a key provider had to decrypt.")
-            .withoutExemplars()
-            .register(registry);
+        registry.counter(
+            "apiserver_storage_envelope_transformation_cache_misses_total",
+            "Total number of data keys that a key provider had to decrypt.");
     providerCalls =
-        Histogram.builder()
-            .name("apiserver_envelope_encryption_kms_operations_latency_seconds")
-            .help("KMS operation duration with gRPC error code status total.")
-            .labelNames("provider_name", "method_name", "grpc_status_code")
-            .withoutExemplars()
-            .classicOnly()
-            .classicExponentialUpperBounds(0.0001, 2, 20)
-            .register(registry);
+        registry.histogram(
+            "apiserver_envelope_encryption_kms_operations_latency_seconds",
+            "KMS operation duration with gRPC error code status total.",
+            MetricRegistry.doublingBuckets(0.0001, 20),
+            "provider_name",
+            "method_name",
+            "grpc_status_code");
   }
 
   /// Registers the metrics of the keys of key services. To be called once.

@@ -1,16 +1,16 @@
-package io.binnacle.kernel.metrics;
+package io.binnacle.kernel.flowcontrol;
 
+import io.binnacle.kernel.metrics.InflightMetrics;
+import io.binnacle.kernel.metrics.InflightRequests;
+import io.binnacle.kernel.metrics.MetricRegistry;
+import io.binnacle.kernel.metrics.TimingHistogram;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,18 +38,21 @@ public final class FlowControlMetrics {
   final Histogram queueLengths;
   final Histogram estimatedSeats;
   final Histogram watchCounts;
+  final TimingHistogram levelSeats;
+  final TimingHistogram levelRequests;
+  final TimingHistogram levelDemand;
 
-  private final PrometheusRegistry registry;
-  private final UtilizationMetrics utilization;
+  private final MetricRegistry registry;
+  private final InflightMetrics inflight;
   private final Map<FlowLabels, FlowMeter> meters = new ConcurrentHashMap<>();
-  private final List<BiConsumer<Collection<LevelSeats>, ScrapeOutput>> levelWriters =
-      new CopyOnWriteArrayList<>();
-  private volatile Supplier<Collection<LevelSeats>> levels = List::of;
+
+  /// The state of the priority levels at the start of the latest scrape.
+  private volatile Collection<LevelState> levels = List.of();
 
   private record FlowLabels(String level, String schema) {}
 
   /// The seats of a priority level, and how many it could have used lately.
-  public record LevelSeats(
+  public record LevelState(
       String name,
       int nominal,
       int lower,
@@ -79,8 +82,8 @@ public final class FlowControlMetrics {
   /// The least and the greatest of some numbers.
   public record Bounds(double min, double max) {}
 
-  FlowControlMetrics(PrometheusRegistry registry, UtilizationMetrics utilization) {
-    this.utilization = utilization;
+  public FlowControlMetrics(MetricRegistry registry, InflightMetrics inflight) {
+    this.inflight = inflight;
     this.registry = registry;
     waitingRequests =
         gauge(
@@ -146,6 +149,26 @@ public final class FlowControlMetrics {
             "watch_count_samples",
             "count of watchers for mutating requests in API Priority and Fairness",
             new double[] {0, 1, 10, 100, 1000, 10000});
+    levelSeats =
+        registry.timingHistogram(
+            PREFIX + "priority_level_seat_utilization",
+            "Nanoseconds by the part of a priority level's seats that was in use.",
+            new double[] {0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1},
+            "phase",
+            LEVEL);
+    levelRequests =
+        registry.timingHistogram(
+            PREFIX + "priority_level_request_utilization",
+            "Nanoseconds by the requests of a priority level, as a part of its queues or seats.",
+            new double[] {0, 0.001, 0.003, 0.01, 0.03, 0.1, 0.25, 0.5, 0.75, 1},
+            "phase",
+            LEVEL);
+    levelDemand =
+        registry.timingHistogram(
+            PREFIX + "demand_seats",
+            "Nanoseconds by the seats that a priority level could use, as a part of those it has.",
+            new double[] {0.2, 0.4, 0.6, 0.8, 1, 1.2, 1.4, 1.7, 2, 2.8, 4, 6},
+            LEVEL);
   }
 
   private static String[] labels(String... more) {
@@ -157,32 +180,15 @@ public final class FlowControlMetrics {
   }
 
   private Gauge gauge(String name, String help) {
-    return Gauge.builder()
-        .name(PREFIX + name)
-        .help(help)
-        .labelNames(labels())
-        .withoutExemplars()
-        .register(registry);
+    return registry.gauge(PREFIX + name, help, labels());
   }
 
   private Counter counter(String name, String help, String... more) {
-    return Counter.builder()
-        .name(PREFIX + name)
-        .help(help)
-        .labelNames(labels(more))
-        .withoutExemplars()
-        .register(registry);
+    return registry.counter(PREFIX + name, help, labels(more));
   }
 
   private Histogram histogram(String name, String help, double[] buckets, String... more) {
-    return Histogram.builder()
-        .name(PREFIX + name)
-        .help(help)
-        .labelNames(labels(more))
-        .withoutExemplars()
-        .classicOnly()
-        .classicUpperBounds(buckets)
-        .register(registry);
+    return registry.histogram(PREFIX + name, help, buckets, labels(more));
   }
 
   /// Returns the meter for the requests that a FlowSchema sends to a priority level.
@@ -192,62 +198,60 @@ public final class FlowControlMetrics {
   }
 
   /// Returns the meter of a priority level.
-  public LevelMeter levelMeter(String level) {
-    return new LevelMeter(utilization, level);
+  LevelMeter levelMeter(String level) {
+    return new LevelMeter(this, level);
   }
 
   /// Returns the counter of the requests that wait for seats.
   ///
   /// @param reading whether of those that read, or of those that write
   public InflightRequests waiting(boolean reading) {
-    return reading ? utilization.waitingReads : utilization.waitingWrites;
+    return reading ? inflight.waiting().readOnly() : inflight.waiting().mutating();
   }
 
   /// Sets how many requests that read, and that write, may be handled at a time; 0 for no limit.
   public void setHandlingLimits(int reading, int writing) {
-    utilization.handledReads.setLimit(reading);
-    utilization.handledWrites.setLimit(writing);
+    inflight.executing().setLimits(reading, writing);
   }
 
   /// Sets how many requests may wait in the queues of all levels.
   public void setWaitingLimit(long requests) {
-    utilization.waitingReads.setLimit(requests);
-    utilization.waitingWrites.setLimit(requests);
+    inflight.waiting().setLimits(requests, requests);
   }
 
   /// Registers the gauges of the priority levels. To be called once.
   ///
   /// @param fairFraction the part of its demand that each level got at the latest adjustment
-  public void registerLevels(Supplier<Collection<LevelSeats>> levels, DoubleSupplier fairFraction) {
+  public void registerLevels(Supplier<Collection<LevelState>> states, DoubleSupplier fairFraction) {
     String nominal = "Nominal number of execution seats configured for each priority level";
-    register("nominal_limit_seats", nominal, LevelSeats::nominal);
-    register("request_concurrency_limit", nominal, LevelSeats::nominal);
+    register("nominal_limit_seats", nominal, LevelState::nominal);
+    register("request_concurrency_limit", nominal, LevelState::nominal);
     register(
         "lower_limit_seats",
         "Configured lower bound on number of execution seats available to each priority level",
-        LevelSeats::lower);
+        LevelState::lower);
     register(
         "upper_limit_seats",
         "Configured upper bound on number of execution seats available to each priority level",
-        LevelSeats::upper);
+        LevelState::upper);
     register(
         "current_limit_seats",
         "current derived number of execution seats available to each priority level",
-        LevelSeats::current);
+        LevelState::current);
     register(
         "demand_seats_high_watermark",
         "High watermark, over last adjustment period, of demand_seats",
-        LevelSeats::highest);
+        LevelState::highest);
     register(
         "demand_seats_average",
         "Time-weighted average, over last adjustment period, of demand_seats",
-        LevelSeats::average);
+        LevelState::average);
     register(
         "demand_seats_stdev",
         "Time-weighted standard deviation, over last adjustment period, of demand_seats",
-        LevelSeats::deviation);
-    register("demand_seats_smoothed", "Smoothed seat demands", LevelSeats::smoothed);
-    register("target_seats", "Seat allocation targets", LevelSeats::target);
+        LevelState::deviation);
+    register("demand_seats_smoothed", "Smoothed seat demands", LevelState::smoothed);
+    register("target_seats", "Seat allocation targets", LevelState::target);
     register("current_r", "R(time of last change)", level -> level.turns().progress());
     register(
         "dispatch_r",
@@ -262,43 +266,34 @@ public final class FlowControlMetrics {
         "next_discounted_s_bounds",
         "The turns of the queues in which requests wait, without the work under way.",
         Turns::nextDiscounted);
-    this.levels = levels;
-    GaugeWithCallback.builder()
-        .name(PREFIX + "seat_fair_frac")
-        .help(
-            "Fair fraction of server's concurrency to allocate to each priority level that can use"
-                + " it")
-        .callback(value -> value.call(fairFraction.getAsDouble()))
-        .register(registry);
+    registry.gaugeFrom(
+        PREFIX + "seat_fair_frac",
+        "Fair fraction of server's concurrency to allocate to each priority level that can use it",
+        fairFraction);
+    // Reading a level also updates its histograms.
+    registry.beforeScrape(() -> levels = states.get());
   }
 
-  private void register(String name, String help, ToDoubleFunction<LevelSeats> number) {
-    StateGauges gauges = new StateGauges(PREFIX + name, help, LEVEL);
-    levelWriters.add(
-        (all, out) ->
-            gauges.write(
-                all,
-                out,
-                level -> gauges.startLine(out, level.name()).endLine(number.applyAsDouble(level))));
+  private void register(String name, String help, ToDoubleFunction<LevelState> value) {
+    registry.gaugesFrom(
+        PREFIX + name,
+        help,
+        series -> levels.forEach(level -> series.call(value.applyAsDouble(level), level.name())),
+        LEVEL);
   }
 
   private void registerBounds(String name, String help, Function<Turns, Bounds> part) {
-    StateGauges gauges = new StateGauges(PREFIX + name, help, "bound", LEVEL);
-    levelWriters.add(
-        (all, out) ->
-            gauges.write(
-                all,
-                out,
-                level -> {
-                  Bounds bounds = part.apply(level.turns());
-                  gauges.startLine(out, "max", level.name()).endLine(bounds.max());
-                  gauges.startLine(out, "min", level.name()).endLine(bounds.min());
-                }));
-  }
-
-  /// Writes the gauges of the priority levels, which are not in the registry.
-  void write(ScrapeOutput out) {
-    Collection<LevelSeats> all = levels.get();
-    levelWriters.forEach(writer -> writer.accept(all, out));
+    registry.gaugesFrom(
+        PREFIX + name,
+        help,
+        series -> {
+          for (LevelState level : levels) {
+            Bounds bounds = part.apply(level.turns());
+            series.call(bounds.max(), "max", level.name());
+            series.call(bounds.min(), "min", level.name());
+          }
+        },
+        "bound",
+        LEVEL);
   }
 }
