@@ -86,6 +86,14 @@ class MetricsTest {
   }
 
   @Test
+  void theNumberOfRequestSeriesIsBounded() {
+    for (int code = 0; code < 50_002; code++) {
+      metrics.requests().countTermination(labels(code));
+    }
+    assertThat(value("apiserver_request_terminations_total", "resource=\"other\"")).isEqualTo(2);
+  }
+
+  @Test
   void aChildRegistryAllowsACounterNamedLikeAGauge() {
     metrics.registry().gauge("x", "Help.").set(1);
     metrics.registry().newChild().counter("x_total", "Help.").inc(2);
