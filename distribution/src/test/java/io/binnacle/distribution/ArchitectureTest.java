@@ -289,19 +289,28 @@ class ArchitectureTest {
           .because("they can go when the CEL compiler and gRPC go");
 
   @ArchTest
-  static final ArchRule grpcStaysInEtcd =
-      fence(
-          "io.binnacle.etcd..",
-          "a server without the endpoint loads none of it",
-          "io.grpc..",
-          "io.etcd..");
+  static final ArchRule etcdMessagesStayInEtcd =
+      fence("io.binnacle.etcd..", "a server without the endpoint loads none of them", "io.etcd..");
 
   @ArchTest
-  static final ArchRule nettyStaysInRpc =
-      fence(
-          "io.binnacle.etcd.rpc..",
-          "the transport of gRPC can be exchanged in one package",
-          "io.grpc.netty..");
+  static final ArchRule grpcStaysInEtcdAndTheGrpcClient =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.etcd..", "io.binnacle.kernel.grpc..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.grpc..")
+          .because("a server without the etcd endpoint, KMS or tracing loads none of it");
+
+  @ArchTest
+  static final ArchRule nettyStaysInTheGrpcTransports =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.etcd.rpc..", "io.binnacle.kernel.grpc..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.grpc.netty..")
+          .because("the transport of gRPC can be exchanged in these packages");
 
   @ArchTest
   static final ArchRule etcdNeedsNoServer =
@@ -458,6 +467,7 @@ class ArchitectureTest {
                           resideInAnyPackage(
                               "io.binnacle.kernel.server..",
                               "io.binnacle.kernel.http..",
+                              "io.binnacle.kernel.grpc..",
                               "io.binnacle.kernel.registry..",
                               "io.binnacle.kernel.controller..",
                               "io.binnacle.kernel.audit..",

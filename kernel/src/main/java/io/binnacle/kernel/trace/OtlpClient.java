@@ -1,8 +1,8 @@
 package io.binnacle.kernel.trace;
 
 import io.binnacle.kernel.exchange.Header;
-import io.binnacle.kernel.http.grpc.GrpcClient;
-import io.binnacle.kernel.http.grpc.GrpcException;
+import io.binnacle.kernel.grpc.GrpcClient;
+import io.binnacle.kernel.grpc.GrpcException;
 import io.binnacle.kernel.outbound.OutboundException;
 import io.binnacle.kernel.outbound.PersistentClient;
 import io.binnacle.spi.storage.Deadline;

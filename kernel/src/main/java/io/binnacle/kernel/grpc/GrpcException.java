@@ -1,4 +1,4 @@
-package io.binnacle.kernel.http.grpc;
+package io.binnacle.kernel.grpc;
 
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -15,6 +15,11 @@ public final class GrpcException extends SpiException {
   GrpcException(String status, String description, Throwable cause) {
     super(ErrorKind.UNAVAILABLE, "GRPC_" + status, message(status, description), cause);
     this.status = status;
+  }
+
+  static GrpcException unreachable(String service, Throwable cause) {
+    return new GrpcException(
+        "Unavailable", "cannot call the service at " + service + ": " + cause.getMessage(), cause);
   }
 
   private static String message(String status, String description) {
