@@ -6,6 +6,7 @@ import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.apimachinery.pod.PodResources;
 import io.binnacle.controllers.meta.ObjectMeta;
 import io.binnacle.distribution.LiteralPaths.LiteralPath;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.kernel.schema.AnySchema;
 import io.binnacle.kernel.schema.Field;
 import io.binnacle.kernel.schema.ListSchema;
@@ -114,7 +115,7 @@ class FieldPathsTest {
   private static boolean exists(LiteralPath path) {
     List<String> steps = path.steps();
     return (steps.size() == 1 && MAP_KEY.matcher(steps.getFirst()).matches())
-        || BuiltInResourceDefinitions.schemas().all().stream().anyMatch(type -> has(type, steps));
+        || BuiltInSchemas.all().all().stream().anyMatch(type -> has(type, steps));
   }
 
   private static boolean has(Schema schema, List<String> steps) {

@@ -3,7 +3,7 @@ package io.binnacle.controllers.autoscaler;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.client.LoopbackClient;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.CachedObjectReader;
@@ -18,7 +18,7 @@ class MetricsApisTest {
   void requestsThePathsOfTheMetricsApis() throws Exception {
     List<String> paths = new ArrayList<>();
     LoopbackClient client =
-        new LoopbackClient(new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system()));
+        new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
     client.setPipeline(
         request -> {
           paths.add(request.path());

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.tls.ClientCertificates;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
@@ -28,7 +27,7 @@ public final class AuthenticationChain {
   private static final Logger LOG = LoggerFactory.getLogger(AuthenticationChain.class);
   private static final String AUTHORIZATION = "authorization";
 
-  private final ClientCertificates certificates;
+  private final CertificateVerifier certificates;
   private final List<Authenticator> authenticators;
   private final Set<String> apiAudiences;
   private final Set<String> credentialHeaders = new HashSet<>(Set.of(AUTHORIZATION));
@@ -39,7 +38,7 @@ public final class AuthenticationChain {
   /// @param certificates verifies client certificates before the authenticators get them
   /// @param apiAudiences the audiences of tokens for this server; not empty
   public AuthenticationChain(
-      ClientCertificates certificates,
+      CertificateVerifier certificates,
       List<Authenticator> authenticators,
       List<String> apiAudiences) {
     this.apiAudiences = Set.copyOf(apiAudiences);
@@ -62,15 +61,16 @@ public final class AuthenticationChain {
   /// @throws ApiException 401 when no authenticator accepts the credentials; the store's error when
   ///   one of them could not read from the store
   public UserInfo authenticate(RawRequest request, AuthenticationContext context) {
-    ClientCertificates.Verdict verdict = certificates.verify(request.clientCertificates());
+    CertificateVerifier.Verdict verdict = certificates.verify(request.clientCertificates());
     WebSocketToken protocol = WebSocketToken.of(request);
     boolean hasInvalidCredentials =
-        verdict instanceof ClientCertificates.Refused || protocol instanceof WebSocketToken.Invalid;
+        verdict instanceof CertificateVerifier.Refused
+            || protocol instanceof WebSocketToken.Invalid;
     for (Optional<String> token : tokensToTry(request.headers(), protocol)) {
       Credentials credentials =
           new Credentials(
               token,
-              verdict instanceof ClientCertificates.Verified(var chain) ? chain : List.of(),
+              verdict instanceof CertificateVerifier.Verified(var chain) ? chain : List.of(),
               request.headers().without(AUTHORIZATION::equals).byName(),
               request.remoteAddress(),
               Set.of(),
@@ -87,7 +87,7 @@ public final class AuthenticationChain {
         logRejection("no authenticator knows the bearer token");
       }
     }
-    if (verdict instanceof ClientCertificates.Refused(String reason)) {
+    if (verdict instanceof CertificateVerifier.Refused(String reason)) {
       logRejection(reason);
     }
     if (protocol instanceof WebSocketToken.Invalid(String reason)) {

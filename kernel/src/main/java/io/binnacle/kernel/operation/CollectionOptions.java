@@ -3,6 +3,7 @@ package io.binnacle.kernel.operation;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.spi.model.GroupVersionKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,5 +148,19 @@ public record CollectionOptions(
   private static FieldError forbiddenWithContinue() {
     return FieldError.forbidden(
         "resourceVersionMatch", "resourceVersionMatch is forbidden when continue is provided");
+  }
+
+  /// Returns the version at which to read a list. With a limit, a resourceVersion without
+  /// `resourceVersionMatch` means exactly that version.
+  ListVersion listVersion() {
+    String version = resourceVersion();
+    if (version.isEmpty()) {
+      return new ListVersion.Latest();
+    }
+    long revision = ResourceVersionParser.parseForList(version);
+    if (wantsExactVersion() || (resourceVersionMatch().isEmpty() && limit() > 0)) {
+      return revision == 0 ? new ListVersion.Any() : new ListVersion.Exact(revision);
+    }
+    return revision == 0 ? new ListVersion.Any() : new ListVersion.NotOlderThan(revision);
   }
 }

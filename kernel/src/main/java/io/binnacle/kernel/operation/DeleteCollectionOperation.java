@@ -2,7 +2,6 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.operation.ListOperation.Page;
 import io.binnacle.kernel.registry.ObjectVersion;
 
 /// DELETE of a collection: deletes each selected object.
@@ -30,7 +29,7 @@ final class DeleteCollectionOperation implements Operation {
     DeleteOptions deletion = decoder.deleteOptions(target.request());
     deletion.requireValidForCollection();
     target.warnings().addAll(target.strategy().deletionWarnings(deletion.hasPropagationPolicy()));
-    Page page = lists.page(target, options, selection);
+    ListPage page = lists.page(target, options, selection);
     for (ObjectVersion object : page.objects()) {
       deleteIfPresent(target.withName(object.key().name()), deletion);
     }

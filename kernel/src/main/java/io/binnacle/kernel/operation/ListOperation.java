@@ -47,33 +47,16 @@ final class ListOperation implements Operation {
       return watch.execute(target);
     }
     SelectionPredicate selection = SelectionPredicate.of(target, options);
-    Page page = page(target, options, selection);
+    ListPage page = page(target, options, selection);
     store.recordList(target.definition(), page.examined(), page.objects().size());
     return rendering.list(target, format, page);
   }
 
-  /// A page of a list.
-  ///
-  /// @param revision the revision at which the objects are listed
-  /// @param objects the objects
-  /// @param continueToken the `continue` token; empty for the last page
-  /// @param remaining the number of objects on further pages, if known
-  /// @param examined the number of objects that the selectors were applied to
-  record Page(
-      long revision,
-      List<ObjectVersion> objects,
-      String continueToken,
-      OptionalLong remaining,
-      int examined) {}
-
-  Page page(RequestTarget target, CollectionOptions options, SelectionPredicate selection) {
+  ListPage page(RequestTarget target, CollectionOptions options, SelectionPredicate selection) {
     String namespace = target.key().namespace();
     if (options.continueToken().isEmpty()) {
       ResourceSnapshot snapshot =
-          store.snapshot(
-              target.definition(),
-              ResourceVersionParser.ofList(options),
-              target.request().deadline());
+          store.snapshot(target.definition(), options.listVersion(), target.request().deadline());
       Optional<ObjectKey> onlyKey = selection.onlyKey(target);
       return onlyKey.isPresent()
           ? pageOfOne(snapshot, onlyKey.get(), selection)
@@ -122,15 +105,15 @@ final class ListOperation implements Operation {
   }
 
   /// The page for a selector that can match only one object.
-  private static Page pageOfOne(
+  private static ListPage pageOfOne(
       ResourceSnapshot snapshot, ObjectKey onlyKey, SelectionPredicate selection) {
     List<ObjectVersion> objects = snapshot.get(onlyKey).filter(selection).stream().toList();
-    return new Page(snapshot.revision(), objects, "", OptionalLong.empty(), 1);
+    return new ListPage(snapshot.revision(), objects, "", OptionalLong.empty(), 1);
   }
 
   /// @param after the last key of the previous page
   /// @param limit the maximum number of objects; 0 for no maximum
-  private static Page page(
+  private static ListPage page(
       ResourceSnapshot snapshot,
       String namespace,
       String after,
@@ -156,7 +139,7 @@ final class ListOperation implements Operation {
       throw unreadable.get().listError();
     }
     if (unreadable.isEmpty() && (!remainingObjects.hasNext() || objects.isEmpty())) {
-      return new Page(snapshot.revision(), objects, "", OptionalLong.empty(), examined);
+      return new ListPage(snapshot.revision(), objects, "", OptionalLong.empty(), examined);
     }
     ObjectKey last = objects.getLast().key();
     String relative = namespace.isEmpty() ? last.toString() : last.name();
@@ -164,7 +147,7 @@ final class ListOperation implements Operation {
         selection.selectsEverything() && unreadable.isEmpty()
             ? OptionalLong.of(snapshot.countAfter(namespace, last.toString()))
             : OptionalLong.empty();
-    return new Page(
+    return new ListPage(
         snapshot.revision(),
         objects,
         ContinueToken.after(snapshot.revision(), relative).encode(),

@@ -1,12 +1,11 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.operation.ListOperation.Page;
 import io.binnacle.kernel.operation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.OutputFormat.Shape;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -42,11 +41,11 @@ final class ListRendering {
     this.protobuf = protobuf;
   }
 
-  Response list(RequestTarget target, OutputFormat format, Page page) {
+  Response list(RequestTarget target, OutputFormat format, ListPage page) {
     return RequestTrace.measure(Latency.ENCODING, () -> encode(target, format, page));
   }
 
-  private Response encode(RequestTarget target, OutputFormat format, Page page) {
+  private Response encode(RequestTarget target, OutputFormat format, ListPage page) {
     if (format.shape().isTable()) {
       ObjectValue table = tables.ofList(target, format, metadata(page), page.objects());
       return format.isCompactJson() && TableRendering.includesMetadata(target)
@@ -100,7 +99,7 @@ final class ListRendering {
 
   /// The list in compact JSON.
   private static ContentBody json(
-      RequestTarget target, Shape shape, GroupVersionKind kind, Page page) {
+      RequestTarget target, Shape shape, GroupVersionKind kind, ListPage page) {
     boolean metadataOnly = showsOnlyMetadata(target, shape);
     boolean unstructured = target.view().isUnstructured() && !metadataOnly;
     ObjectValue head =
@@ -145,7 +144,7 @@ final class ListRendering {
               "you requested PartialObjectMetadata, but the requested object is a list ("
                   + (target.view().isUnstructured()
                       ? "*unstructured.UnstructuredList"
-                      : Rendering.goType(target.definition().listKind()))
+                      : GoTypeNames.of(target.definition().listKind()))
                   + ")");
       case OBJECT, METADATA_LIST_V1, METADATA_LIST_V1BETA1, TABLE_V1, TABLE_V1BETA1 -> {}
     }
@@ -161,7 +160,7 @@ final class ListRendering {
   }
 
   /// The metadata of the list itself.
-  static ObjectValue metadata(Page page) {
+  static ObjectValue metadata(ListPage page) {
     ObjectValue.Builder metadata =
         ObjectValue.builder().put("resourceVersion", Long.toString(page.revision()));
     if (!page.continueToken().isEmpty()) {

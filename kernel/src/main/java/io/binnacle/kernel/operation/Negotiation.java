@@ -96,7 +96,7 @@ final class Negotiation {
   static OutputFormat outputOfWrite(RequestTarget target) {
     OutputFormat format = output(target);
     return switch (format.shape()) {
-      case METADATA_LIST_V1, METADATA_LIST_V1BETA1 -> throw Rendering.notAList(target.view());
+      case METADATA_LIST_V1, METADATA_LIST_V1BETA1 -> throw notAList(target.view());
       default -> format;
     };
   }
@@ -251,5 +251,12 @@ final class Negotiation {
   private static ApiException routeFailure(int code, String reason, String message) {
     return new ApiException(
         new Status(code, reason, message, Optional.of(Status.Details.of("", "", ""))));
+  }
+
+  static ApiException notAList(ObjectView view) {
+    return ApiErrors.notAcceptable(
+        "you requested PartialObjectMetadataList, but the requested object is not a list ("
+            + view.goType()
+            + ")");
   }
 }

@@ -376,16 +376,10 @@ final class ObjectDecoder {
             + "."
             + sent.kind()
             + ") to ("
-            + internalPackage(expected.group())
+            + GoTypeNames.internalPackage(expected.group())
             + "."
             + expected.kind()
             + "): unknown conversion";
-  }
-
-  /// The Go package of a group's internal types.
-  static String internalPackage(String group) {
-    int dot = group.indexOf('.');
-    return group.isEmpty() ? "core" : dot < 0 ? group : group.substring(0, dot);
   }
 
   private static ApiException unusable(

@@ -48,7 +48,7 @@ interface ObjectView {
 
   /// The type as Go prints it.
   default String goType() {
-    return Rendering.goType(kind());
+    return GoTypeNames.of(kind());
   }
 
   /// Whether the shown object has the type of the stored one.

@@ -3,8 +3,6 @@ package io.binnacle.kernel.operation;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.ProtobufWriter;
 import io.binnacle.kernel.codec.YamlWriter;
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Response;
@@ -94,7 +92,7 @@ final class Rendering {
                     jsonForAudit(() -> JsonWriter.write(partialObjectMetadata(kind, bare))))
             : value(format, code, partialObjectMetadata(kind, bare));
       }
-      case METADATA_LIST_V1, METADATA_LIST_V1BETA1 -> throw notAList(view);
+      case METADATA_LIST_V1, METADATA_LIST_V1BETA1 -> throw Negotiation.notAList(view);
       case TABLE_V1, TABLE_V1BETA1 -> value(format, code, tables.ofObject(target, format, shown));
     };
   }
@@ -166,18 +164,6 @@ final class Rendering {
 
   private static AuditObject jsonForAudit(Supplier<byte[]> json) {
     return new AuditObject.Json(() -> new ContentBody.Chunks(List.of(json.get())));
-  }
-
-  static ApiException notAList(ObjectView view) {
-    return ApiErrors.notAcceptable(
-        "you requested PartialObjectMetadataList, but the requested object is not a list ("
-            + view.goType()
-            + ")");
-  }
-
-  /// How Go prints a pointer to one of upstream's internal types.
-  static String goType(GroupVersionKind kind) {
-    return "*" + ObjectDecoder.internalPackage(kind.group()) + "." + kind.kind();
   }
 
   /// The `PartialObjectMetadata` of an object.

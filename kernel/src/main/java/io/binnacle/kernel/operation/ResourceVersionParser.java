@@ -2,7 +2,6 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.kernel.registry.ListVersion;
 import java.util.regex.Pattern;
 
 /// Parses resourceVersions of requests and objects, with upstream's errors.
@@ -16,21 +15,6 @@ final class ResourceVersionParser {
     if (!version.isEmpty()) {
       parseForWatch(version);
     }
-  }
-
-  /// Returns the version at which to read a list. With a limit, a resourceVersion without
-  /// `resourceVersionMatch` means exactly that version.
-  static ListVersion ofList(CollectionOptions options) {
-    String version = options.resourceVersion();
-    if (version.isEmpty()) {
-      return new ListVersion.Latest();
-    }
-    long revision = parseForList(version);
-    if (options.wantsExactVersion()
-        || (options.resourceVersionMatch().isEmpty() && options.limit() > 0)) {
-      return revision == 0 ? new ListVersion.Any() : new ListVersion.Exact(revision);
-    }
-    return revision == 0 ? new ListVersion.Any() : new ListVersion.NotOlderThan(revision);
   }
 
   static long parseForList(String version) {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.server;
 
+import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.expression.CompiledDeviceSelector;
 import io.binnacle.kernel.expression.PluginExpressionCompiler;
 import io.binnacle.kernel.file.FileWatcher;
@@ -135,7 +136,7 @@ record ExtensionContext(
       if (presented.isEmpty()) {
         throw new SpiException(ErrorKind.CALLER, "CERTIFICATE", "there is no client certificate");
       }
-      if (certificates.verify(presented) instanceof ClientCertificates.Refused(String reason)) {
+      if (certificates.verify(presented) instanceof CertificateVerifier.Refused(String reason)) {
         throw new SpiException(ErrorKind.CALLER, "CERTIFICATE", reason);
       }
     };

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.file.FileErrors;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -48,7 +48,7 @@ public final class OfflineStore implements AutoCloseable {
   private final Path directory;
   private final Metrics metrics = new Metrics();
   private final CachedObjectReader objects =
-      new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system());
+      new CachedObjectReader(BuiltInApis::catalog, ServerTime.system());
   private final AtomicReference<String> fatalError = new AtomicReference<>("");
   private final Optional<PeerNetwork> peers;
   private final StorageBackend storage;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.client.LoopbackClient;
 import io.binnacle.kernel.file.FileWatcher;
 import io.binnacle.kernel.metrics.AuthorizationMetrics;
@@ -47,7 +47,7 @@ public final class StartCheck {
     options.kubelets().check();
     try (Metrics metrics = new Metrics();
         CachedObjectReader objects =
-            new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system())) {
+            new CachedObjectReader(BuiltInApis::catalog, ServerTime.system())) {
       Extensions extensions =
           new Extensions(
               options,

@@ -2,6 +2,7 @@ package io.binnacle.kernel.server;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.cluster.JoinHandler;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -67,13 +68,13 @@ final class StoreOnlyRequests implements RequestHandler {
   /// Returns the error for a client that is no administrator.
   private Optional<ApiException> refusal(RawRequest request) {
     return switch (certificates.verify(request.clientCertificates())) {
-      case ClientCertificates.Refused(String reason) -> {
+      case CertificateVerifier.Refused(String reason) -> {
         LOG.atInfo().addKeyValue("reason", reason).log("credentials rejected");
         yield Optional.of(ApiErrors.unauthorized());
       }
-      case ClientCertificates.Verified verified when verified.chain().isEmpty() ->
+      case CertificateVerifier.Verified verified when verified.chain().isEmpty() ->
           Optional.of(ApiErrors.unauthorized());
-      case ClientCertificates.Verified verified ->
+      case CertificateVerifier.Verified verified ->
           verified.organizations().contains(UserInfo.MASTERS)
               ? Optional.empty()
               : Optional.of(

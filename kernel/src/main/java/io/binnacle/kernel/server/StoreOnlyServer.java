@@ -1,6 +1,6 @@
 package io.binnacle.kernel.server;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.client.LoopbackClient;
 import io.binnacle.kernel.cluster.JoinHandler;
 import io.binnacle.kernel.cluster.StoredJoinTokens;
@@ -59,7 +59,7 @@ final class StoreOnlyServer implements NodeServer {
 
   /// Part of the context of every plugin. It never has objects here.
   private final CachedObjectReader objects =
-      new CachedObjectReader(ResourceCatalog::builtIn, environment.time());
+      new CachedObjectReader(BuiltInApis::catalog, environment.time());
 
   private final Extensions extensions;
   private volatile Optional<StorageBackend> startedStore = Optional.empty();

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.tls;
 
-import io.binnacle.apimachinery.crypto.DistinguishedName;
+import io.binnacle.kernel.access.CertificateVerifier;
+import io.binnacle.spi.admission.Verdict;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 
 /// Verifies the client certificates of API requests. They are verified at every request, as in
 /// kube-apiserver, so that an expired certificate is refused on open connections too. Thread-safe.
-public final class ClientCertificates {
+public final class ClientCertificates implements CertificateVerifier {
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
   private static final String ANY_USAGE = "2.5.29.37.0";
   private static final int MAX_CACHED = 1024;
@@ -44,31 +45,6 @@ public final class ClientCertificates {
   private final Map<List<X509Certificate>, CachedVerdict> validCache = newCache();
 
   private final Map<List<X509Certificate>, CachedVerdict> invalidCache = newCache();
-
-  /// The result of verifying the certificates of a client.
-  public sealed interface Verdict {}
-
-  /// The client certificate is valid, or there is none.
-  ///
-  /// @param chain the client certificate and its intermediate CAs, without the trusted one; empty
-  ///   if the client sent none
-  public record Verified(List<X509Certificate> chain) implements Verdict {
-    public Verified {
-      chain = List.copyOf(chain);
-    }
-
-    /// Returns the organizations (`O`) of the client certificate, which are the user's groups.
-    public List<String> organizations() {
-      return chain.isEmpty()
-          ? List.of()
-          : DistinguishedName.subjectOf(chain.getFirst()).organizations();
-    }
-  }
-
-  /// The client certificate is invalid.
-  ///
-  /// @param reason for the log
-  public record Refused(String reason) implements Verdict {}
 
   /// A result and the period for which it holds, in which no certificate of the chain becomes valid
   /// or expires.
@@ -114,9 +90,7 @@ public final class ClientCertificates {
         });
   }
 
-  /// Verifies a client certificate at the current time.
-  ///
-  /// @param presented the certificates from the TLS handshake, the client's own first
+  @Override
   public Verdict verify(List<X509Certificate> presented) {
     if (presented.isEmpty()) {
       return new Verified(List.of());

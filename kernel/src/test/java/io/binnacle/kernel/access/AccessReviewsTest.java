@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.request.RequestNotes;
-import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
@@ -52,7 +51,7 @@ class AccessReviewsTest {
         };
     return new AccessReviews(
         new AuthenticationChain(
-            TestClientCertificates.none(),
+            TestVerifiers.TRUST_NONE,
             List.of(
                 credentials ->
                     credentials.bearerToken().filter("good"::equals).isPresent()

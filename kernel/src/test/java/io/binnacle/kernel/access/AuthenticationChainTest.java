@@ -10,7 +10,6 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.request.RequestNotes;
-import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
@@ -67,7 +66,7 @@ class AuthenticationChainTest {
   private static UserInfo authenticate(
       Map<String, List<String>> headers, Authenticator... authenticators) {
     return new AuthenticationChain(
-            TestClientCertificates.none(), List.of(authenticators), List.of("api"))
+            TestVerifiers.TRUST_NONE, List.of(authenticators), List.of("api"))
         .authenticate(request(headers), new RequestNotes());
   }
 
@@ -129,49 +128,6 @@ class AuthenticationChainTest {
     assertThat(refusal(Map.of(), reading)).isSameAs(unserved.status());
     assertThat(refusal(Map.of(), reading, ANONYMOUS)).isSameAs(unserved.status());
     assertThat(authenticate(Map.of(), reading, knowing(UserInfo.of("u"))).name()).isEqualTo("u");
-  }
-
-  /// A good token counts beside a bad certificate; without one the caller is refused, not
-  /// anonymous.
-  @Test
-  void aCertificateThatIsNotGoodIsSeenByNobodyAndHindersNoToken() throws Exception {
-    TestClientCertificates clients = TestClientCertificates.create();
-    List<Integer> seen = new ArrayList<>();
-    Authenticator byCertificate =
-        credentials -> {
-          seen.add(credentials.verifiedChain().size());
-          return credentials.verifiedChain().isEmpty()
-              ? AuthenticationResult.noOpinion()
-              : new AuthenticationResult.Authenticated(UserInfo.of("by-certificate"));
-        };
-    Authenticator byToken =
-        credentials ->
-            credentials.bearerToken().filter("good"::equals).isPresent()
-                ? new AuthenticationResult.Authenticated(UserInfo.of("by-token"))
-                : AuthenticationResult.noOpinion();
-    AuthenticationChain chain =
-        new AuthenticationChain(
-            clients.certificates(), List.of(byCertificate, byToken, ANONYMOUS), List.of("api"));
-    Map<String, List<String>> token = Map.of("Authorization", List.of("Bearer good"));
-    Map<String, List<String>> badToken = Map.of("Authorization", List.of("Bearer bad"));
-
-    assertThat(chain.authenticate(request(token, clients.good()), new RequestNotes()).name())
-        .isEqualTo("by-certificate");
-    assertThat(chain.authenticate(request(badToken, clients.good()), new RequestNotes()).name())
-        .isEqualTo("by-certificate");
-    assertThat(chain.authenticate(request(token, clients.foreign()), new RequestNotes()).name())
-        .isEqualTo("by-token");
-    for (Map<String, List<String>> headers : List.of(badToken, Map.<String, List<String>>of())) {
-      RawRequest request = request(headers, clients.foreign());
-      assertThat(
-              catchThrowableOfType(
-                      ApiException.class, () -> chain.authenticate(request, new RequestNotes()))
-                  .status())
-          .isEqualTo(Status.failure(401, "Unauthorized", "Unauthorized"));
-    }
-    assertThat(chain.authenticate(request(Map.of()), new RequestNotes()).name())
-        .isEqualTo("system:anonymous");
-    assertThat(seen).containsExactly(1, 1, 0, 0, 0, 0);
   }
 
   private static Optional<String> token(Map<String, List<String>> headers) {
@@ -270,7 +226,7 @@ class AuthenticationChainTest {
   void aReviewSkipsAuthenticatorsWhoseResultIsForAnotherAudience() {
     AuthenticationChain chain =
         new AuthenticationChain(
-            TestClientCertificates.none(),
+            TestVerifiers.TRUST_NONE,
             List.of(
                 forAudiences("static"),
                 forAudiences("mesh", "mesh"),
@@ -332,7 +288,7 @@ class AuthenticationChainTest {
                 "Accept", List.of("*/*")));
 
     assertThat(
-            new AuthenticationChain(TestClientCertificates.none(), List.of(proxied), List.of("api"))
+            new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(proxied), List.of("api"))
                 .withoutCredentials(request)
                 .headers()
                 .byName())

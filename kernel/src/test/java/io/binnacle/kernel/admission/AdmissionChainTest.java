@@ -3,10 +3,10 @@ package io.binnacle.kernel.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.binnacle.kernel.admission.AdmissionChain.OrderedPlugin;
-import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.admission.AdmissionChain.OrderedPlugin;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
@@ -34,10 +34,10 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class AdmissionChainTest {
-  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+  private static final GroupVersionResource GIZMOS = GroupVersionResource.core("gizmos");
   private static final Metrics METRICS = new Metrics();
   private static final CachedObjectReader OBJECTS =
-      new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system());
+      new CachedObjectReader(() -> MadeUpResource.CATALOG, ServerTime.system());
   private static final Status NO = Status.failure(403, "Forbidden", "no");
 
   private final List<String> asked = new ArrayList<>();
@@ -57,7 +57,7 @@ class AdmissionChainTest {
 
     @Override
     public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-      return operation == Operation.CREATE && resource.equals(PODS) && subresource.isEmpty();
+      return operation == Operation.CREATE && resource.equals(GIZMOS) && subresource.isEmpty();
     }
 
     @Override
@@ -102,7 +102,7 @@ class AdmissionChainTest {
     return new AdmissionRequest(
         Operation.CREATE,
         new GroupVersionKind("", "v1", "Pod"),
-        PODS,
+        GIZMOS,
         subresource,
         new ObjectKey("ns", "p"),
         UserInfo.of("u"),
@@ -115,7 +115,7 @@ class AdmissionChainTest {
   private static AdmissionChain chain(List<OrderedPlugin> plugins) {
     return new AdmissionChain(
         plugins,
-        new AdmissionObjectConverter(ResourceCatalog::builtIn, OBJECTS::get, OBJECTS::get),
+        new AdmissionObjectConverter(() -> MadeUpResource.CATALOG, OBJECTS::get, OBJECTS::get),
         METRICS.admission());
   }
 

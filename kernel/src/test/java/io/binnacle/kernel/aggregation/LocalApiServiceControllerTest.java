@@ -2,7 +2,7 @@ package io.binnacle.kernel.aggregation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.client.LoopbackClient;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -56,7 +56,7 @@ class LocalApiServiceControllerTest {
     client.setPipeline(this::answer);
     LocalApiServiceController services =
         new LocalApiServiceController(
-            apiServices, ResourceCatalog::builtIn, client, () -> true, ServerTime.system());
+            apiServices, BuiltInApis::catalog, client, () -> true, ServerTime.system());
     controller =
         Thread.ofVirtual()
             .start(

@@ -3,9 +3,9 @@ package io.binnacle.kernel.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.kernel.schema.StructSchema;
-import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -158,10 +158,7 @@ class HarmfulDocumentsTest {
   @Test
   void jsonInProtobufIsNoDeeperThanJson() throws Exception {
     StructSchema schema =
-        BuiltInApis.catalog()
-            .find(new GroupVersionResource("apps", "v1", "controllerrevisions"))
-            .orElseThrow()
-            .schema();
+        BuiltInSchemas.of(new GroupVersionKind("apps", "v1", "ControllerRevision"));
     for (int depth : new int[] {JsonReader.MAX_DEPTH - 1, JsonReader.MAX_DEPTH}) {
       Value deep = json("[".repeat(depth) + "]".repeat(depth));
       byte[] message = ProtobufWriter.message(ObjectValue.of("data", deep), schema);

@@ -2,6 +2,7 @@ package io.binnacle.kernel.customresource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.operation.EngineClient;
 import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -113,7 +114,7 @@ final class DefinitionsFixture implements AutoCloseable {
   }
 
   void create(String path, String object) {
-    EngineFixture.Answer answer = engine.send("POST " + path, object);
+    EngineClient.Answer answer = engine.send("POST " + path, object);
     assertThat(answer.code()).as("%s", answer.body()).isEqualTo(201);
   }
 

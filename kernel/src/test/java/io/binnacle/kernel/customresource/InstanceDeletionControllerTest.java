@@ -4,7 +4,7 @@ import static io.binnacle.kernel.customresource.DefinitionsFixture.DEFINITIONS;
 import static io.binnacle.kernel.customresource.DefinitionsFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.operation.EngineFixture.Answer;
+import io.binnacle.kernel.operation.EngineClient.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.operation.EngineFixture.Answer;
+import io.binnacle.kernel.operation.EngineClient.Answer;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.operation.Warnings;

@@ -2,8 +2,9 @@ package io.binnacle.kernel.customresource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.kernel.operation.EngineClient;
 import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
@@ -48,7 +49,7 @@ class WebhookConversionTest {
     }
   }
 
-  private static EngineFixture.Answer create(EngineFixture engine, String version) {
+  private static EngineClient.Answer create(EngineFixture engine, String version) {
     return engine.send(
         "POST /apis/example.com/" + version + "/namespaces/default/ships?dryRun=All",
         "{\"apiVersion\":\"example.com/%s\",\"kind\":\"Ship\",\"metadata\":{\"name\":\"argo\"}}"

@@ -3,29 +3,47 @@ package io.binnacle.kernel.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.DoubleAdder;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileWatcherTest {
   @TempDir Path directory;
 
-  private final Metrics metrics = new Metrics();
-  private final FileWatcher watcher = new FileWatcher(metrics.meters("file"));
+  private final Map<String, DoubleSupplier> metrics = new HashMap<>();
 
-  @AfterEach
-  void closeMetrics() {
-    metrics.close();
-  }
+  private final FileWatcher watcher =
+      new FileWatcher(
+          new Meters() {
+            @Override
+            public Counter counter(String name, String... tags) {
+              DoubleAdder total = new DoubleAdder();
+              gauge(name, total::sum, tags);
+              return total::add;
+            }
+
+            @Override
+            public Timer timer(String name, String... tags) {
+              return _ -> {};
+            }
+
+            @Override
+            public void gauge(String name, DoubleSupplier value, String... tags) {
+              metrics.put(name + List.of(tags), value);
+            }
+          });
 
   /// Watches a file that must hold a number.
   private Supplier<Integer> number(Path file) throws SpiException {
@@ -45,13 +63,8 @@ class FileWatcherTest {
     watcher.reloadChanged();
   }
 
-  private String metric(String name) {
-    return new String(metrics.scrape(), StandardCharsets.UTF_8)
-        .lines()
-        .filter(line -> line.startsWith(name))
-        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
-        .findFirst()
-        .orElse("none");
+  private double metric(String name, String... tags) {
+    return Objects.requireNonNull(metrics.get(name + List.of(tags))).getAsDouble();
   }
 
   @Test
@@ -84,8 +97,7 @@ class FileWatcherTest {
     Files.move(replacement, file, StandardCopyOption.ATOMIC_MOVE);
     checkTwice();
     assertThat(number.get()).isEqualTo(3);
-    assertThat(metric("binnacle_file_reloads_total{file=\"" + file + "\",result=\"success\"}"))
-        .isEqualTo("2.0");
+    assertThat(metric("reloads", "file", file.toString(), "result", "success")).isEqualTo(2);
   }
 
   @Test
@@ -113,19 +125,19 @@ class FileWatcherTest {
     Files.writeString(file, "two");
     checkTwice();
     assertThat(number.get()).isEqualTo(1);
-    assertThat(metric("binnacle_file_broken")).isEqualTo("1.0");
+    assertThat(metric("broken", "file", file.toString())).isEqualTo(1);
 
     Files.delete(file);
     checkTwice();
     assertThat(number.get()).isEqualTo(1);
     checkTwice();
-    assertThat(metric("binnacle_file_reloads_total{file=\"" + file + "\",result=\"failure\"}"))
+    assertThat(metric("reloads", "file", file.toString(), "result", "failure"))
         .as("each content is tried once")
-        .isEqualTo("2.0");
+        .isEqualTo(2);
 
     Files.writeString(file, "1");
     checkTwice();
-    assertThat(metric("binnacle_file_broken")).isEqualTo("0.0");
+    assertThat(metric("broken", "file", file.toString())).isEqualTo(0);
   }
 
   @Test

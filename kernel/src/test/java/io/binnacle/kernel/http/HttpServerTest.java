@@ -4,10 +4,8 @@ import static io.binnacle.kernel.http.ServedFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.controller.WorkQueueMetrics;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.tls.Pki;
 import io.binnacle.kernel.tls.ServingCertificates;
 import io.binnacle.spi.SpiException;
@@ -179,12 +177,10 @@ class HttpServerTest {
 
   @Test
   void metricsAreTheSameWithGzip() throws Exception {
-    MetricRegistry registry = new MetricRegistry();
-    WorkQueueMetrics metrics = new WorkQueueMetrics(registry);
-    for (int i = 0; i < 100; i++) {
-      var _ = metrics.recorder("controller-" + i);
-    }
-    byte[] text = registry.scrape();
+    byte[] text =
+        "workqueue_depth{name=\"deployment\"} 0.0\n"
+            .repeat(10_000)
+            .getBytes(StandardCharsets.UTF_8);
     try (ServedFixture served = serve(_ -> new Response.Content(200, "text/plain", text))) {
       HttpClient client = served.client(Version.HTTP_2);
       byte[] zipped =

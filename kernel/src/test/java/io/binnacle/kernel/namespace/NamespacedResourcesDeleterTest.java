@@ -3,6 +3,7 @@ package io.binnacle.kernel.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.operation.EngineClient;
 import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -368,7 +369,7 @@ class NamespacedResourcesDeleterTest {
   }
 
   private void send(String request, String body) {
-    EngineFixture.Answer answer = engine.send(request, body);
+    EngineClient.Answer answer = engine.send(request, body);
     assertThat(answer.code()).as("%s: %s", request, answer.body()).isLessThan(300);
   }
 

@@ -25,7 +25,7 @@ class AdmissionStepsTest {
   private String newName = "";
   private EngineFixture engine;
 
-  private final class RecordingAdmission extends EngineFixture.OpenAdmission {
+  private final class RecordingAdmission extends EngineClient.OpenAdmission {
     @Override
     public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
       return newName.isEmpty()
@@ -97,7 +97,7 @@ class AdmissionStepsTest {
   @Test
   void aPluginCannotRenameWhatAPutCreates() {
     newName = "other";
-    EngineFixture.Answer answer =
+    EngineClient.Answer answer =
         engine.send("PUT " + ENDPOINTS, "{\"metadata\":{\"name\":\"mine\"}}");
 
     assertThat(answer.code()).isEqualTo(400);
@@ -130,7 +130,7 @@ class AdmissionStepsTest {
     "65536, '\"65536\": value out of range'"
   })
   void portsMustBeNumbers(String ports, String error) {
-    EngineFixture.Answer answer = engine.send("GET " + PODS + "/p/portforward?ports=" + ports);
+    EngineClient.Answer answer = engine.send("GET " + PODS + "/p/portforward?ports=" + ports);
 
     assertThat(answer.code()).isEqualTo(400);
     assertThat(answer.text("message"))

@@ -2,7 +2,7 @@ package io.binnacle.kernel.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.operation.EngineFixture.Answer;
+import io.binnacle.kernel.operation.EngineClient.Answer;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.namespace.NamespaceController;
 import io.binnacle.kernel.namespace.RemoteObjectDeleter;
-import io.binnacle.kernel.operation.EngineFixture.Answer;
+import io.binnacle.kernel.operation.EngineClient.Answer;
 import io.binnacle.kernel.server.VirtualThreadScope;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,21 +1,15 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.access.AccessReviews;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.TestVerifiers;
 import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.apis.kind.ApiDependencies;
 import io.binnacle.kernel.apis.proxy.Connections;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.exchange.Headers;
-import io.binnacle.kernel.exchange.Query;
-import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.outbound.OutboundClient;
@@ -26,31 +20,19 @@ import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.strategy.IpFamily;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.tls.TestBackendTls;
-import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.kernel.token.TokenRequests;
 import io.binnacle.kernel.token.TokenSettings;
 import io.binnacle.kernel.token.TokenSigner;
-import io.binnacle.spi.admission.AdmissionRequest;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageBackend;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tck.storage.ReferenceStore;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
-/// The engine over the store in memory, driven as the pipeline drives it.
-public final class EngineFixture implements AutoCloseable {
+/// The engine with the built-in kinds, over a store in memory.
+public final class EngineFixture extends EngineClient implements AutoCloseable {
   public static final ResourceCatalog CATALOG = BuiltInApis.catalog();
 
   /// The resources that this engine serves.
@@ -58,8 +40,6 @@ public final class EngineFixture implements AutoCloseable {
 
   public final ObjectStore store;
   public final OperationDispatcher operations;
-
-  final Warnings warnings = new Warnings();
 
   private final StorageBackend backend;
 
@@ -92,7 +72,7 @@ public final class EngineFixture implements AutoCloseable {
                 List.of(IpFamily.IPV4),
                 _ -> Optional.empty(),
                 new AccessReviews(
-                    new AuthenticationChain(TestClientCertificates.none(), List.of(), List.of()),
+                    new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of()),
                     new AuthorizationChain(List.of()),
                     List.of(),
                     clock),
@@ -113,135 +93,20 @@ public final class EngineFixture implements AutoCloseable {
     send("POST /apis/networking.k8s.io/v1/servicecidrs", usual.replace('\'', '"'));
   }
 
+  @Override
+  protected OperationDispatcher dispatcher() {
+    return operations;
+  }
+
   /// Serves custom resources.
   public void serve(List<? extends ServedResource> customResources) throws Exception {
     store.serve(customResources.stream().map(StoredResource::of).toList());
     catalog.replaceCustomResources(customResources);
   }
 
-  /// What came back.
-  public record Answer(int code, ObjectValue body) {
-    public String text(String... path) {
-      return body.text(path).orElse("");
-    }
-  }
-
-  /// Sends `METHOD /path?query`.
-  public Answer send(String request, String body, String contentType) {
-    String[] words = request.split(" ", 2);
-    try {
-      Response response = operations.dispatch(request(words[0], words[1], body, contentType));
-      boolean json =
-          response instanceof Response.Content content && content.contentType().contains("json");
-      return new Answer(
-          response.status(), json ? JsonReader.readStored(bytes(response)) : ObjectValue.empty());
-    } catch (ApiException failed) {
-      return new Answer(failed.status().code(), failed.status().toValue());
-    }
-  }
-
-  public Answer send(String request) {
-    return send(request, "", "");
-  }
-
-  public Answer send(String request, String body) {
-    return send(request, body, "application/json");
-  }
-
-  public Answer patch(String path, String body) {
-    return send("PATCH " + path, body, PatchOperation.MERGE_PATCH);
-  }
-
-  /// The frames of a watch, as whoever writes them takes them.
-  WatchBody feed(String path) {
-    return ((Response.Watch) operations.dispatch(request("GET", path, "", ""))).body();
-  }
-
-  /// The frames of a watch, until there are so many.
-  List<ObjectValue> watch(String path, int count) throws InterruptedException {
-    Response response = operations.dispatch(request("GET", path, "", ""));
-    List<ObjectValue> frames = new ArrayList<>();
-    Semaphore told = new Semaphore(0);
-    try (WatchBody feed = ((Response.Watch) response).body()) {
-      feed.onMore(told::release);
-      WatchBody.Next next = WatchBody.Next.LATER;
-      while (frames.size() < count && next != WatchBody.Next.END) {
-        if (next == WatchBody.Next.LATER && !told.tryAcquire(30, TimeUnit.SECONDS)) {
-          throw new AssertionError(path + " told " + frames + " and nothing more");
-        }
-        WatchBody.Batch batch = feed.take();
-        next = batch.next();
-        batch.frames().forEach(frame -> frames.add(JsonReader.readStored(frame)));
-      }
-    }
-    return frames;
-  }
-
-  private OperationRequest request(String method, String target, String body, String type) {
-    int mark = target.indexOf('?');
-    Query query = mark < 0 ? Query.none() : Query.parse(target.substring(mark + 1));
-    String path = mark < 0 ? target : target.substring(0, mark);
-    List<String> parts = new ArrayList<>(List.of(path.substring(1).split("/", -1)));
-    String group = parts.removeFirst().equals("api") ? "" : parts.removeFirst();
-    String version = parts.removeFirst();
-    String namespace = "";
-    if (parts.size() > 2 && parts.getFirst().equals("namespaces") && !own(parts)) {
-      parts.removeFirst();
-      namespace = parts.removeFirst();
-    }
-    String resource = parts.removeFirst();
-    String name = parts.isEmpty() ? "" : parts.removeFirst();
-    String subresource = parts.isEmpty() ? "" : parts.removeFirst();
-    Verb verb =
-        switch (method) {
-          case "POST" -> Verb.CREATE;
-          case "PUT" -> Verb.UPDATE;
-          case "PATCH" -> Verb.PATCH;
-          case "DELETE" -> name.isEmpty() ? Verb.DELETE_COLLECTION : Verb.DELETE;
-          default ->
-              !name.isEmpty()
-                  ? Verb.GET
-                  : query.first("watch").isPresent() ? Verb.WATCH : Verb.LIST;
-        };
-    return new OperationRequest(
-        verb,
-        new GroupVersionResource(group, version, resource),
-        subresource,
-        "",
-        namespace,
-        name,
-        UserInfo.of("tester"),
-        query,
-        type.isEmpty() ? Headers.none() : new Headers(Map.of("content-type", List.of(type))),
-        () -> body.getBytes(StandardCharsets.UTF_8),
-        Deadline.usual(),
-        warnings);
-  }
-
-  private static boolean own(List<String> parts) {
-    return parts.get(2).equals("finalize") || parts.get(2).equals("status");
-  }
-
-  private static byte[] bytes(Response response) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    all.writeBytes(((Response.Content) response).body().toArray());
-    return all.size() == 0 ? JsonWriter.write(ObjectValue.empty()) : all.toByteArray();
-  }
-
   @Override
   public void close() {
     store.close();
     backend.close();
-  }
-
-  /// Admits everything.
-  static class OpenAdmission implements AdmissionControl {
-    @Override
-    public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
-      return request.object();
-    }
-
-    @Override
-    public void validate(AdmissionRequest request, OperationRequest origin) {}
   }
 }

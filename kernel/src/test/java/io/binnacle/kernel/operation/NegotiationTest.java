@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -82,15 +82,15 @@ class NegotiationTest {
   void aWriteWhoseAnswerCouldNotBeGivenIsRefused() {
     String accept = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
     assertThatThrownBy(() -> Negotiation.outputOfWrite(target(accept)))
-        .hasMessageContaining("the requested object is not a list (*core.ConfigMap)");
+        .hasMessageContaining("the requested object is not a list (*core.Gizmo)");
     assertThat(Negotiation.outputOfWrite(target(accept.replace("List", ""))).shape())
         .isEqualTo(Shape.METADATA_V1);
   }
 
   private static RequestTarget target(String accept) {
     ServedResource resource =
-        BuiltInApis.catalog()
-            .findServed(new GroupVersionResource("", "v1", "configmaps"))
+        MadeUpResource.CATALOG
+            .findServed(new GroupVersionResource("", "v1", "gizmos"))
             .orElseThrow();
     return new RequestTarget(
         request("accept", accept),
@@ -191,7 +191,7 @@ class NegotiationTest {
   static OperationRequest request(String header, String value) {
     return new OperationRequest(
         Verb.GET,
-        GroupVersionResource.core("configmaps"),
+        GroupVersionResource.core("gizmos"),
         "",
         "",
         "default",

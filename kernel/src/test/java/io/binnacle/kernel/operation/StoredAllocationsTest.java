@@ -48,7 +48,7 @@ class StoredAllocationsTest {
     engine.store.create(resource, key, object, Deadline.usual());
   }
 
-  private EngineFixture.Answer service(String name, String spec) {
+  private EngineClient.Answer service(String name, String spec) {
     return engine.send(
         "POST " + SERVICES, "{\"metadata\":{\"name\":\"" + name + "\"},\"spec\":" + spec + "}");
   }

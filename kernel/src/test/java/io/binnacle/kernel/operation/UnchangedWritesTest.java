@@ -7,7 +7,7 @@ import io.binnacle.kernel.codec.MalformedException;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.codec.YamlWriter;
 import io.binnacle.kernel.defaults.Defaulter;
-import io.binnacle.kernel.operation.EngineFixture.Answer;
+import io.binnacle.kernel.operation.EngineClient.Answer;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.golden.FactTables;
-import io.binnacle.kernel.operation.EngineFixture.Answer;
+import io.binnacle.kernel.operation.EngineClient.Answer;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;

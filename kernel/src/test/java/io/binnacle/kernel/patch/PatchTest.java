@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.MalformedException;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.kernel.schema.StructSchema;
-import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PatchTest {
-  private static final StructSchema POD =
-      BuiltInApis.catalog().find(GroupVersionResource.core("pods")).orElseThrow().schema();
+  private static final StructSchema POD = BuiltInSchemas.of(new GroupVersionKind("", "v1", "Pod"));
 
   record Case(String object, String patch, String result) {}
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.admission.RequestScope;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
@@ -87,7 +87,7 @@ class CompiledMatchConditionsTest {
     new AdmissionChain(
             List.of(new AdmissionChain.OrderedPlugin("caller", 1, caller)),
             new AdmissionObjectConverter(
-                ResourceCatalog::builtIn, (_, _) -> Optional.empty(), (_, _) -> Optional.empty()),
+                BuiltInApis::catalog, (_, _) -> Optional.empty(), (_, _) -> Optional.empty()),
             new Metrics().admission())
         .validate(request, new RequestScope(_ -> {}, (_, _) -> {}, Deadline.usual()));
     return caller.result();

@@ -3,12 +3,12 @@ package io.binnacle.kernel.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.admission.RequestScope;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -58,7 +58,7 @@ class MutatingPoliciesTest {
     AdmissionChain chain =
         new AdmissionChain(
             List.of(new AdmissionChain.OrderedPlugin("policies", 1, plugin)),
-            new AdmissionObjectConverter(ResourceCatalog::builtIn, context::get, context::get),
+            new AdmissionObjectConverter(BuiltInApis::catalog, context::get, context::get),
             new Metrics().admission());
     AdmissionRequest creation =
         new AdmissionRequest(

@@ -5,7 +5,7 @@ import static io.binnacle.kernel.registry.CustomResourcesFixture.WIDGETS;
 import static io.binnacle.kernel.registry.CustomResourcesFixture.list;
 import static io.binnacle.kernel.registry.CustomResourcesFixture.put;
 import static io.binnacle.kernel.registry.CustomResourcesFixture.stored;
-import static io.binnacle.kernel.registry.RegistryFixture.CONFIG_MAPS;
+import static io.binnacle.kernel.registry.RegistryFixture.GIZMOS;
 import static io.binnacle.kernel.registry.RegistryFixture.events;
 import static io.binnacle.kernel.registry.RegistryFixture.eventually;
 import static io.binnacle.kernel.registry.RegistryFixture.failure;
@@ -68,7 +68,7 @@ class ChangingResourcesTest {
     List<ResourceDefinition> custom =
         List.of(GADGETS, WIDGETS, CustomResourcesFixture.resource("levers"));
     List<ResourceDefinition> all = new ArrayList<>(custom);
-    all.add(CONFIG_MAPS);
+    all.add(GIZMOS);
     WrittenObjects written = new WrittenObjects(fixture, all);
     Map<ResourceDefinition, CompletableFuture<List<String>>> followers = new LinkedHashMap<>();
     CompletableFuture<Boolean> writer = new CompletableFuture<>();
@@ -154,7 +154,7 @@ class ChangingResourcesTest {
         LockSupport.parkNanos(200_000);
       }
     }
-    if (resource.equals(CONFIG_MAPS)) {
+    if (resource.equals(GIZMOS)) {
       assertThat(watches).as("watches of a resource that never changed").isEqualTo(1);
     }
     return seen;
@@ -246,12 +246,12 @@ class ChangingResourcesTest {
                     fixture.store.snapshot(GADGETS, new ListVersion.Any(), soon()).in("")));
 
     Watcher widgets = watch(WIDGETS, now());
-    Watcher configMaps = watch(CONFIG_MAPS, now());
+    Watcher gizmos = watch(GIZMOS, now());
     put(fixture, GADGETS, "ns/new", "x");
     long widget = put(fixture, WIDGETS, "ns/one", "x");
-    long configMap = fixture.create("ns/one", "x").revision();
+    long gizmo = fixture.create("ns/one", "x").revision();
     assertThat(events(widgets, 1)).containsExactly("ADDED ns/one=x @" + widget);
-    assertThat(events(configMaps, 1)).containsExactly("ADDED ns/one=x @" + configMap);
+    assertThat(events(gizmos, 1)).containsExactly("ADDED ns/one=x @" + gizmo);
     assertThat(list(fixture, WIDGETS)).containsExactly("ns/one=x");
     assertThat(fixture.list(new ListVersion.Latest(), "")).containsExactly("ns/one=x");
     assertThat(gadgets).isNotDone();
@@ -382,17 +382,17 @@ class ChangingResourcesTest {
     fixture.create("ns/one", "x");
     ResourceDefinition impostor =
         new ResourceDefinition(
-            CONFIG_MAPS.address(),
-            CONFIG_MAPS.kind(),
-            CONFIG_MAPS.listKind(),
+            GIZMOS.address(),
+            GIZMOS.kind(),
+            GIZMOS.listKind(),
             "",
             true,
-            CONFIG_MAPS.verbs(),
+            GIZMOS.verbs(),
             List.of(),
             List.of(),
             List.of(),
-            CONFIG_MAPS.schema(),
-            "example.com/configmaps",
+            GIZMOS.schema(),
+            "example.com/gizmos",
             StorageTraits.DEFAULT);
     fixture.store.serve(List.of(stored(impostor)));
     assertThat(fixture.list(new ListVersion.Latest(), "")).containsExactly("ns/one=x");

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import static io.binnacle.kernel.registry.RegistryFixture.CONFIG_MAPS;
+import static io.binnacle.kernel.registry.RegistryFixture.GIZMOS;
 import static io.binnacle.kernel.registry.RegistryFixture.eventually;
 import static io.binnacle.kernel.registry.RegistryFixture.failure;
 import static io.binnacle.kernel.registry.RegistryFixture.key;
@@ -46,7 +46,7 @@ class ConsistentReadTest {
   }
 
   private Optional<ObjectVersion> get(String key, String version) {
-    return fixture.store.get(CONFIG_MAPS, key(key), version, soon());
+    return fixture.store.get(GIZMOS, key(key), version, soon());
   }
 
   @Test
@@ -79,9 +79,7 @@ class ConsistentReadTest {
     fixture.put("a/x", true, "new");
     Status status =
         failure(
-            () ->
-                fixture.store.get(
-                    CONFIG_MAPS, key("a/x"), "", Deadline.after(Duration.ofMillis(50))));
+            () -> fixture.store.get(GIZMOS, key("a/x"), "", Deadline.after(Duration.ofMillis(50))));
     fixture.backend.releaseFeed();
     assertThat(status.code()).isEqualTo(504);
     assertThat(status.reason()).isEqualTo("Timeout");
@@ -95,7 +93,7 @@ class ConsistentReadTest {
     long ahead = newest + 100;
     for (Status status :
         List.of(
-            failure(() -> fixture.store.get(CONFIG_MAPS, key("a/x"), "" + ahead, hurry())),
+            failure(() -> fixture.store.get(GIZMOS, key("a/x"), "" + ahead, hurry())),
             failure(() -> snapshotInAHurry(new ListVersion.NotOlderThan(ahead))),
             failure(() -> snapshotInAHurry(new ListVersion.Exact(ahead))))) {
       assertThat(status.code()).isEqualTo(504);
@@ -113,7 +111,7 @@ class ConsistentReadTest {
   }
 
   private ResourceSnapshot snapshotInAHurry(ListVersion version) {
-    return fixture.store.snapshot(CONFIG_MAPS, version, hurry());
+    return fixture.store.snapshot(GIZMOS, version, hurry());
   }
 
   @Test
@@ -126,7 +124,7 @@ class ConsistentReadTest {
     for (String name : List.of("a/1", "a/2", "a/3", "b/1")) {
       fixture.create(name, "first");
     }
-    ResourceSnapshot first = fixture.store.snapshot(CONFIG_MAPS, LATEST, soon());
+    ResourceSnapshot first = fixture.store.snapshot(GIZMOS, LATEST, soon());
     fixture.put("a/2", true, "second");
     fixture.delete("a/3");
     fixture.create("a/15", "second");
@@ -180,7 +178,7 @@ class ConsistentReadTest {
     fixture.put("a/x", true, "new");
     assertThat(inside.await(60, TimeUnit.SECONDS)).isTrue();
     // The change is in the cache; the cache does not yet say that it has come so far.
-    ResourceSnapshot snapshot = fixture.store.snapshot(CONFIG_MAPS, ANY, soon());
+    ResourceSnapshot snapshot = fixture.store.snapshot(GIZMOS, ANY, soon());
     go.countDown();
     for (ObjectVersion object : snapshot.in("")) {
       assertThat(object.revision()).isLessThanOrEqualTo(snapshot.revision());
@@ -228,7 +226,7 @@ class ConsistentReadTest {
     // Less than the longest time for a read, which would replace it.
     Deadline deadline = Deadline.after(Duration.ofMillis(4_900));
     CompletableFuture<Optional<ObjectVersion>> second =
-        later(() -> fixture.store.get(CONFIG_MAPS, key("a/x"), "", deadline));
+        later(() -> fixture.store.get(GIZMOS, key("a/x"), "", deadline));
     eventually(() -> deadline.remaining().compareTo(Duration.ofMillis(4_800)) < 0);
     go.countDown();
     second.get(60, TimeUnit.SECONDS);

@@ -13,7 +13,7 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.util.List;
 
-/// Custom resources, whose objects look like config maps.
+/// Custom resources, whose objects look like gizmos.
 final class CustomResourcesFixture {
   static final ResourceDefinition GADGETS = resource("gadgets");
   static final ResourceDefinition WIDGETS = resource("widgets");
@@ -21,7 +21,7 @@ final class CustomResourcesFixture {
   private CustomResourcesFixture() {}
 
   static ResourceDefinition resource(String plural) {
-    ResourceDefinition like = RegistryFixture.CONFIG_MAPS;
+    ResourceDefinition like = RegistryFixture.GIZMOS;
     GroupVersionKind kind = new GroupVersionKind("example.com", "v1", plural);
     return new ResourceDefinition(
         new GroupVersionResource("example.com", "v1", plural),
@@ -51,7 +51,7 @@ final class CustomResourcesFixture {
   /// @return the revision
   static long put(RegistryFixture fixture, ResourceDefinition resource, String key, String text)
       throws StorageException {
-    Bytes value = Bytes.wrap(JsonWriter.write(RegistryFixture.configMap(key, true, text)));
+    Bytes value = Bytes.wrap(JsonWriter.write(RegistryFixture.gizmo(key, true, text)));
     return commit(fixture, new Change.Put(storageKey(resource, key), value, 0));
   }
 

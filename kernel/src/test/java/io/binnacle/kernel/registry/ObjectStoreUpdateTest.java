@@ -1,8 +1,8 @@
 package io.binnacle.kernel.registry;
 
-import static io.binnacle.kernel.registry.RegistryFixture.CONFIG_MAPS;
-import static io.binnacle.kernel.registry.RegistryFixture.configMap;
+import static io.binnacle.kernel.registry.RegistryFixture.GIZMOS;
 import static io.binnacle.kernel.registry.RegistryFixture.failure;
+import static io.binnacle.kernel.registry.RegistryFixture.gizmo;
 import static io.binnacle.kernel.registry.RegistryFixture.key;
 import static io.binnacle.kernel.registry.RegistryFixture.soon;
 import static io.binnacle.kernel.registry.RegistryFixture.text;
@@ -46,12 +46,12 @@ class ObjectStoreUpdateTest {
   }
 
   private Optional<ObjectVersion> update(Function<Optional<ObjectVersion>, UpdateAction> change) {
-    return fixture.store.update(CONFIG_MAPS, key("a/x"), change, soon());
+    return fixture.store.update(GIZMOS, key("a/x"), change, soon());
   }
 
   private static UpdateAction append(Optional<ObjectVersion> current, String more) {
     return new UpdateAction.Put(
-        configMap("a/x", true, current.map(RegistryFixture::text).orElse("") + more));
+        gizmo("a/x", true, current.map(RegistryFixture::text).orElse("") + more));
   }
 
   @ParameterizedTest
@@ -65,7 +65,7 @@ class ObjectStoreUpdateTest {
             .put("fieldsV1", ObjectValue.of("f:" + text, ObjectValue.empty()))
             .build();
     ObjectValue object =
-        configMap("a/x", true, text).withAt(ListValue.of(manager), "metadata", "managedFields");
+        gizmo("a/x", true, text).withAt(ListValue.of(manager), "metadata", "managedFields");
     ObjectVersion written = update(_ -> new UpdateAction.Put(object)).orElseThrow();
     assertThat(written.value().items("metadata", "managedFields").size()).isEqualTo(keptManagers);
     assertThat(stored().length()).isEqualTo(length);
@@ -79,7 +79,7 @@ class ObjectStoreUpdateTest {
   }
 
   private String stored() {
-    return text(fixture.store.get(CONFIG_MAPS, key("a/x"), "", soon()).orElseThrow());
+    return text(fixture.store.get(GIZMOS, key("a/x"), "", soon()).orElseThrow());
   }
 
   /// Lets somebody else write just before the next commit.
@@ -95,7 +95,7 @@ class ObjectStoreUpdateTest {
   @Test
   void anObjectThatCannotBeReadHoldsUpNoOthers() throws Exception {
     long revision = create("first");
-    Bytes place = Bytes.utf8(ObjectStore.keyOf(CONFIG_MAPS, key("a/x")));
+    Bytes place = Bytes.utf8(ObjectStore.keyOf(GIZMOS, key("a/x")));
     fixture.backend.commit(Commit.replace(place, revision, Bytes.utf8("{")));
 
     assertThat(text(fixture.create("a/y", "other"))).isEqualTo("other");
@@ -111,7 +111,7 @@ class ObjectStoreUpdateTest {
     Status status = failure(() -> fixture.create("a/x", "second"));
     assertThat(status.code()).isEqualTo(409);
     assertThat(status.reason()).isEqualTo("AlreadyExists");
-    assertThat(status.message()).isEqualTo("configmaps \"x\" already exists");
+    assertThat(status.message()).isEqualTo("gizmos \"x\" already exists");
     assertThat(stored()).isEqualTo("first");
   }
 
@@ -144,7 +144,7 @@ class ObjectStoreUpdateTest {
                     current -> {
                       seen.add(current.isPresent());
                       if (current.isEmpty()) {
-                        throw ApiErrors.notFound(CONFIG_MAPS.address(), "x");
+                        throw ApiErrors.notFound(GIZMOS.address(), "x");
                       }
                       return append(current, "+mine");
                     }));
@@ -170,10 +170,10 @@ class ObjectStoreUpdateTest {
   void aRemovalIsAnsweredWithTheLastState() {
     long created = create("0");
     ObjectVersion last =
-        update(current -> new UpdateAction.Delete(configMap("a/x", true, "last"))).orElseThrow();
+        update(current -> new UpdateAction.Delete(gizmo("a/x", true, "last"))).orElseThrow();
     assertThat(text(last)).isEqualTo("last");
     assertThat(last.revision()).isGreaterThanOrEqualTo(created);
-    assertThat(fixture.store.get(CONFIG_MAPS, key("a/x"), "", soon())).isEmpty();
+    assertThat(fixture.store.get(GIZMOS, key("a/x"), "", soon())).isEmpty();
   }
 
   @Test
@@ -208,7 +208,7 @@ class ObjectStoreUpdateTest {
         current -> {
           seen.add(current.orElseThrow().revision());
           if (current.get().revision() != newest) {
-            throw ApiErrors.modified(CONFIG_MAPS.address(), "x");
+            throw ApiErrors.modified(GIZMOS.address(), "x");
           }
           return append(current, "+mine");
         });
@@ -221,12 +221,12 @@ class ObjectStoreUpdateTest {
                 update(
                     current -> {
                       calls.incrementAndGet();
-                      throw ApiErrors.modified(CONFIG_MAPS.address(), "x");
+                      throw ApiErrors.modified(GIZMOS.address(), "x");
                     }));
     assertThat(refused.code()).isEqualTo(409);
     assertThat(refused.message())
         .isEqualTo(
-            "Operation cannot be fulfilled on configmaps \"x\": the object has been modified;"
+            "Operation cannot be fulfilled on gizmos \"x\": the object has been modified;"
                 + " please apply your changes to the latest version and try again");
     assertThat(calls).hasValue(2);
     fixture.backend.releaseFeed();
@@ -243,7 +243,7 @@ class ObjectStoreUpdateTest {
             current ->
                 text(current.orElseThrow()).equals("same")
                     ? new UpdateAction.None()
-                    : new UpdateAction.Put(configMap("a/x", true, "same")));
+                    : new UpdateAction.Put(gizmo("a/x", true, "same")));
     fixture.backend.releaseFeed();
     assertThat(written).map(RegistryFixture::text).contains("same");
     assertThat(stored()).isEqualTo("same");
@@ -281,7 +281,7 @@ class ObjectStoreUpdateTest {
               failure(
                   () ->
                       fixture.store.update(
-                          CONFIG_MAPS, key("a/x"), current -> append(current, "+mine"), deadline));
+                          GIZMOS, key("a/x"), current -> append(current, "+mine"), deadline));
           // Either way the update is not stored: the store rejects a commit after its deadline.
           assertThat(status.code()).isIn(503, 504);
           assertThat(status.details().orElseThrow().retryAfterSeconds()).isEqualTo(1);

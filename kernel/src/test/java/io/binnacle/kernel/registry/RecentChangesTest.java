@@ -2,7 +2,7 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
@@ -32,7 +32,7 @@ class RecentChangesTest {
   private ResourceCache cache(String resource) {
     StoredResource stored =
         new StoredResource(
-            BuiltInApis.catalog().find(GroupVersionResource.core(resource)).orElseThrow(),
+            MadeUpResource.CATALOG.find(GroupVersionResource.core(resource)).orElseThrow(),
             StorageConversion.none());
     ResourceCache cache =
         new ResourceCache(
@@ -63,16 +63,16 @@ class RecentChangesTest {
   /// Each change keeps the former version of its object in memory.
   @Test
   void largeChangesOfOneResourceReplaceOldOnesOfAnother() {
-    ResourceCache secrets = cache("secrets");
-    ResourceCache maps = cache("configmaps");
-    change(secrets, 10);
+    ResourceCache sprockets = cache("sprockets");
+    ResourceCache maps = cache("gizmos");
+    change(sprockets, 10);
     change(maps, 10);
-    assertThat(remembers(secrets, 0)).isTrue();
+    assertThat(remembers(sprockets, 0)).isTrue();
     for (int i = 0; i < 5; i++) {
       change(maps, 8_000);
     }
-    assertThat(remembers(secrets, 0)).isFalse();
-    assertThat(remembers(secrets, 1)).isTrue();
+    assertThat(remembers(sprockets, 0)).isFalse();
+    assertThat(remembers(sprockets, 1)).isTrue();
     assertThat(remembers(maps, revision - 3)).isFalse();
     assertThat(remembers(maps, revision - 1)).isTrue();
   }

@@ -1,8 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.apis.BuiltInApis;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
@@ -10,7 +9,6 @@ import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Deadline;
@@ -26,9 +24,9 @@ import java.util.function.BooleanSupplier;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/// An object store over a store that tests can interfere with, with config maps in it.
+/// An object store over a store that tests can interfere with, with gizmos in it.
 final class RegistryFixture implements AutoCloseable {
-  static final ResourceDefinition CONFIG_MAPS = resource("configmaps");
+  static final ResourceDefinition GIZMOS = MadeUpResource.GIZMOS.definition();
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /// At most this many changes are in memory. Watches from older revisions read the store's
@@ -45,20 +43,12 @@ final class RegistryFixture implements AutoCloseable {
     store = another();
   }
 
-  private static ResourceDefinition resource(String name) {
-    return Catalog.BUILT_IN.find(GroupVersionResource.core(name)).orElseThrow();
-  }
-
-  private static final class Catalog {
-    static final ResourceCatalog BUILT_IN = BuiltInApis.catalog();
-  }
-
   /// A second object store over the same store, as of another server.
   ObjectStore another() throws Exception {
     ObjectStore made =
         new ObjectStore(
             backend,
-            List.of(new StoredResource(CONFIG_MAPS, StorageConversion.none())),
+            List.of(new StoredResource(GIZMOS, StorageConversion.none())),
             new RecentChanges(1_000L * RECENT_CHANGES),
             metrics,
             ServerTime.system());
@@ -66,9 +56,9 @@ final class RegistryFixture implements AutoCloseable {
     return made;
   }
 
-  /// Returns the value of a counter for config maps, as it is scraped.
+  /// Returns the value of a counter for gizmos, as it is scraped.
   long counted(String metric) {
-    String start = metric + "{group=\"\",resource=\"configmaps\"} ";
+    String start = metric + "{group=\"\",resource=\"gizmos\"} ";
     return new String(metricRegistry.scrape(), StandardCharsets.UTF_8)
         .lines()
         .filter(line -> line.startsWith(start))
@@ -84,11 +74,11 @@ final class RegistryFixture implements AutoCloseable {
     return StorageKeys.parse(text);
   }
 
-  /// A config map whose label `on` tells whether it is wanted, and whose data hold a text.
-  static ObjectValue configMap(String key, boolean on, String text) {
+  /// A gizmo whose label `on` tells whether it is wanted, and whose data hold a text.
+  static ObjectValue gizmo(String key, boolean on, String text) {
     ObjectKey parsed = key(key);
     return ObjectValue.builder()
-        .put("kind", "ConfigMap")
+        .put("kind", "Gizmo")
         .put("apiVersion", "v1")
         .put(
             "metadata",
@@ -110,23 +100,19 @@ final class RegistryFixture implements AutoCloseable {
   }
 
   ObjectVersion create(String key, String text) {
-    return store.create(CONFIG_MAPS, key(key), configMap(key, true, text), soon());
+    return store.create(GIZMOS, key(key), gizmo(key, true, text), soon());
   }
 
   ObjectVersion put(String key, boolean on, String text) {
     return store
-        .update(
-            CONFIG_MAPS,
-            key(key),
-            current -> new UpdateAction.Put(configMap(key, on, text)),
-            soon())
+        .update(GIZMOS, key(key), current -> new UpdateAction.Put(gizmo(key, on, text)), soon())
         .orElseThrow();
   }
 
   ObjectVersion delete(String key) {
     return store
         .update(
-            CONFIG_MAPS,
+            GIZMOS,
             key(key),
             current ->
                 current.isPresent()
@@ -137,12 +123,12 @@ final class RegistryFixture implements AutoCloseable {
   }
 
   Watcher watch(String namespace, ObjectFilter filter, WatchStart start) {
-    return store.watch(CONFIG_MAPS, namespace, filter, start, soon());
+    return store.watch(GIZMOS, namespace, filter, start, soon());
   }
 
   /// What a list answers, `key=text` in order.
   List<String> list(ListVersion version, String namespace) {
-    return texts(store.snapshot(CONFIG_MAPS, version, soon()).in(namespace));
+    return texts(store.snapshot(GIZMOS, version, soon()).in(namespace));
   }
 
   static List<String> texts(Iterable<ObjectVersion> objects) {

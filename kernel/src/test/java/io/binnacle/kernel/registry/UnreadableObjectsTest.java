@@ -1,14 +1,14 @@
 package io.binnacle.kernel.registry;
 
-import static io.binnacle.kernel.registry.RegistryFixture.configMap;
 import static io.binnacle.kernel.registry.RegistryFixture.eventually;
 import static io.binnacle.kernel.registry.RegistryFixture.failure;
+import static io.binnacle.kernel.registry.RegistryFixture.gizmo;
 import static io.binnacle.kernel.registry.RegistryFixture.key;
 import static io.binnacle.kernel.registry.RegistryFixture.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.kernel.encryption.EncryptedStore;
@@ -41,9 +41,9 @@ import org.junit.jupiter.api.Test;
 /// Objects whose key is lost harm nothing but themselves, and the lists and watches that include
 /// them.
 class UnreadableObjectsTest {
-  private static final ResourceDefinition MAPS = RegistryFixture.CONFIG_MAPS;
+  private static final ResourceDefinition MAPS = RegistryFixture.GIZMOS;
   private static final ResourceDefinition OTHERS =
-      BuiltInApis.catalog().find(GroupVersionResource.core("limitranges")).orElseThrow();
+      MadeUpResource.CATALOG.find(GroupVersionResource.core("sprockets")).orElseThrow();
   private static final String REASON =
       "no matching key was found for the provided Secretbox transformer; the object is encrypted"
           + " with the secretbox key \"old\"";
@@ -72,7 +72,7 @@ class UnreadableObjectsTest {
         apiVersion: apiserver.config.k8s.io/v1
         kind: EncryptionConfiguration
         resources:
-        - resources: [configmaps]
+        - resources: [gizmos]
           providers:
           - secretbox: {keys: [%s]}
         """
@@ -81,7 +81,7 @@ class UnreadableObjectsTest {
                     "\\w+", "{name: $0, secret: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}"));
     EncryptionMetrics metrics = new EncryptionMetrics(new MetricRegistry());
     return new EncryptionFactory(
-            new StorageResources(Map.of("configmaps", "configmaps", "limitranges", "limitranges")),
+            new StorageResources(Map.of("gizmos", "gizmos", "sprockets", "sprockets")),
             metrics,
             metrics.registerEnvelopes("here", Clock.systemUTC()),
             new SecureRandom(),
@@ -108,7 +108,7 @@ class UnreadableObjectsTest {
   }
 
   private static void create(ObjectStore store, ResourceDefinition resource, String name) {
-    var _ = store.create(resource, key(name), configMap(name, true, "value"), soon());
+    var _ = store.create(resource, key(name), gizmo(name, true, "value"), soon());
   }
 
   private static void list(ObjectStore store, ResourceDefinition resource) {
@@ -129,7 +129,7 @@ class UnreadableObjectsTest {
           .isEqualTo("Internal error occurred: " + REASON);
       assertThat(failure(() -> list(store, MAPS)).message())
           .isEqualTo(
-              "Internal error occurred: unable to transform key \"/registry/configmaps/a/lost\": "
+              "Internal error occurred: unable to transform key \"/registry/gizmos/a/lost\": "
                   + REASON);
       assertThat(
               failure(() -> store.update(MAPS, key("a/lost"), _ -> new UpdateAction.None(), soon()))

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.registry;
 
-import static io.binnacle.kernel.registry.RegistryFixture.configMap;
 import static io.binnacle.kernel.registry.RegistryFixture.events;
 import static io.binnacle.kernel.registry.RegistryFixture.eventually;
 import static io.binnacle.kernel.registry.RegistryFixture.failure;
+import static io.binnacle.kernel.registry.RegistryFixture.gizmo;
 import static io.binnacle.kernel.registry.RegistryFixture.key;
 import static io.binnacle.kernel.registry.RegistryFixture.soon;
 import static io.binnacle.kernel.registry.RegistryFixture.told;
@@ -326,7 +326,7 @@ class WatchTest {
   }
 
   private static Change deletion(String key) {
-    return new Change.Delete(StorageKeys.key(RegistryFixture.CONFIG_MAPS, key(key)));
+    return new Change.Delete(StorageKeys.key(RegistryFixture.GIZMOS, key(key)));
   }
 
   @Test
@@ -344,8 +344,7 @@ class WatchTest {
     assertThat(one.join(Duration.ofSeconds(60))).isTrue();
     assertThat(other.join(Duration.ofSeconds(60))).isTrue();
     assertThat(batches).hasSize(2).allMatch(batch -> batch.ended() && batch.failure().isEmpty());
-    fixture.store.create(
-        RegistryFixture.CONFIG_MAPS, key("a/late"), configMap("a/late", true, "x"), soon());
+    fixture.store.create(RegistryFixture.GIZMOS, key("a/late"), gizmo("a/late", true, "x"), soon());
     assertThat(closed.poll(0, TimeUnit.SECONDS).events()).isEmpty();
   }
 

@@ -2,7 +2,7 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.ObjectKey;
@@ -38,9 +38,9 @@ class WritesAwaitObserversTest {
     SlowObserver observer = new SlowObserver();
     try (RegistryFixture registry = new RegistryFixture();
         CachedObjectReader objects =
-            new CachedObjectReader(ResourceCatalog::builtIn, ServerTime.system());
+            new CachedObjectReader(() -> MadeUpResource.CATALOG, ServerTime.system());
         ObjectReader.Following _ =
-            objects.followBeforeResponse(RegistryFixture.CONFIG_MAPS.address(), observer)) {
+            objects.followBeforeResponse(RegistryFixture.GIZMOS.address(), observer)) {
       objects.readFrom(registry.store);
       for (int i = 0; i < 20; i++) {
         String key = "ns/m" + i;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.TestVerifiers;
 import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.bootstrap.FlowControlObjects;
 import io.binnacle.kernel.catalog.LiveCatalog;
@@ -18,7 +19,6 @@ import io.binnacle.kernel.flowcontrol.FlowControlMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.operation.StatusRendering;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.UserInfo;
@@ -61,7 +61,7 @@ final class FlowClassificationTest {
     LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());
     pipeline =
         new RequestPipeline(
-            new AuthenticationChain(TestClientCertificates.none(), List.of(), List.of("api")),
+            new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of("api")),
             new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
             _ -> new Response.Content(200, "text/plain", new byte[0]),
             List.of(),

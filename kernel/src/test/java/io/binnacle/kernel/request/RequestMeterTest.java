@@ -2,7 +2,7 @@ package io.binnacle.kernel.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -20,10 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RequestMeterTest {
-  private static final String PODS = "/api/v1/namespaces/a/pods";
+  private static final String GIZMOS = "/api/v1/namespaces/a/gizmos";
 
   private final Metrics metrics = new Metrics();
-  private final ResourceCatalog catalog = BuiltInApis.catalog();
+  private final ResourceCatalog catalog = MadeUpResource.CATALOG;
   private final RequestMeter meter = new RequestMeter(() -> catalog, metrics.requests());
 
   @AfterEach
@@ -67,14 +67,14 @@ class RequestMeterTest {
   @Test
   void aDeprecatedApiIsMarkedOnceItWasUsed() {
     String name = "apiserver_requested_deprecated_apis";
-    var _ = measure("GET", PODS, content(200, "application/json", 2));
-    var _ = measure("GET", "/api/v1/componentstatuses", content(401, "application/json", 2));
-    var _ = measure("GET", "/api/v1/endpoints", content(200, "application/json", 2));
-    var _ = measure("GET", "/api/v1/endpoints", content(200, "application/json", 2));
+    var _ = measure("GET", GIZMOS, content(200, "application/json", 2));
+    var _ = measure("GET", "/api/v1/relics", content(401, "application/json", 2));
+    var _ = measure("GET", "/api/v1/antiques", content(200, "application/json", 2));
+    var _ = measure("GET", "/api/v1/antiques", content(200, "application/json", 2));
     assertThat(lines(name))
         .containsExactly(
             name
-                + "{group=\"\",removed_release=\"\",resource=\"endpoints\",subresource=\"\","
+                + "{group=\"\",removed_release=\"\",resource=\"antiques\",subresource=\"\","
                 + "version=\"v1\"} 1.0");
   }
 
@@ -95,13 +95,13 @@ class RequestMeterTest {
           public void close() {}
         };
     Response answer =
-        measure("GET", PODS, new Response.Watch(200, "application/json", List.of(), events));
+        measure("GET", GIZMOS, new Response.Watch(200, "application/json", List.of(), events));
     try (WatchBody body = ((Response.Watch) answer).body()) {
       var _ = body.take();
       assertThat(lines("apiserver_longrunning_requests{"))
           .singleElement()
           .asString()
-          .contains("resource=\"pods\"", "verb=\"WATCH\"")
+          .contains("resource=\"gizmos\"", "verb=\"WATCH\"")
           .endsWith(" 1.0");
       assertThat(lines("apiserver_request_total{")).isEmpty();
     }
@@ -112,7 +112,7 @@ class RequestMeterTest {
     assertThat(lines("apiserver_request_total{")).singleElement().asString().endsWith(" 1.0");
     assertThat(lines("apiserver_watch_events_total{"))
         .containsExactly(
-            "apiserver_watch_events_total{group=\"\",resource=\"pods\",version=\"v1\"} 2.0");
+            "apiserver_watch_events_total{group=\"\",resource=\"gizmos\",version=\"v1\"} 2.0");
     assertThat(lines("apiserver_watch_events_sizes_bucket{"))
         .filteredOn(line -> line.contains("le=\"2048.0\""))
         .singleElement()
@@ -122,8 +122,8 @@ class RequestMeterTest {
 
   @Test
   void onlyReadsTellTheSizeOfTheirResponse() {
-    measure("GET", PODS, content(200, "application/json", 5000));
-    measure("POST", PODS, content(201, "application/json", 5000));
+    measure("GET", GIZMOS, content(200, "application/json", 5000));
+    measure("POST", GIZMOS, content(201, "application/json", 5000));
     assertThat(lines("apiserver_response_sizes_sum{"))
         .singleElement()
         .asString()
@@ -138,7 +138,7 @@ class RequestMeterTest {
     trace.addMutatingWebhook(Duration.ofSeconds(-30));
     trace.addMutatingWebhook(Duration.ofSeconds(-30));
     trace.addQueued(Duration.ofSeconds(-40));
-    measure("POST", PODS, content(201, "application/json", 10), trace);
+    measure("POST", GIZMOS, content(201, "application/json", 10), trace);
     assertThat(lines("apiserver_request_sli_duration_seconds_sum{"))
         .singleElement()
         .asString()
@@ -151,9 +151,9 @@ class RequestMeterTest {
 
   @Test
   void whatTheServerRefusesToProtectItselfIsCountedApart() {
-    measure("POST", PODS, content(429, "text/plain; charset=utf-8", 10));
-    measure("POST", PODS + "/b/eviction", content(429, "application/json", 10));
-    measure("GET", PODS, content(504, "application/json", 10));
+    measure("POST", GIZMOS, content(429, "text/plain; charset=utf-8", 10));
+    measure("POST", GIZMOS + "/b/eviction", content(429, "application/json", 10));
+    measure("GET", GIZMOS, content(504, "application/json", 10));
     assertThat(lines("apiserver_request_terminations_total{"))
         .hasSize(2)
         .noneMatch(line -> line.contains("eviction"));

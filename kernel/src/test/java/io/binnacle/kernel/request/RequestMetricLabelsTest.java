@@ -2,7 +2,7 @@ package io.binnacle.kernel.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestMetricLabelsTest {
-  private final ResourceCatalog catalog = BuiltInApis.catalog();
+  private final ResourceCatalog catalog = MadeUpResource.CATALOG;
   private final RequestMetricLabels labels = new RequestMetricLabels(() -> catalog);
 
   private RequestLabels labels(String method, String path, int status) {
@@ -36,23 +36,23 @@ class RequestMetricLabelsTest {
 
   @Test
   void servedResourcesAreNamed() {
-    assertThat(labels("GET", "/apis/apps/v1/namespaces/a/deployments/b/scale", 403))
+    assertThat(labels("GET", "/apis/toys/v1/namespaces/a/robots/b/scale", 403))
         .isEqualTo(
             new RequestLabels(
-                "GET", "apps", "v1", "deployments", "scale", "resource", "apiserver", 403, ""));
+                "GET", "toys", "v1", "robots", "scale", "resource", "apiserver", 403, ""));
   }
 
   /// The verbs as kube-apiserver 1.36 shows them.
   @ParameterizedTest
   @CsvSource({
-    "GET, /api/v1/pods, LIST, cluster, ''",
-    "GET, /api/v1/namespaces/a/pods, LIST, namespace, ''",
-    "HEAD, /api/v1/namespaces/a/pods/b, GET, resource, ''",
-    "POST, /api/v1/namespaces/a/pods, POST, resource, ''",
-    "PUT, /api/v1/namespaces/a/pods/b/status, PUT, resource, status",
-    "DELETE, /api/v1/namespaces/a/pods, DELETE, namespace, ''",
-    "GET, /api/v1/namespaces/a/pods/b/log, CONNECT, resource, log",
-    "POST, /api/v1/namespaces/a/pods/b/exec, CONNECT, resource, exec",
+    "GET, /api/v1/gizmos, LIST, cluster, ''",
+    "GET, /api/v1/namespaces/a/gizmos, LIST, namespace, ''",
+    "HEAD, /api/v1/namespaces/a/gizmos/b, GET, resource, ''",
+    "POST, /api/v1/namespaces/a/gizmos, POST, resource, ''",
+    "PUT, /api/v1/namespaces/a/gizmos/b/status, PUT, resource, status",
+    "DELETE, /api/v1/namespaces/a/gizmos, DELETE, namespace, ''",
+    "GET, /api/v1/namespaces/a/gizmos/b/log, CONNECT, resource, log",
+    "POST, /api/v1/namespaces/a/gizmos/b/exec, CONNECT, resource, exec",
     "GET, /readyz, GET, '', /readyz",
     "GET, /apis, GET, '', apis",
     "GET, /readyz/etcd, GET, '', ''",
@@ -72,7 +72,7 @@ class RequestMetricLabelsTest {
       for (int status : new int[] {200, 401, 403, 404}) {
         all.add(labels("GET", "/apis/g" + i + "/v1/things", status));
         all.add(labels("GET", "/apis/g" + i + "/v1/things/x", status));
-        all.add(labels("GET", "/api/v1/namespaces/a/pods/x/part" + i, status));
+        all.add(labels("GET", "/api/v1/namespaces/a/gizmos/x/part" + i, status));
         all.add(labels("VERB" + i, "/healthz", status));
       }
     }

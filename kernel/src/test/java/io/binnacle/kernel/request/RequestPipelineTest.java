@@ -1,23 +1,20 @@
 package io.binnacle.kernel.request;
 
+import static io.binnacle.kernel.request.TestRequests.request;
+import static io.binnacle.kernel.request.TestRequests.unendingRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
-import io.binnacle.kernel.apis.BuiltInApis;
+import io.binnacle.kernel.access.TestVerifiers;
+import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
-import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.ProxiedBody;
-import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.flowcontrol.FlowControl;
-import io.binnacle.kernel.flowcontrol.FlowControlMetrics;
 import io.binnacle.kernel.flowcontrol.MaxInFlightLimits;
 import io.binnacle.kernel.flowcontrol.RequestLimiter;
 import io.binnacle.kernel.metrics.Metrics;
@@ -28,7 +25,6 @@ import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.request.AggregatedApiFinder.ApiServer;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.tls.TestClientCertificates;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
@@ -40,7 +36,6 @@ import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,22 +46,19 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestPipelineTest {
-  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
+  private static final ResourceCatalog CATALOG = MadeUpResource.CATALOG;
   private static final UserInfo ALICE = UserInfo.of("alice", "devs");
 
   private static final StatusRendering STATUSES =
-      new StatusRendering(BuiltInApis.catalog().schemas());
+      new StatusRendering(MadeUpResource.CATALOG.schemas());
 
   private final Metrics metrics = new Metrics();
-  private final FlowControlMetrics flowMetrics =
-      new FlowControlMetrics(metrics.registry(), metrics.inflight());
   private final List<AccessRequest> asked = new ArrayList<>();
   private final List<OperationRequest> done = new ArrayList<>();
   private volatile boolean allowed = true;
@@ -101,8 +93,7 @@ class RequestPipelineTest {
           return allowed ? new Decision.Allow("") : new Decision.NoOpinion("not today");
         };
     return new RequestPipeline(
-        new AuthenticationChain(
-            TestClientCertificates.none(), List.of(authenticator()), List.of("api")),
+        new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(authenticator()), List.of("api")),
         new AuthorizationChain(List.of(authorizer)),
         request -> {
           done.add(request);
@@ -142,22 +133,6 @@ class RequestPipelineTest {
     };
   }
 
-  private static RawRequest request(String target, Map<String, List<String>> headers) {
-    int mark = target.indexOf('?');
-    return new RawRequest(
-        "GET",
-        mark < 0 ? target : target.substring(0, mark),
-        mark < 0 ? Query.none() : Query.parse(target.substring(mark + 1)),
-        new Headers(headers),
-        RequestBody.none(),
-        InetAddress.getLoopbackAddress(),
-        List.of());
-  }
-
-  private static RawRequest request(String target) {
-    return request(target, Map.of("Authorization", List.of("Bearer good")));
-  }
-
   private static ObjectValue status(Response response) {
     return JsonReader.readStored(text(response).getBytes(StandardCharsets.UTF_8));
   }
@@ -177,12 +152,12 @@ class RequestPipelineTest {
 
   @Test
   void aRequestIsCarriedOutForWhoMayMakeIt() {
-    Response response = pipeline().handle(request("/api/v1/namespaces/ns/pods/p/log?x=1"));
+    Response response = pipeline().handle(request("/api/v1/namespaces/ns/gizmos/p/log?x=1"));
     assertThat(response.status()).isEqualTo(200);
     UserInfo user = UserInfo.of("alice", "devs", "system:authenticated");
     assertThat(asked)
         .containsExactly(
-            new AccessRequest.ResourceAccess(user, "get", "", "v1", "pods", "log", "ns", "p"));
+            new AccessRequest.ResourceAccess(user, "get", "", "v1", "gizmos", "log", "ns", "p"));
     OperationRequest operation = done.getFirst();
     assertThat(operation.user()).isEqualTo(user);
     assertThat(operation.query().first("x")).contains("1");
@@ -194,8 +169,8 @@ class RequestPipelineTest {
   @ParameterizedTest
   @CsvSource({
     "/api/v1/nodes/n/proxy/healthz,get,GET",
-    "/api/v1/namespaces/ns/pods/p,get,NONE",
-    "/api/v1/namespaces/ns/pods,list,NONE",
+    "/api/v1/namespaces/ns/gizmos/p,get,NONE",
+    "/api/v1/namespaces/ns/gizmos,list,NONE",
     "/api/v1/watch/nodes/n/proxy,watch,NONE",
   })
   void onlyAProxyTakesAHead(String path, String authorized, Verb done) {
@@ -217,7 +192,8 @@ class RequestPipelineTest {
   @Test
   void nothingIsAskedOrDoneForWhoIsUnknown() {
     Response response =
-        pipeline().handle(request("/api/v1/pods", Map.of("Authorization", List.of("Bearer bad"))));
+        pipeline()
+            .handle(request("/api/v1/gizmos", Map.of("Authorization", List.of("Bearer bad"))));
     assertThat(response.status()).isEqualTo(401);
     assertThat(status(response).text("reason")).contains("Unauthorized");
     assertThat(response.headers()).contains(Response.END_HTTP2_CONNECTION);
@@ -237,11 +213,11 @@ class RequestPipelineTest {
   @Test
   void nothingIsDoneForWhoMayNot() {
     allowed = false;
-    Response response = pipeline().handle(request("/api/v1/namespaces/ns/pods"));
+    Response response = pipeline().handle(request("/api/v1/namespaces/ns/gizmos"));
     assertThat(response.status()).isEqualTo(403);
     assertThat(status(response).text("message"))
         .contains(
-            "pods is forbidden: User \"alice\" cannot list resource \"pods\" in API group \"\" in"
+            "gizmos is forbidden: User \"alice\" cannot list resource \"gizmos\" in API group \"\" in"
                 + " the namespace \"ns\": not today");
     assertThat(done).isEmpty();
     Response path = pipeline().handle(request("/healthz"));
@@ -257,7 +233,7 @@ class RequestPipelineTest {
           byte[] absurd = new byte[Integer.MAX_VALUE];
           return new Response.Content(200, "text/plain", absurd);
         };
-    Response response = pipeline().handle(request("/api/v1/pods"));
+    Response response = pipeline().handle(request("/api/v1/gizmos"));
     assertThat(response.status()).isEqualTo(500);
     assertThat(status(response).text("reason")).contains("InternalError");
     assertThat(status(response).text("message").orElseThrow())
@@ -287,14 +263,14 @@ class RequestPipelineTest {
     "timeout=2h,60",
   })
   void theTimeOutParameterIsTheOperationsDeadline(String query, double seconds) {
-    pipeline().handle(request("/api/v1/pods?" + query));
+    pipeline().handle(request("/api/v1/gizmos?" + query));
     double left = done.getFirst().deadline().remaining().toNanos() / 1e9;
     assertThat(left).isBetween(Math.max(0, seconds - 5), seconds);
   }
 
   @Test
   void aTimeOutThatIsNoDurationIsRefused() {
-    Response response = pipeline().handle(request("/api/v1/pods?timeout=5x"));
+    Response response = pipeline().handle(request("/api/v1/gizmos?timeout=5x"));
     assertThat(response.status()).isEqualTo(400);
     assertThat(status(response).text("message").orElseThrow())
         .startsWith("invalid timeout specified in the request URL");
@@ -307,7 +283,7 @@ class RequestPipelineTest {
         request -> {
           throw ApiErrors.timeout("the store did not answer in time", 1);
         };
-    Response response = pipeline().handle(request("/api/v1/pods?timeout=1ms"));
+    Response response = pipeline().handle(request("/api/v1/gizmos?timeout=1ms"));
     assertThat(response.status()).isEqualTo(504);
     assertThat(status(response).text("reason")).contains("Timeout");
     assertThat(status(response).text("message"))
@@ -325,7 +301,7 @@ class RequestPipelineTest {
         pipeline()
             .handle(
                 request(
-                    "/api/v1/pods",
+                    "/api/v1/gizmos",
                     Map.of(
                         "Authorization",
                         List.of("Bearer good"),
@@ -346,14 +322,14 @@ class RequestPipelineTest {
           request.warnings().add("be careful");
           return ok();
         };
-    assertThat(header(pipeline().handle(request("/api/v1/pods")), "Warning"))
+    assertThat(header(pipeline().handle(request("/api/v1/gizmos")), "Warning"))
         .contains("299 - \"be careful\"");
   }
 
   @Test
   void theServersOwnRequestsTakeTheSameWay() {
     UserInfo self = UserInfo.of("system:apiserver");
-    pipeline().handleAs(self, request("/api/v1/pods", Map.of()));
+    pipeline().handleAs(self, request("/api/v1/gizmos", Map.of()));
     assertThat(asked).singleElement().extracting(AccessRequest::user).isEqualTo(self);
     assertThat(done).singleElement().extracting(OperationRequest::user).isEqualTo(self);
   }
@@ -400,18 +376,18 @@ class RequestPipelineTest {
   @Test
   void authenticatorsAddWarnings() {
     authenticated = context -> context.warn("an old token");
-    assertThat(pipeline().handle(request("/api/v1/pods")).headers())
+    assertThat(pipeline().handle(request("/api/v1/gizmos")).headers())
         .contains(new Header("Warning", "299 - \"an old token\""));
   }
 
   /// With the names and results of kube-apiserver.
   @Test
   void attemptsAreCounted() {
-    pipeline().handle(request("/api/v1/pods"));
-    pipeline().handle(request("/api/v1/pods", Map.of("authorization", List.of("Bearer bad"))));
-    pipeline().handle(request("/api/v1/pods", Map.of()));
+    pipeline().handle(request("/api/v1/gizmos"));
+    pipeline().handle(request("/api/v1/gizmos", Map.of("authorization", List.of("Bearer bad"))));
+    pipeline().handle(request("/api/v1/gizmos", Map.of()));
     allowed = false;
-    pipeline().handle(request("/api/v1/pods"));
+    pipeline().handle(request("/api/v1/gizmos"));
     assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8).lines())
         .contains(
             "authentication_attempts{result=\"error\"} 1",
@@ -444,7 +420,7 @@ class RequestPipelineTest {
     RequestPipeline pipeline =
         new RequestPipeline(
             new AuthenticationChain(
-                TestClientCertificates.none(),
+                TestVerifiers.TRUST_NONE,
                 List.of(credentials -> new AuthenticationResult.Authenticated(ALICE)),
                 List.of("api")),
             new AuthorizationChain(List.of(request -> new Decision.Allow(""))),
@@ -463,79 +439,27 @@ class RequestPipelineTest {
             ServerTime.system());
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < 400; i++) {
-      threads.add(Thread.startVirtualThread(() -> pipeline.handle(request("/api/v1/pods"))));
+      threads.add(Thread.startVirtualThread(() -> pipeline.handle(request("/api/v1/gizmos"))));
     }
     await(inside);
-    Response refused = pipeline.handle(request("/api/v1/pods"));
+    Response refused = pipeline.handle(request("/api/v1/gizmos"));
     assertThat(refused.status()).isEqualTo(429);
     assertThat(refused.contentType()).isEqualTo("text/plain; charset=utf-8");
     assertThat(text(refused)).isEqualTo("Too many requests, please try again later.\n");
     assertThat(header(refused, "Retry-After")).contains("1");
     go.countDown();
-    assertThat(pipeline.handle(request("/api/v1/pods?watch=true")).status()).isEqualTo(200);
+    assertThat(pipeline.handle(request("/api/v1/gizmos?watch=true")).status()).isEqualTo(200);
     for (Thread thread : threads) {
       thread.join();
     }
-    assertThat(pipeline.handle(request("/api/v1/pods")).status()).isEqualTo(200);
-  }
-
-  /// Returns a request whose client never has the whole response.
-  private static RawRequest unendingRequest(String target) {
-    RawRequest request = request(target);
-    return new RawRequest(
-        request.method(),
-        request.path(),
-        request.query(),
-        request.headers(),
-        request.body(),
-        request.remoteAddress(),
-        List.of(),
-        new ClientConnection() {
-          @Override
-          public String host() {
-            return "";
-          }
-
-          @Override
-          public void onDisconnect(Runnable action) {}
-
-          @Override
-          public void onResponseEnd(Runnable action) {}
-        });
-  }
-
-  @Test
-  void aWatchOfAnAggregatedApiKeepsNoSeat() {
-    limiter =
-        new FlowControl(1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, flowMetrics);
-    RequestPipeline pipeline = pipeline();
-    assertThat(
-            Stream.of("?watch=true", "?watch=true", "", "")
-                .map(query -> unendingRequest("/apis/elsewhere/v1/things" + query))
-                .map(request -> pipeline.handle(request).status()))
-        .containsExactly(200, 200, 200, 429);
-  }
-
-  @Test
-  void aFullPriorityLevelTellsWhenToTryAgain() {
-    limiter =
-        new FlowControl(1, _ -> Optional.empty(), System::nanoTime, (_, _) -> {}, flowMetrics);
-    RequestPipeline pipeline = pipeline();
-    assertThat(pipeline.handle(unendingRequest("/api/v1/pods")).status()).isEqualTo(200);
-    Response refused = pipeline.handle(request("/api/v1/pods"));
-    assertThat(refused.status()).isEqualTo(429);
-    assertThat(header(refused, "Retry-After")).contains("1");
-    assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8).lines())
-        .contains(
-            "apiserver_flowcontrol_rejected_requests_total{flow_schema=\"catch-all\","
-                + "priority_level=\"catch-all\",reason=\"concurrency-limit\"} 1.0");
+    assertThat(pipeline.handle(request("/api/v1/gizmos")).status()).isEqualTo(200);
   }
 
   @Test
   void controllersAreNotRefusedWithoutFairness() {
     limiter = new MaxInFlightLimits(1, 1);
     RequestPipeline pipeline = pipeline();
-    RawRequest request = unendingRequest("/api/v1/pods");
+    RawRequest request = unendingRequest("/api/v1/gizmos");
     assertThat(pipeline.handle(request).status()).isEqualTo(200);
     assertThat(pipeline.handle(request).status()).isEqualTo(429);
     assertThat(pipeline.handleForController(ALICE, request).status()).isEqualTo(200);

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.rotation;
 
+import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -108,7 +109,7 @@ final class TestNode {
   }
 
   boolean accepts(List<X509Certificate> client) {
-    return clients.verify(client) instanceof ClientCertificates.Verified;
+    return clients.verify(client) instanceof CertificateVerifier.Verified;
   }
 
   /// Returns whether this node and another accept each other as members.

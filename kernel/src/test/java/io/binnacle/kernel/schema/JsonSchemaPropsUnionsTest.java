@@ -2,9 +2,9 @@ package io.binnacle.kernel.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -12,10 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class JsonSchemaPropsUnionsTest {
   private final StructSchema definitions =
-      BuiltInApis.catalog()
-          .ofKind(GroupVersionKind.of("apiextensions.k8s.io/v1", "CustomResourceDefinition"))
-          .orElseThrow()
-          .schema();
+      BuiltInSchemas.of(GroupVersionKind.of("apiextensions.k8s.io/v1", "CustomResourceDefinition"));
 
   private NormalizedObject conform(String schema) throws Exception {
     String definition =

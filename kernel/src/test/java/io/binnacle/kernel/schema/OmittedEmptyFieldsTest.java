@@ -2,16 +2,15 @@ package io.binnacle.kernel.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class OmittedEmptyFieldsTest {
-  private static final StructSchema POD =
-      BuiltInApis.catalog().schemas().get("io.k8s.api.core.v1.Pod");
+  private static final StructSchema POD = BuiltInSchemas.all().get("io.k8s.api.core.v1.Pod");
 
   private static ObjectValue json(String text) {
     return JsonReader.readStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));

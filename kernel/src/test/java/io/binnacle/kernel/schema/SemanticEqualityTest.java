@@ -2,9 +2,9 @@ package io.binnacle.kernel.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.apis.BuiltInApis;
 import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.kernel.resource.BuiltInSchemas;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -40,8 +40,7 @@ class SemanticEqualityTest {
   }
 
   private static SemanticEquality meaning(String kind) {
-    return new SemanticEquality(
-        BuiltInApis.catalog().ofKind(new GroupVersionKind("", "v1", kind)).orElseThrow().schema());
+    return new SemanticEquality(BuiltInSchemas.of(new GroupVersionKind("", "v1", kind)));
   }
 
   private static ObjectValue object(String json) {

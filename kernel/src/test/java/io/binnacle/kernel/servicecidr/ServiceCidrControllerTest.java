@@ -3,6 +3,7 @@ package io.binnacle.kernel.servicecidr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.bootstrap.ObjectReconciler;
+import io.binnacle.kernel.operation.EngineClient;
 import io.binnacle.kernel.operation.EngineFixture;
 import io.binnacle.kernel.strategy.ServiceCidrs;
 import io.binnacle.kernel.strategy.ServiceIpRange;
@@ -68,7 +69,7 @@ class ServiceCidrControllerTest {
         .isEqualTo(201);
   }
 
-  private EngineFixture.Answer service(String name, String address) {
+  private EngineClient.Answer service(String name, String address) {
     return engine.send(
         "POST " + SERVICES,
         """

@@ -2,9 +2,9 @@ package io.binnacle.kernel.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.tls.ClientCertificates.Refused;
-import io.binnacle.kernel.tls.ClientCertificates.Verdict;
-import io.binnacle.kernel.tls.ClientCertificates.Verified;
+import io.binnacle.kernel.access.CertificateVerifier.Refused;
+import io.binnacle.kernel.access.CertificateVerifier.Verdict;
+import io.binnacle.kernel.access.CertificateVerifier.Verified;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;

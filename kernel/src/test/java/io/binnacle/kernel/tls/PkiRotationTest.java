@@ -3,6 +3,7 @@ package io.binnacle.kernel.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.file.ReadAccess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class PkiRotationTest {
 
   private boolean isAccepted(List<X509Certificate> chain, X509Certificate authority) {
     return new ClientCertificates(() -> List.of(authority), clock, _ -> {}).verify(chain)
-        instanceof ClientCertificates.Verified;
+        instanceof CertificateVerifier.Verified;
   }
 
   @Test

@@ -22,9 +22,4 @@ public record TestClientCertificates(
         List.of(Wish.client("alice").signedBy(authority).certificate()),
         List.of(Wish.client("alice").signedBy(other).certificate()));
   }
-
-  /// Believes no certificate.
-  public static ClientCertificates none() {
-    return new ClientCertificates(List::of, Clock.systemUTC(), _ -> {});
-  }
 }
