@@ -30,18 +30,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>spi-tck</artifactId>
-      <scope>compile</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.assertj</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>mvcc</artifactId>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>

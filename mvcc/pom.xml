@@ -9,12 +9,17 @@
     <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>mvcc</artifactId>
-  <description>The multi-version state that stores keep in memory</description>
+  <description>The multi-version state that stores keep in memory, and the memory store</description>
 
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>spi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>spi-tck</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -2,6 +2,7 @@ package io.binnacle.benchmarks;
 
 import io.binnacle.backend.h2.H2Plugin;
 import io.binnacle.backend.raft.RaftPlugin;
+import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PeerNetwork;
@@ -9,7 +10,6 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
-import io.binnacle.tck.storage.ReferenceStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ public final class Stores {
       throws SpiException {
     StorageBackend backend =
         switch (name) {
-          case "memory" -> new ReferenceStore(System::nanoTime, COMPACTION);
+          case "memory" -> new MemoryBackend(System::nanoTime, COMPACTION);
           case "h2" -> h2(directory);
           case "raft-mapdb" -> raft(directory, network);
           default -> throw new IllegalArgumentException("no store is called " + name);

@@ -12,12 +12,12 @@ import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.tck.storage.ReferenceStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +57,7 @@ public class WatchCacheBenchmark {
   @Param({"1", "1000"})
   public int watchers;
 
-  private final ReferenceStore backend =
-      new ReferenceStore(System::nanoTime, Duration.ofSeconds(1));
+  private final MemoryBackend backend = new MemoryBackend(System::nanoTime, Duration.ofSeconds(1));
   private final ObjectStore store =
       new ObjectStore(
           backend,

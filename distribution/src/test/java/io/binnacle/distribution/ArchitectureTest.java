@@ -155,10 +155,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "io.binnacle.kernel..",
-              "io.binnacle.tck..",
-              "io.binnacle.launcher..",
-              "io.binnacle.distribution..")
+              "io.binnacle.kernel..", "io.binnacle.launcher..", "io.binnacle.distribution..")
           .because("built-in plugins have no more rights than a stranger's");
 
   @ArchTest
@@ -202,9 +199,12 @@ class ArchitectureTest {
               "io.binnacle.authz..",
               "io.binnacle.admission..",
               "io.binnacle.controllers..",
-              "io.binnacle.tck..",
               "io.binnacle.distribution..")
           .because("the kernel knows no store, no identity source, no policy");
+
+  @ArchTest
+  static final ArchRule theProductDoesNotDependOnTheTck =
+      fence("io.binnacle.tck..", "the jar does not contain the test kit", "io.binnacle.tck..");
 
   @ArchTest
   static final ArchRule nobodyDependsOnTheDistribution =

@@ -94,6 +94,12 @@ public final class EntryTree {
         balancedSubtree(sorted, middle + 1, to));
   }
 
+  /// Returns a tree with the same entries for another timeline, in constant time. Two timelines
+  /// must not share a tree, since each would derive it from its own later revisions.
+  public EntryTree copy() {
+    return new EntryTree(root());
+  }
+
   public int size() {
     return size(root());
   }

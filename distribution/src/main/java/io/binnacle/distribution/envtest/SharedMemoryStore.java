@@ -1,5 +1,6 @@
 package io.binnacle.distribution.envtest;
 
+import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leases;
@@ -9,7 +10,6 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.Store;
-import io.binnacle.tck.storage.ReferenceStore;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +20,7 @@ final class SharedMemoryStore
     implements StorageFactory<SharedMemoryStore.NoSettings>, AutoCloseable {
   private static final Duration HISTORY = Duration.ofMinutes(5);
 
-  private final ReferenceStore store = new ReferenceStore(System::nanoTime, HISTORY);
+  private final MemoryBackend store = new MemoryBackend(System::nanoTime, HISTORY);
 
   SharedMemoryStore() {
     store.start();
@@ -49,7 +49,7 @@ final class SharedMemoryStore
   }
 
   /// The store as the plugin of one server, which can neither start nor close it.
-  private record SharedBackend(ReferenceStore shared) implements StorageBackend {
+  private record SharedBackend(StorageBackend shared) implements StorageBackend {
     @Override
     public void start() {}
 

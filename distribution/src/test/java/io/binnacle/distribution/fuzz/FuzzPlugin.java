@@ -71,7 +71,7 @@ public final class FuzzPlugin implements Plugin {
 
     @Override
     public StorageBackend create(Config config, PluginContext context) {
-      return storeOf(context.dataDirectory());
+      return storeOf(context.dataDirectory()).backend();
     }
   }
 

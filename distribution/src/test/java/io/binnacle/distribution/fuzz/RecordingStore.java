@@ -1,5 +1,8 @@
 package io.binnacle.distribution.fuzz;
 
+import io.binnacle.distribution.embedded.ObservedBackend;
+import io.binnacle.mvcc.memory.MemoryBackend;
+import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
@@ -7,10 +10,9 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.tck.storage.ForwardingBackend;
-import io.binnacle.tck.storage.ReferenceStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +22,7 @@ import java.util.Optional;
 
 /// The store in memory, which knows what the current thread has changed in it. What the server does
 /// meanwhile on threads of its own does not count.
-final class RecordingStore extends ForwardingBackend {
+final class RecordingStore {
   private static final ThreadLocal<Map<Bytes, Optional<Bytes>>> BEFORE =
       ThreadLocal.withInitial(HashMap::new);
 
@@ -31,8 +33,12 @@ final class RecordingStore extends ForwardingBackend {
   /// @param created whether there was none under its key
   record Written(Bytes value, boolean created) {}
 
-  RecordingStore() {
-    super(new ReferenceStore(System::nanoTime, Duration.ofSeconds(10)));
+  private final StorageBackend backend =
+      new ObservedBackend(
+          new MemoryBackend(Ticker.system(), Duration.ofSeconds(10)), RecordingStore::record);
+
+  StorageBackend backend() {
+    return backend;
   }
 
   /// Forgets what this thread has changed.
@@ -50,7 +56,8 @@ final class RecordingStore extends ForwardingBackend {
   List<String> changed() throws StorageException {
     List<String> changed = new ArrayList<>();
     for (Map.Entry<Bytes, Optional<Bytes>> entry : BEFORE.get().entrySet()) {
-      Optional<Bytes> now = read(entry.getKey(), ReadOptions.latest()).entry().map(Entry::value);
+      Optional<Bytes> now =
+          backend.store().read(entry.getKey(), ReadOptions.latest()).entry().map(Entry::value);
       if (!now.equals(entry.getValue())) {
         changed.add(entry.getKey().utf8());
       }
@@ -60,25 +67,24 @@ final class RecordingStore extends ForwardingBackend {
 
   /// All objects that there are.
   List<Bytes> objects() throws StorageException {
-    return list(KeyRange.prefix(Bytes.utf8("/registry/")), ListOptions.latest()).entries().stream()
+    return backend
+        .store()
+        .list(KeyRange.prefix(Bytes.utf8("/registry/")), ListOptions.latest())
+        .entries()
+        .stream()
         .map(Entry::value)
         .toList();
   }
 
-  @Override
-  public CommitResult commit(Commit commit) throws StorageException {
-    CommitResult result = super.commit(commit);
-    if (result instanceof CommitResult.Committed committed) {
-      for (int i = 0; i < commit.changes().size(); i++) {
-        Change change = commit.changes().get(i);
-        Optional<Bytes> previous = committed.previous().get(i).map(Entry::value);
-        BEFORE.get().putIfAbsent(change.key(), previous);
-        previous.ifPresent(value -> WRITTEN.get().add(new Written(value, false)));
-        if (change instanceof Change.Put put) {
-          WRITTEN.get().add(new Written(put.value(), previous.isEmpty()));
-        }
+  private static void record(Commit commit, CommitResult.Committed committed) {
+    for (int i = 0; i < commit.changes().size(); i++) {
+      Change change = commit.changes().get(i);
+      Optional<Bytes> previous = committed.previous().get(i).map(Entry::value);
+      BEFORE.get().putIfAbsent(change.key(), previous);
+      previous.ifPresent(value -> WRITTEN.get().add(new Written(value, false)));
+      if (change instanceof Change.Put put) {
+        WRITTEN.get().add(new Written(put.value(), previous.isEmpty()));
       }
     }
-    return result;
   }
 }

@@ -10,7 +10,7 @@ import io.binnacle.spi.storage.StorageFactory;
 import java.time.Duration;
 import java.util.List;
 
-/// Provides the storage backend `memory`, which loses all data when the server stops.
+/// Provides the [ReferenceStore] as the storage backend `memory`, for tests.
 public final class MemoryPlugin implements Plugin {
 
   /// The settings of the store.

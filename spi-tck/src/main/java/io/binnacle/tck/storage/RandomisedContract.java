@@ -62,7 +62,7 @@ abstract class RandomisedContract extends ContractGroup {
         }
       }
       long last = revision();
-      assertThat(last).as("seed %s", seed).isEqualTo(model.newest().number());
+      assertThat(last).as("seed %s", seed).isEqualTo(model.newest());
       receivedBatches.addAll(actual.awaitRevision(last));
       assertThat(receivedBatches)
           .as("the watch, seed %s", seed)
@@ -164,7 +164,7 @@ abstract class RandomisedContract extends ContractGroup {
 
   /// Returns mostly an existing revision, sometimes a compacted or a future one.
   private long someRevision(Random random) {
-    long newest = model.newest().number();
+    long newest = model.newest();
     return Math.max(1, newest + 2 - random.nextInt(60));
   }
 

@@ -5,6 +5,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
@@ -84,13 +85,13 @@ final class ReferenceMaintenance implements Maintenance {
 
   @Override
   public StorageStatus status() throws StorageException {
-    ReferenceRevision newest = store.revisionAt(OptionalLong.empty());
+    Page newest = store.entries(KeyRange.all(), OptionalLong.empty());
     long bytesOnDisk = 0;
     Duration fsync = Duration.ZERO;
     return new StorageStatus(
-        newest.number(),
+        newest.revision(),
         store.compactedRevision(),
-        newest.state().size(),
+        newest.entries().size(),
         bytesOnDisk,
         bytes,
         quota,
@@ -111,23 +112,17 @@ final class ReferenceMaintenance implements Maintenance {
 
   @Override
   public StoreHash hash(long revision) throws StorageException {
-    ReferenceRevision source = store.revisionAt(OptionalLong.of(revision));
     MessageDigest digest = sha256();
-    source
-        .state()
-        .visit(
-            KeyRange.all(),
-            entry -> {
-              add(digest, entry.key());
-              add(digest, entry.value());
-              digest.update(
-                  ByteBuffer.allocate(3 * Long.BYTES)
-                      .putLong(entry.createRevision())
-                      .putLong(entry.modRevision())
-                      .putLong(entry.version())
-                      .array());
-              return true;
-            });
+    for (Entry entry : store.entries(KeyRange.all(), OptionalLong.of(revision)).entries()) {
+      add(digest, entry.key());
+      add(digest, entry.value());
+      digest.update(
+          ByteBuffer.allocate(3 * Long.BYTES)
+              .putLong(entry.createRevision())
+              .putLong(entry.modRevision())
+              .putLong(entry.version())
+              .array());
+    }
     return new StoreHash(revision, store.compactedRevision(), Bytes.wrap(digest.digest()));
   }
 
@@ -179,10 +174,10 @@ final class ReferenceMaintenance implements Maintenance {
   /// that all younger history stays.
   private void compactByAge() {
     try {
-      long before = store.newest().number();
+      long before = store.newest();
       while (true) {
         Thread.sleep(compactionInterval);
-        long now = store.newest().number();
+        long now = store.newest();
         store.compact(before);
         before = now;
       }

@@ -7,12 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// One revision of the reference store: the state after it, and its changes.
+/// One revision of the reference store with its changes.
 ///
 /// @param number the revision
-/// @param state every live entry
 /// @param events the changes of its commit, each with the entry that it replaced
-record ReferenceRevision(long number, ReferenceEntryTree state, List<Event> events) {
+record ReferenceRevision(long number, List<Event> events) {
 
   /// Returns the changes of keys in the range.
   List<Event> eventsOf(KeyRange range, boolean withPrevious) {

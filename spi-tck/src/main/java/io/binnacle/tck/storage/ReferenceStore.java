@@ -31,34 +31,33 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
-/// The reference implementation of a storage backend, in memory: a sorted map of revisions, each of
-/// which holds the whole state.
+/// The reference implementation of a storage backend, in memory: the versions of each key, and the
+/// changes of each revision.
 ///
-/// Thread-safe. Writers take one lock; readers take none, since a revision never changes once it is
-/// in the map. Fulfils the whole contract, except that it keeps nothing across a crash and has no
-/// snapshots.
+/// Thread-safe: readers and writers take one lock. Fulfills the whole contract, except that it
+/// keeps nothing across a crash and has no snapshots.
 public final class ReferenceStore implements StorageBackend, Store {
   private static final long FIRST_REVISION = 1;
 
   private final Duration compactionInterval;
-  private final ConcurrentNavigableMap<Long, ReferenceRevision> revisions;
+  private final NavigableMap<Long, ReferenceRevision> revisions = new TreeMap<>();
   private final Set<ReferenceSubscription> subscriptions = new HashSet<>();
   private final ReferenceLeases leases;
   private final ReferenceMaintenance maintenance;
 
-  /// Guards every change of the state, of the leases and of the set of subscriptions.
+  /// Guards the versions, the revisions, the leases and the set of subscriptions.
   final ReentrantLock lock = new ReentrantLock();
 
-  private volatile ReferenceRevision newest;
+  private ReferenceVersions versions = new ReferenceVersions();
+  private volatile long newest = FIRST_REVISION;
   private volatile long compactedRevision;
   private volatile boolean serving;
 
@@ -67,29 +66,16 @@ public final class ReferenceStore implements StorageBackend, Store {
   /// @param nanoTime the monotonic clock by which leases expire
   /// @param compactionInterval the age at which history is compacted; zero to keep all of it
   public ReferenceStore(LongSupplier nanoTime, Duration compactionInterval) {
-    this(
-        nanoTime,
-        compactionInterval,
-        new ConcurrentSkipListMap<>(
-            Map.of(
-                FIRST_REVISION,
-                new ReferenceRevision(FIRST_REVISION, ReferenceEntryTree.empty(), List.of()))));
+    this.compactionInterval = compactionInterval;
+    this.leases = new ReferenceLeases(this, nanoTime);
+    this.maintenance = new ReferenceMaintenance(this, compactionInterval);
   }
 
   @Override
   public Optional<StorageBackend> fork(Ticker ticker) {
     lock.lock();
     try {
-      // The state is immutable: both stores share it.
-      ReferenceRevision only = new ReferenceRevision(newest.number(), newest.state(), List.of());
-      ReferenceStore fork =
-          new ReferenceStore(
-              ticker::nanoTime,
-              compactionInterval,
-              new ConcurrentSkipListMap<>(Map.of(only.number(), only)));
-      fork.compactedRevision = only.number();
-      fork.leases.copyFrom(leases);
-      fork.maintenance.copyFrom(maintenance);
+      ReferenceStore fork = copy(ticker::nanoTime, compactionInterval, newest, newest);
       // The registration is never ended, since the clock is not used after the server has stopped.
       var _ = ticker.register(fork.leases);
       return Optional.of(fork);
@@ -98,32 +84,27 @@ public final class ReferenceStore implements StorageBackend, Store {
     }
   }
 
-  private ReferenceStore(
-      LongSupplier nanoTime,
-      Duration compactionInterval,
-      ConcurrentNavigableMap<Long, ReferenceRevision> revisions) {
-    this.compactionInterval = compactionInterval;
-    this.revisions = revisions;
-    this.newest = revisions.lastEntry().getValue();
-    this.leases = new ReferenceLeases(this, nanoTime);
-    this.maintenance = new ReferenceMaintenance(this, compactionInterval);
-  }
-
   /// Returns a new store with the data of this one, as after a crash. To simulate a faulty store,
   /// it lacks the `lostRevisions` newest revisions.
   ReferenceStore successor(LongSupplier nanoTime, int lostRevisions) {
     lock.lock();
     try {
-      ConcurrentNavigableMap<Long, ReferenceRevision> kept =
-          new ConcurrentSkipListMap<>(revisions.headMap(newest.number() - lostRevisions, true));
-      ReferenceStore successor = new ReferenceStore(nanoTime, Duration.ZERO, kept);
-      successor.compactedRevision = compactedRevision;
-      successor.leases.copyFrom(leases);
-      successor.maintenance.copyFrom(maintenance);
-      return successor;
+      return copy(nanoTime, Duration.ZERO, compactedRevision, newest - lostRevisions);
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Returns a new store with the revisions from `first` to `last`. The caller holds the lock.
+  private ReferenceStore copy(LongSupplier nanoTime, Duration interval, long first, long last) {
+    ReferenceStore copy = new ReferenceStore(nanoTime, interval);
+    copy.versions = versions.between(first, last);
+    copy.revisions.putAll(revisions.subMap(first, false, last, true));
+    copy.compactedRevision = first;
+    copy.newest = last;
+    copy.leases.copyFrom(leases);
+    copy.maintenance.copyFrom(maintenance);
+    return copy;
   }
 
   @Override
@@ -185,46 +166,50 @@ public final class ReferenceStore implements StorageBackend, Store {
 
   @Override
   public ReadResult read(Bytes key, ReadOptions options) throws StorageException {
-    ReferenceRevision revision = revisionAt(options.atRevision());
-    return new ReadResult(revision.number(), revision.state().get(key));
+    lock.lock();
+    try {
+      long revision = revisionAt(options.atRevision());
+      return new ReadResult(revision, versions.get(key, revision));
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
   public Page list(KeyRange range, ListOptions options) throws StorageException {
-    ReferenceRevision revision = revisionAt(options.read().atRevision());
-    int limit = options.limit() == 0 ? Integer.MAX_VALUE : options.limit();
-    List<Entry> entries = new ArrayList<>();
-    // Holds one key at most. It is a list, since the lambda cannot assign a variable.
-    List<Bytes> next = new ArrayList<>(1);
-    revision
-        .state()
-        .visit(
-            range,
-            entry -> {
-              if (entries.size() == limit) {
-                next.add(entry.key());
-                return false;
-              }
-              entries.add(options.keysOnly() ? withoutValue(entry) : entry);
-              return true;
-            });
-    if (next.isEmpty()) {
-      return new Page(revision.number(), entries, Optional.empty(), 0);
-    }
-    Bytes key = next.getFirst();
-    return new Page(
-        revision.number(), entries, Optional.of(key), revision.state().count(range.from(key)));
+    Page all = entries(range, options.read().atRevision());
+    int total = all.entries().size();
+    int size = options.limit() == 0 ? total : Math.min(options.limit(), total);
+    List<Entry> entries =
+        all.entries().stream()
+            .limit(size)
+            .map(entry -> options.keysOnly() ? withoutValue(entry) : entry)
+            .toList();
+    Optional<Bytes> next =
+        size < total ? Optional.of(all.entries().get(size).key()) : Optional.empty();
+    return new Page(all.revision(), entries, next, total - size);
   }
 
   @Override
   public long count(KeyRange range, ReadOptions options) throws StorageException {
-    return revisionAt(options.atRevision()).state().count(range);
+    return entries(range, options.atRevision()).entries().size();
+  }
+
+  /// Returns all entries of a range as one page.
+  Page entries(KeyRange range, OptionalLong atRevision) throws StorageException {
+    lock.lock();
+    try {
+      long revision = revisionAt(atRevision);
+      return new Page(revision, versions.list(range, revision), Optional.empty(), 0);
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
   public long revision(Consistency consistency) throws StorageException {
     checkServing();
-    return newest.number();
+    return newest;
   }
 
   @Override
@@ -238,17 +223,16 @@ public final class ReferenceStore implements StorageBackend, Store {
         throw new StorageException(
             StorageException.Code.TIMEOUT, "the deadline passed before the commit began");
       }
-      ReferenceEntryTree state = newest.state();
       List<Optional<Entry>> current = new ArrayList<>(commit.conditions().size());
       boolean conditionsHold = true;
       for (Condition condition : commit.conditions()) {
-        Optional<Entry> entry = state.get(condition.key());
+        Optional<Entry> entry = versions.get(condition.key(), newest);
         current.add(entry);
         conditionsHold &=
             entry.map(Entry::modRevision).orElse(0L) == condition.expectedModRevision();
       }
       if (!conditionsHold) {
-        return new CommitResult.Conflict(newest.number(), current);
+        return new CommitResult.Conflict(newest, current);
       }
       leases.checkLeasesExist(commit.changes());
       maintenance.checkQuota(commit.changes());
@@ -271,7 +255,7 @@ public final class ReferenceStore implements StorageBackend, Store {
         throw compactedException(from);
       }
       ReferenceSubscription subscription =
-          new ReferenceSubscription(range, from, newest.number(), options, listener, this::forget);
+          new ReferenceSubscription(range, from, newest, options, listener, this::forget);
       subscriptions.add(subscription);
       subscription.start(List.copyOf(revisions.tailMap(from, false).values()));
       return subscription;
@@ -282,12 +266,11 @@ public final class ReferenceStore implements StorageBackend, Store {
 
   /// Applies changes whose conditions hold. The caller holds the lock.
   CommitResult.Committed apply(List<? extends Change> changes) {
-    long number = newest.number() + 1;
-    ReferenceEntryTree state = newest.state();
+    long number = newest + 1;
     List<Optional<Entry>> previous = new ArrayList<>(changes.size());
     List<Event> events = new ArrayList<>(changes.size());
     for (Change change : changes) {
-      Optional<Entry> before = state.get(change.key());
+      Optional<Entry> before = versions.get(change.key(), number);
       previous.add(before);
       switch (change) {
         case Change.Put put -> {
@@ -299,25 +282,25 @@ public final class ReferenceStore implements StorageBackend, Store {
                   number,
                   before.map(Entry::version).orElse(0L) + 1,
                   put.leaseId());
-          state = state.with(entry);
+          versions.put(put.key(), number, Optional.of(entry));
           events.add(new Event.Put(entry, before));
         }
         case Change.Delete delete -> {
           if (before.isPresent()) {
-            state = state.without(delete.key());
+            versions.put(delete.key(), number, Optional.empty());
             events.add(new Event.Deleted(delete.key(), before));
           }
         }
       }
     }
     if (events.isEmpty()) {
-      return new CommitResult.Committed(newest.number(), previous);
+      return new CommitResult.Committed(newest, previous);
     }
-    ReferenceRevision revision = new ReferenceRevision(number, state, List.copyOf(events));
+    ReferenceRevision revision = new ReferenceRevision(number, List.copyOf(events));
     leases.updateAttachedKeys(events);
     maintenance.updateSize(events);
     revisions.put(number, revision);
-    newest = revision;
+    newest = number;
     // A subscription whose queue overflows is removed from the set during this loop.
     for (ReferenceSubscription subscription : List.copyOf(subscriptions)) {
       subscription.offer(revision);
@@ -330,12 +313,13 @@ public final class ReferenceStore implements StorageBackend, Store {
     lock.lock();
     try {
       checkServing();
-      if (revision > newest.number()) {
+      if (revision > newest) {
         throw futureException(revision);
       }
       if (revision > compactedRevision) {
         compactedRevision = revision;
-        revisions.headMap(revision, false).clear();
+        revisions.headMap(revision, true).clear();
+        versions = versions.between(revision, newest);
       }
     } finally {
       lock.unlock();
@@ -346,25 +330,24 @@ public final class ReferenceStore implements StorageBackend, Store {
     return compactedRevision;
   }
 
-  ReferenceRevision newest() {
+  long newest() {
     return newest;
   }
 
   /// Returns the requested revision, or the newest if none was requested.
-  ReferenceRevision revisionAt(OptionalLong requested) throws StorageException {
+  private long revisionAt(OptionalLong requested) throws StorageException {
     checkServing();
     if (requested.isEmpty()) {
       return newest;
     }
     long number = requested.getAsLong();
-    if (number > newest.number()) {
+    if (number > newest) {
       throw futureException(number);
     }
-    ReferenceRevision revision = revisions.get(number);
-    if (revision == null) {
+    if (number < Math.max(compactedRevision, FIRST_REVISION)) {
       throw compactedException(number);
     }
-    return revision;
+    return number;
   }
 
   void checkServing() throws StorageException {
@@ -402,8 +385,8 @@ public final class ReferenceStore implements StorageBackend, Store {
   private StorageException futureException(long revision) {
     return new StorageException(
         StorageException.Code.FUTURE_REVISION,
-        "revision " + revision + " does not exist yet; the newest is " + newest.number(),
-        newest.number());
+        "revision " + revision + " does not exist yet; the newest is " + newest,
+        newest);
   }
 
   private static StorageException closedException() {

@@ -1,5 +1,5 @@
 /// The contract of the storage SPI as tests, and [io.binnacle.tck.storage.ReferenceStore], which
-/// shows how a store must behave. The server offers it as the store `memory`.
+/// shows how a store must behave.
 @NullMarked
 package io.binnacle.tck.storage;
 

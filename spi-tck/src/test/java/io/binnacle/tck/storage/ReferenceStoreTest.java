@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// The reference store keeps the contract as the `memory` store.
+/// The reference store keeps the contract.
 class ReferenceStoreTest extends StorageContract {
 
   @Override

@@ -1,4 +1,4 @@
-package io.binnacle.tck.storage;
+package io.binnacle.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// The tree against the JDK's sorted map, and that old trees stay as they were.
-class ReferenceEntryTreeTest {
+class EntryTreeModelTest {
 
   @Test
   void behavesAsTheSortedMapOfTheJdk() {
     Random random = new Random(42);
     TreeMap<Bytes, Entry> expected = new TreeMap<>();
-    ReferenceEntryTree tree = ReferenceEntryTree.empty();
+    EntryTree tree = EntryTree.empty();
     for (int i = 0; i < 5000; i++) {
       Bytes key = key(random.nextInt(400));
       if (random.nextInt(5) < 2) {
@@ -44,7 +44,7 @@ class ReferenceEntryTreeTest {
 
   @Test
   void staysBalancedWhenKeysArriveInOrder() {
-    ReferenceEntryTree tree = ReferenceEntryTree.empty();
+    EntryTree tree = EntryTree.empty();
     for (int i = 0; i < 200_000; i++) {
       tree = tree.with(new Entry(key(i), Bytes.empty(), i, i, 1, 0));
     }
@@ -54,10 +54,8 @@ class ReferenceEntryTreeTest {
 
   @Test
   void leavesTheOlderTreeAlone() {
-    ReferenceEntryTree before =
-        ReferenceEntryTree.empty().with(new Entry(key(1), Bytes.utf8("old"), 2, 2, 1, 0));
-    ReferenceEntryTree after =
-        before.with(new Entry(key(1), Bytes.utf8("new"), 2, 3, 2, 0)).without(key(2));
+    EntryTree before = EntryTree.empty().with(new Entry(key(1), Bytes.utf8("old"), 2, 2, 1, 0));
+    EntryTree after = before.with(new Entry(key(1), Bytes.utf8("new"), 2, 3, 2, 0)).without(key(2));
     assertThat(before.get(key(1)).orElseThrow().value()).isEqualTo(Bytes.utf8("old"));
     assertThat(after.get(key(1)).orElseThrow().value()).isEqualTo(Bytes.utf8("new"));
   }
@@ -70,7 +68,7 @@ class ReferenceEntryTreeTest {
         : new KeyRange(key(from), Optional.of(key(Math.max(0, from + length))));
   }
 
-  private static List<Entry> entries(ReferenceEntryTree tree, KeyRange range) {
+  private static List<Entry> entries(EntryTree tree, KeyRange range) {
     List<Entry> entries = new ArrayList<>();
     tree.visit(range, entries::add);
     return entries;

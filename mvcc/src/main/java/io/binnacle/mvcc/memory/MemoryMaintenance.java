@@ -1,0 +1,83 @@
+package io.binnacle.mvcc.memory;
+
+import io.binnacle.mvcc.RecentLatencies;
+import io.binnacle.mvcc.StoreRevision;
+import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageStatus;
+import io.binnacle.spi.storage.StoreHash;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+
+/// The compaction, quota, status and hash of a [MemoryBackend]. Thread-safe.
+record MemoryMaintenance(MemoryState state, RecentLatencies commitLatencies)
+    implements Maintenance {
+
+  @Override
+  public void compact(long revision) throws StorageException {
+    if (revision > state.newest().number()) {
+      state.timeline().checkReadable(revision); // Throws for a future revision.
+    }
+    state.timeline().compactTo(revision);
+  }
+
+  @Override
+  public long compactedRevision() {
+    return state.timeline().compactedRevision();
+  }
+
+  @Override
+  public long snapshot(OutputStream out) throws StorageException {
+    throw noSnapshots();
+  }
+
+  @Override
+  public void restore(InputStream in, long revisionBump) throws StorageException {
+    throw noSnapshots();
+  }
+
+  @Override
+  public StorageStatus status() throws StorageException {
+    StoreRevision newest = state.newest();
+    long bytesOnDisk = 0;
+    Duration fsync = Duration.ZERO;
+    return new StorageStatus(
+        newest.number(),
+        compactedRevision(),
+        newest.state().size(),
+        bytesOnDisk,
+        state.quota().used(),
+        state.quota().limit(),
+        fsync,
+        commitLatencies.median());
+  }
+
+  /// There are no files to shrink.
+  @Override
+  public void defragment() throws StorageException {
+    state.checkOpen();
+  }
+
+  /// There are no files that could contain old values.
+  @Override
+  public void purgeHistory() throws StorageException {
+    state.checkOpen();
+  }
+
+  @Override
+  public StoreHash hash(long revision) throws StorageException {
+    return new StoreHash(revision, compactedRevision(), state.at(revision).hash());
+  }
+
+  @Override
+  public void quota(long limit) throws StorageException {
+    state.checkOpen();
+    state.quota().setLimit(limit);
+  }
+
+  private static StorageException noSnapshots() {
+    return new StorageException(
+        StorageException.Code.UNSUPPORTED, "a store in memory has no snapshots");
+  }
+}

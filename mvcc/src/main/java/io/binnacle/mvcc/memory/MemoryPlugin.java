@@ -1,0 +1,44 @@
+package io.binnacle.mvcc.memory;
+
+import io.binnacle.spi.Default;
+import io.binnacle.spi.Plugin;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageFactory;
+import java.time.Duration;
+import java.util.List;
+
+/// Provides the storage backend `memory`, which loses all data when the server stops.
+public final class MemoryPlugin implements Plugin {
+
+  /// The settings of the store.
+  ///
+  /// @param compactionInterval the age at which history is compacted; `PT0S` keeps all of it
+  public record Config(@Default("PT5M") Duration compactionInterval) {}
+
+  @Override
+  public List<StorageFactory<?>> storage() {
+    return List.of(new Factory());
+  }
+
+  private static final class Factory implements StorageFactory<Config> {
+    @Override
+    public String name() {
+      return "memory";
+    }
+
+    @Override
+    public Class<Config> configType() {
+      return Config.class;
+    }
+
+    @Override
+    public StorageBackend create(Config config, PluginContext context) throws SpiException {
+      if (config.compactionInterval().isNegative()) {
+        throw SpiException.misconfigured("compaction-interval must not be negative");
+      }
+      return new MemoryBackend(context.ticker(), config.compactionInterval());
+    }
+  }
+}

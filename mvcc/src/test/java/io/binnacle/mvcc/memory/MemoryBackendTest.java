@@ -1,0 +1,98 @@
+package io.binnacle.mvcc.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.TimedWork;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Condition;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Lease;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.tck.storage.StorageContract;
+import io.binnacle.tck.storage.StorageFixture;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class MemoryBackendTest extends StorageContract {
+  private static final Bytes KEY = Bytes.utf8("/registry/events/a");
+
+  @Override
+  protected StorageFixture fixture() {
+    return new MemoryFixture();
+  }
+
+  @Test
+  void aForkHasItsOwnEntriesLeasesAndClock() throws Exception {
+    AtomicLong forkNanos = new AtomicLong();
+    try (MemoryFixture fixture = new MemoryFixture()) {
+      StorageBackend original = fixture.open();
+      long lease = original.leases().grant(Duration.ofMinutes(1)).id();
+      var _ =
+          original
+              .store()
+              .commit(Commit.of(Condition.absent(KEY), new Change.Put(KEY, KEY, lease)));
+      long revision = original.store().revision(Consistency.LOCAL);
+      StorageBackend fork = fixture.start(original.fork(forkNanos::get).orElseThrow());
+
+      var _ = original.store().commit(Commit.delete(KEY, revision));
+      assertThat(fork.store().read(KEY, ReadOptions.latest()).entry()).isPresent();
+      assertThat(fork.maintenance().compactedRevision()).isEqualTo(revision);
+
+      forkNanos.addAndGet(Duration.ofMinutes(1).toNanos());
+      ((TimedWork) fork.leases()).runDue();
+      assertThat(fork.store().read(KEY, ReadOptions.latest()).entry()).isEmpty();
+      assertThat(original.leases().list()).extracting(Lease::id).containsExactly(lease);
+    }
+  }
+
+  @Test
+  void revisionZeroCountsAsCompacted() throws Exception {
+    try (MemoryFixture fixture = new MemoryFixture()) {
+      assertThatThrownBy(() -> fixture.open().maintenance().hash(0))
+          .hasMessage("revision 0 is compacted; the oldest is 0");
+    }
+  }
+
+  private static final class MemoryFixture implements StorageFixture {
+    private final List<StorageBackend> stores = new ArrayList<>();
+
+    StorageBackend start(StorageBackend store) throws SpiException {
+      stores.add(store);
+      store.start();
+      return store;
+    }
+
+    @Override
+    public StorageBackend open() throws SpiException {
+      return start(blank());
+    }
+
+    @Override
+    public void crash() {
+      throw new IllegalStateException("a memory store is not durable");
+    }
+
+    @Override
+    public StorageBackend reopen() {
+      throw new IllegalStateException("a memory store is not durable");
+    }
+
+    @Override
+    public StorageBackend blank() {
+      return new MemoryBackend(System::nanoTime, Duration.ZERO);
+    }
+
+    @Override
+    public void close() {
+      stores.forEach(StorageBackend::close);
+    }
+  }
+}
