@@ -254,12 +254,14 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule theWebServerStaysInHttp =
-      fence(
-          "io.binnacle.kernel.http..",
-          "the web server can be exchanged in one package",
-          "io.javalin..",
-          "org.eclipse.jetty..",
-          "jakarta..");
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.binnacle.kernel.http..", "io.binnacle.controllers.hollownode.https..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.javalin..", "org.eclipse.jetty..", "jakarta..")
+          .because("the API server and the hollow kubelet can each replace it in one package");
 
   @ArchTest
   static final ArchRule textFormatsStayInCodec =

@@ -1,14 +1,12 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.hollownode.https.HttpsListener;
+import io.binnacle.controllers.hollownode.https.HttpsServer;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.tls.ServingTls;
-import io.binnacle.controllers.meta.ConcurrentCalls;
 import io.binnacle.spi.SpiException;
 import java.time.Clock;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 
 /// The ports of the kubelet of all hollow nodes. Requests for a node's metrics do not name the
@@ -20,11 +18,13 @@ final class KubeletPorts implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 1000;
 
   private final String address;
-  private final List<HttpsListener> listeners;
+  private final HttpsServer server;
+  private final List<Integer> ports;
 
-  private KubeletPorts(String address, List<HttpsListener> listeners) {
+  private KubeletPorts(String address, HttpsServer server) {
     this.address = address;
-    this.listeners = List.copyOf(listeners);
+    this.server = server;
+    this.ports = server.ports();
   }
 
   /// Begins to listen.
@@ -32,33 +32,20 @@ final class KubeletPorts implements AutoCloseable {
       throws SpiException {
     SSLContext tls = ServingTls.create(settings.address(), clock);
     int count = settings.port() == 0 ? Math.clamp(settings.count(), 1, MAX_PORTS) : 1;
-    Semaphore connections = new Semaphore(MAX_CONNECTIONS);
-    List<HttpsListener> listeners = new ArrayList<>();
-    try {
-      while (listeners.size() < count) {
-        listeners.add(
-            HttpsListener.open(settings.address(), settings.port(), tls, kubelet, connections));
-      }
-    } catch (SpiException e) {
-      listeners.forEach(HttpsListener::close);
-      throw e;
-    }
-    return new KubeletPorts(settings.address(), listeners);
+    List<Integer> ports = Collections.nCopies(count, settings.port());
+    return new KubeletPorts(
+        settings.address(),
+        HttpsServer.start(settings.address(), ports, tls, kubelet, MAX_CONNECTIONS));
   }
 
   /// Returns the address at which the kubelet of a node listens.
   KubeletAddress of(String node) {
     int number = HollowNode.index(node).orElseGet(node::hashCode);
-    return new KubeletAddress(
-        address, listeners.get(Math.floorMod(number, listeners.size())).port());
+    return new KubeletAddress(address, ports.get(Math.floorMod(number, ports.size())));
   }
 
   @Override
   public void close() {
-    try {
-      var _ = ConcurrentCalls.forEach(listeners, HttpsListener::close);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    server.close();
   }
 }

@@ -1,126 +1,116 @@
 package io.binnacle.controllers.hollownode.https;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.Map;
+import java.util.List;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 
-/// An HTTP request and its only response. Confined to one thread.
+/// An HTTP request and its only response, with blocking methods. Confined to one thread.
 public final class HttpExchange {
-  private static final String WEB_SOCKET_ID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+  private final HttpRequest parsed;
+  private final Request request;
+  private final Response response;
+  private final EndPoint endPoint;
 
-  private static final Map<Integer, String> REASONS =
-      Map.of(
-          101, "Switching Protocols",
-          200, "OK",
-          400, "Bad Request",
-          401, "Unauthorized",
-          403, "Forbidden",
-          404, "Not Found",
-          405, "Method Not Allowed",
-          500, "Internal Server Error");
+  /// Ends Jetty's request. Only the first result counts, since an upgrade ends the request early.
+  private final Callback.Completable completion = new Callback.Completable();
 
-  private final HttpRequest request;
-  private final Socket socket;
-  private final InputStream input;
-  private final OutputStream output;
-  private boolean isReusable = true;
-
-  HttpExchange(HttpRequest request, Socket socket, InputStream input, OutputStream output) {
+  HttpExchange(Request request, Response response, Callback callback) {
+    this.parsed = new HttpRequest(request);
     this.request = request;
-    this.socket = socket;
-    this.input = input;
-    this.output = output;
+    this.response = response;
+    this.endPoint = request.getConnectionMetaData().getConnection().getEndPoint();
+    callback.completeWith(completion);
   }
 
   public HttpRequest request() {
-    return request;
+    return parsed;
   }
 
   /// Returns the port at which the request came in.
   public int port() {
-    return socket.getLocalPort();
-  }
-
-  /// Whether the connection can serve another request. It cannot after a request with a body, since
-  /// the body is not read.
-  boolean isReusable() {
-    return isReusable
-        && request.header("transfer-encoding").isEmpty()
-        && request.header("content-length").filter(length -> !length.equals("0")).isEmpty()
-        && request.header("connection").filter("close"::equalsIgnoreCase).isEmpty();
+    return Request.getLocalPort(request);
   }
 
   public void respond(int status, String contentType, String body) throws IOException {
-    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    writeHead(status, "Content-Type: " + contentType, "Content-Length: " + bytes.length);
-    output.write(bytes);
-    output.flush();
+    response.setStatus(status);
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
+    Content.Sink.write(response, /* last= */ true, StandardCharsets.UTF_8.encode(body));
   }
 
   /// Begins a response of unknown length, which ends when the stream is closed.
-  public OutputStream respondInParts(String contentType) throws IOException {
-    writeHead(200, "Content-Type: " + contentType, "Transfer-Encoding: chunked");
-    output.flush();
-    return new ChunkedOutput(output);
+  public OutputStream respondInParts(String contentType) {
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
+    return new BufferedOutputStream(Content.Sink.asOutputStream(response));
   }
 
-  private void writeHead(int status, String... headers) throws IOException {
-    StringBuilder head =
-        new StringBuilder("HTTP/1.1 " + status + " " + REASONS.getOrDefault(status, "") + "\r\n");
-    for (String header : headers) {
-      head.append(header).append("\r\n");
-    }
-    output.write(head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
-  }
-
-  /// Waits until the time is over or the client closes the connection.
-  ///
-  /// @return false if the client has closed the connection
+  /// Waits, and then returns whether the client is still connected.
   public boolean await(Duration time) throws IOException {
-    socket.setSoTimeout(Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE));
     try {
-      // If the client sends a byte before the response is complete, that byte is lost, so the
-      // connection cannot serve another request.
-      isReusable = false;
-      return input.read() >= 0;
-    } catch (SocketTimeoutException stillThere) {
-      return true;
+      Thread.sleep(time);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the server is shutting down");
     }
+    // Jetty does not read while a request is handled, so it would notice only at the next write.
+    int read = endPoint.fill(BufferUtil.allocate(1));
+    if (read > 0) {
+      endPoint.shutdownOutput(); // The byte belongs to a next request, which is now incomplete.
+    }
+    return read == 0;
   }
 
   /// Turns the connection into a WebSocket.
   ///
   /// @param protocol one of those that the client has offered
   public WebSocket upgrade(String protocol, Duration idleTimeout) throws IOException {
-    isReusable = false;
-    socket.setSoTimeout((int) idleTimeout.toMillis());
-    writeHead(
-        101,
-        "Upgrade: websocket",
-        "Connection: Upgrade",
-        "Sec-WebSocket-Accept: " + accept(request.header("sec-websocket-key").orElse("")),
-        "Sec-WebSocket-Protocol: " + protocol);
-    output.flush();
-    return new WebSocket(socket, input, output);
+    WebSocket socket = new WebSocket(idleTimeout);
+    boolean isHandled =
+        webSockets()
+            .upgrade(
+                (_, handshake, _) -> {
+                  handshake.setAcceptedSubProtocol(protocol);
+                  handshake.setExtensions(List.of());
+                  return socket;
+                },
+                request,
+                response,
+                completion);
+    if (!isHandled) {
+      respond(400, "text/plain", "the WebSocket handshake is invalid");
+      throw new IOException("the WebSocket handshake is invalid");
+    }
+    socket.awaitOpen();
+    return socket;
   }
 
-  private static String accept(String key) {
-    try {
-      // The protocol demands SHA-1; nothing depends on its strength.
-      byte[] digest =
-          MessageDigest.getInstance("SHA-1")
-              .digest((key + WEB_SOCKET_ID).getBytes(StandardCharsets.US_ASCII));
-      return Base64.getEncoder().encodeToString(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-1", e);
+  /// Starts Jetty's WebSocket support on first use, since it would delay each server's startup.
+  private ServerWebSocketContainer webSockets() {
+    Server server = request.getConnectionMetaData().getConnector().getServer();
+    synchronized (server) {
+      return ServerWebSocketContainer.ensure(server);
     }
+  }
+
+  void complete() {
+    completion.succeeded();
+  }
+
+  void abort(Exception cause) {
+    endPoint.close(cause);
+    completion.failed(new EofException(cause)); // Jetty does not log this type.
   }
 }

@@ -1,77 +1,57 @@
 package io.binnacle.controllers.hollownode.https;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.io.EndPoint.SslSessionData;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Fields;
 
-/// The request line and the headers of an HTTP request.
-///
-/// @param path decoded, without the query
-/// @param headers by their names in lower case; repeated ones are joined with commas
-/// @param certificates the certificate chain of the client, its own certificate first; not verified
-///   yet
-public record HttpRequest(
-    String method,
-    String path,
-    Map<String, List<String>> query,
-    Map<String, String> headers,
-    List<X509Certificate> certificates) {
+/// The method, URL, headers and client certificates of an HTTP request. Unlike Jetty's request, it
+/// stays valid after the upgrade to a WebSocket. Immutable.
+public final class HttpRequest {
+  private final String method;
+  private final String path;
+  private final Fields query;
+  private final HttpFields headers;
+  private final List<X509Certificate> certificates;
 
-  /// Parses the first line of a request.
-  ///
-  /// @return empty if it is malformed
-  static Optional<HttpRequest> parse(
-      String line, Map<String, String> headers, List<X509Certificate> certificates) {
-    String[] parts = line.split(" ", -1);
-    if (parts.length != 3 || !parts[1].startsWith("/") || !parts[2].startsWith("HTTP/1.")) {
-      return Optional.empty();
-    }
-    int mark = parts[1].indexOf('?');
-    try {
-      // A plus stands for a space only in the query.
-      String path = (mark < 0 ? parts[1] : parts[1].substring(0, mark)).replace("+", "%2B");
-      return Optional.of(
-          new HttpRequest(
-              parts[0],
-              decode(path),
-              mark < 0 ? Map.of() : parseQuery(parts[1].substring(mark + 1)),
-              headers,
-              certificates));
-    } catch (IllegalArgumentException malformed) {
-      return Optional.empty();
-    }
+  HttpRequest(Request request) {
+    method = request.getMethod();
+    path = request.getHttpURI().getDecodedPath();
+    query = Request.extractQueryParameters(request);
+    headers = request.getHeaders().asImmutable();
+    certificates =
+        request.getAttribute(SslSessionData.ATTRIBUTE) instanceof SslSessionData tls
+                && tls.peerCertificates() != null
+            ? List.of(tls.peerCertificates())
+            : List.of();
   }
 
-  private static Map<String, List<String>> parseQuery(String text) {
-    Map<String, List<String>> query = new LinkedHashMap<>();
-    for (String parameter : text.split("&", -1)) {
-      int equals = parameter.indexOf('=');
-      String name = equals < 0 ? parameter : parameter.substring(0, equals);
-      String value = equals < 0 ? "" : parameter.substring(equals + 1);
-      if (!name.isEmpty()) {
-        query.computeIfAbsent(decode(name), _ -> new ArrayList<>()).add(decode(value));
-      }
-    }
-    return query;
+  public String method() {
+    return method;
   }
 
-  private static String decode(String text) {
-    return URLDecoder.decode(text, StandardCharsets.UTF_8);
+  /// Returns the decoded path, without the query.
+  public String path() {
+    return path;
   }
 
+  /// Returns the client's certificate chain, its own certificate first. It is not verified yet.
+  public List<X509Certificate> certificates() {
+    return certificates;
+  }
+
+  /// Returns the value of a header. The values of a repeated header are joined with commas.
   public Optional<String> header(String name) {
-    return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
+    List<String> values = headers.getValuesList(name);
+    return values.isEmpty() ? Optional.empty() : Optional.of(String.join(",", values));
   }
 
   /// Returns the values of a parameter of the query.
   public List<String> parameters(String name) {
-    return query.getOrDefault(name, List.of());
+    return query.getValuesOrEmpty(name);
   }
 
   /// Returns the first value of a parameter; empty if there is none or it is empty.

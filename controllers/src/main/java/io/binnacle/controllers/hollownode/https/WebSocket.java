@@ -1,153 +1,137 @@
 package io.binnacle.controllers.hollownode.https;
 
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.websocket.api.Callback;
+import org.eclipse.jetty.websocket.api.Session;
+import org.eclipse.jetty.websocket.api.StatusCode;
 
-/// The server's side of a WebSocket (RFC 6455). One thread may read while others write.
-public final class WebSocket implements AutoCloseable {
-  private static final int BINARY = 2;
-  private static final int CLOSE = 8;
-  private static final int PING = 9;
-  private static final int PONG = 10;
-  private static final int FINAL = 0x80;
-  private static final int MASKED = 0x80;
-  private static final int MASK_BYTES = 4;
-  private static final int NORMAL_CLOSURE = 1000;
+/// The server's side of a WebSocket, with blocking methods for one thread. Only Jetty calls the
+/// methods of the listener.
+public final class WebSocket implements Session.Listener, AutoCloseable {
   private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
-  private final Socket socket;
-  private final DataInputStream input;
-  private final DataOutputStream output;
-  private final ReentrantLock writeLock = new ReentrantLock();
-  private boolean closed;
+  /// The time limit for the opening and the closing handshake.
+  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
-  /// @param input supports `mark`
-  WebSocket(Socket socket, InputStream input, OutputStream output) {
-    this.socket = socket;
-    this.input = new DataInputStream(input);
-    this.output = new DataOutputStream(output);
+  private final Duration idleTimeout;
+  private final CompletableFuture<Session> session = new CompletableFuture<>();
+
+  /// The received messages; an empty element marks the end. Jetty delivers the next message only
+  /// after the previous one was read, which bounds the queue.
+  private final BlockingDeque<Optional<byte[]>> messages = new LinkedBlockingDeque<>();
+
+  WebSocket(Duration idleTimeout) {
+    this.idleTimeout = idleTimeout;
   }
 
-  /// The beginning of a frame; its content follows.
-  private record FrameHead(boolean isFinal, int type, int length) {}
+  void awaitOpen() throws IOException {
+    var _ = result(session, HANDSHAKE_TIMEOUT);
+  }
 
-  /// Waits until the client sends a message or closes the connection, for at most the given time or
-  /// 24 days.
+  /// Waits until the client sends a message or closes the connection.
   ///
   /// @return false if the time is over; otherwise [#read] returns immediately
   public boolean await(Duration time) throws IOException {
-    int idleTimeout = socket.getSoTimeout();
-    socket.setSoTimeout(Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE));
-    input.mark(1);
     try {
-      var _ = input.read();
-      input.reset();
-      return true;
-    } catch (SocketTimeoutException nothing) {
-      return false;
-    } finally {
-      socket.setSoTimeout(idleTimeout);
+      Optional<byte[]> next = messages.poll(time.toNanos(), TimeUnit.NANOSECONDS);
+      return next != null && messages.offerFirst(next);
+    } catch (InterruptedException e) {
+      throw interrupted();
     }
   }
 
   /// Reads the next message, text or binary.
   ///
-  /// @return empty when the client has closed the connection
+  /// @return empty when the connection is closed
   public Optional<byte[]> read() throws IOException {
-    ByteArrayOutputStream message = new ByteArrayOutputStream();
-    while (true) {
-      FrameHead frame = readHead();
-      if (frame.type() == CLOSE) {
-        return Optional.empty();
+    try {
+      Optional<byte[]> message = messages.take();
+      if (message.isPresent()) {
+        session.resultNow().demand();
+      } else {
+        messages.addFirst(message); // The end stays, for later calls.
       }
-      byte[] content = readContent(frame.length());
-      switch (frame.type()) {
-        case PING -> write(PONG, content);
-        case PONG -> {}
-        default -> {
-          message.writeBytes(content);
-          if (message.size() > MAX_MESSAGE_BYTES) {
-            throw new IOException("the message is too long");
-          }
-          if (frame.isFinal()) {
-            return Optional.of(message.toByteArray());
-          }
-        }
-      }
+      return message;
+    } catch (InterruptedException e) {
+      throw interrupted();
     }
-  }
-
-  private FrameHead readHead() throws IOException {
-    int first = input.read();
-    if (first < 0) {
-      return new FrameHead(/* isFinal= */ true, CLOSE, 0);
-    }
-    int second = input.readUnsignedByte();
-    long length = second & 0x7f;
-    if (length == 126) {
-      length = input.readUnsignedShort();
-    } else if (length == 127) {
-      length = input.readLong();
-    }
-    if ((second & MASKED) == 0 || length < 0 || length > MAX_MESSAGE_BYTES) {
-      throw new IOException("malformed frame");
-    }
-    return new FrameHead((first & FINAL) != 0, first & 0x0f, (int) length);
-  }
-
-  private byte[] readContent(int length) throws IOException {
-    byte[] mask = input.readNBytes(MASK_BYTES);
-    byte[] content = input.readNBytes(length);
-    if (content.length < length) {
-      throw new IOException("incomplete frame");
-    }
-    for (int i = 0; i < content.length; i++) {
-      content[i] ^= mask[i % MASK_BYTES];
-    }
-    return content;
   }
 
   /// Sends a binary message.
   public void write(byte[] message) throws IOException {
-    write(BINARY, message);
+    Callback.Completable sent = new Callback.Completable();
+    session.resultNow().sendBinary(ByteBuffer.wrap(message), sent);
+    result(sent, idleTimeout);
   }
 
-  private void write(int type, byte[] content) throws IOException {
-    writeLock.lock();
-    try {
-      if (closed) {
-        return;
-      }
-      output.writeByte(FINAL | type);
-      if (content.length < 126) {
-        output.writeByte(content.length);
-      } else if (content.length <= 0xffff) {
-        output.writeByte(126);
-        output.writeShort(content.length);
-      } else {
-        output.writeByte(127);
-        output.writeLong(content.length);
-      }
-      output.write(content);
-      output.flush();
-      closed = type == CLOSE;
-    } finally {
-      writeLock.unlock();
+  /// Closes the connection normally.
+  @Override
+  public void close() throws IOException {
+    session.resultNow().setIdleTimeout(HANDSHAKE_TIMEOUT);
+    session.resultNow().close(StatusCode.NORMAL, "", Callback.NOOP);
+    while (read().isPresent()) {
+      // The client's close frame follows the input that nobody has read.
     }
   }
 
-  /// Sends a close frame with the status for a normal closure.
   @Override
-  public void close() throws IOException {
-    write(CLOSE, new byte[] {(byte) (NORMAL_CLOSURE >> 8), (byte) (NORMAL_CLOSURE & 0xff)});
+  public void onWebSocketOpen(Session opened) {
+    opened.setIdleTimeout(idleTimeout);
+    opened.setMaxBinaryMessageSize(MAX_MESSAGE_BYTES);
+    opened.setMaxTextMessageSize(MAX_MESSAGE_BYTES);
+    session.complete(opened);
+    opened.demand();
+  }
+
+  @Override
+  public void onWebSocketBinary(ByteBuffer payload, Callback callback) {
+    byte[] message = BufferUtil.toArray(payload);
+    callback.succeed();
+    messages.add(Optional.of(message));
+  }
+
+  @Override
+  public void onWebSocketText(String message) {
+    messages.add(Optional.of(message.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /// Without this method, Jetty logs a warning for each client that disconnects.
+  @Override
+  public void onWebSocketError(Throwable cause) {
+    session.completeExceptionally(cause);
+  }
+
+  @Override
+  public void onWebSocketClose(int status, String reason, Callback callback) {
+    messages.add(Optional.empty());
+    callback.succeed();
+  }
+
+  private static <T> T result(Future<T> future, Duration timeout) throws IOException {
+    try {
+      return future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("the WebSocket has failed: " + e, e);
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
+  }
+
+  private static InterruptedIOException interrupted() {
+    Thread.currentThread().interrupt();
+    return new InterruptedIOException("the server is shutting down");
   }
 }

@@ -1,4 +1,4 @@
-/// A small HTTPS server with WebSockets, for the kubelet of hollow nodes.
+/// Jetty behind a blocking API: HTTPS and WebSockets for the kubelet of hollow nodes.
 @NullMarked
 package io.binnacle.controllers.hollownode.https;
 

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,7 +32,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Asks a kubelet as the API server does.
-final class KubeletClient implements AutoCloseable {
+public final class KubeletClient implements AutoCloseable {
   private static final char[] NO_PASSWORD = new char[0];
 
   /// The channel that says which stream has ended.
@@ -48,7 +49,7 @@ final class KubeletClient implements AutoCloseable {
   }
 
   /// Returns a client without a certificate.
-  static KubeletClient anonymous(int port) throws Exception {
+  public static KubeletClient anonymous(int port) throws Exception {
     return new KubeletClient(port, new KeyManager[0]);
   }
 
@@ -73,10 +74,17 @@ final class KubeletClient implements AutoCloseable {
     return new KubeletClient(port, keys.getKeyManagers());
   }
 
-  HttpResponse<String> get(String path) throws Exception {
+  public HttpResponse<String> get(String path) throws Exception {
     return client.send(
         HttpRequest.newBuilder(URI.create("https://" + address + path)).build(),
         BodyHandlers.ofString());
+  }
+
+  /// Returns as soon as the response's headers have arrived.
+  public HttpResponse<InputStream> follow(String path) throws Exception {
+    return client.send(
+        HttpRequest.newBuilder(URI.create("https://" + address + path)).build(),
+        BodyHandlers.ofInputStream());
   }
 
   /// Runs a command in a container.

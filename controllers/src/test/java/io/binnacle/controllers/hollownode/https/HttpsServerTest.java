@@ -1,0 +1,96 @@
+package io.binnacle.controllers.hollownode.https;
+
+import static io.binnacle.testing.Polling.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.controllers.hollownode.kubelet.KubeletClient;
+import io.binnacle.controllers.hollownode.tls.ServingTls;
+import io.binnacle.spi.SpiException;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class HttpsServerTest {
+  private static final String ADDRESS = "127.0.0.1";
+  private static final RequestHandler ECHO_PORT =
+      exchange -> exchange.respond(200, "text/plain", Integer.toString(exchange.port()));
+
+  private static HttpsServer start(List<Integer> ports, RequestHandler handler, int maxConnections)
+      throws SpiException {
+    return HttpsServer.start(
+        ADDRESS, ports, ServingTls.create(ADDRESS, Clock.systemUTC()), handler, maxConnections);
+  }
+
+  private static Set<Thread> threadsExcept(Set<Thread> others) {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("hollow-kubelet") && !others.contains(thread))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void manyPortsShareFewThreadsAndCloseFreesBoth() throws Exception {
+    Set<Thread> before = threadsExcept(Set.of());
+    int last;
+    try (HttpsServer server = start(Collections.nCopies(100, 0), ECHO_PORT, 10)) {
+      last = server.ports().getLast();
+      try (KubeletClient client = KubeletClient.anonymous(last)) {
+        assertThat(client.get("/").body()).isEqualTo(Integer.toString(last));
+      }
+      assertThat(threadsExcept(before)).hasSizeBetween(1, 5);
+    }
+    assertThatThrownBy(() -> new Socket(InetAddress.getByName(ADDRESS), last).close())
+        .isInstanceOf(ConnectException.class);
+    eventually(() -> threadsExcept(before).isEmpty());
+  }
+
+  @Test
+  void connectionsBeyondTheLimitAreClosed() throws Exception {
+    try (HttpsServer server = start(List.of(0, 0), ECHO_PORT, 1);
+        KubeletClient first = KubeletClient.anonymous(server.ports().getFirst())) {
+      assertThat(first.get("/").statusCode()).isEqualTo(200);
+      try (Socket second = new Socket(InetAddress.getByName(ADDRESS), server.ports().getLast())) {
+        second.setSoTimeout(8000); // Shorter than the timeout of the handshake.
+        assertThat(second.getInputStream().readAllBytes()).hasSizeLessThan(100); // A TLS alert.
+      }
+      assertThat(first.get("/").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aPortInUseIsReported() throws Exception {
+    try (HttpsServer server = start(List.of(0), ECHO_PORT, 1)) {
+      assertThatThrownBy(() -> start(server.ports(), ECHO_PORT, 1).close())
+          .hasMessageStartingWith("hollow nodes cannot listen at 127.0.0.1:");
+    }
+  }
+
+  @Test
+  void aSilentResponseEndsWhenItsClientDisconnects() throws Exception {
+    AtomicBoolean hasEnded = new AtomicBoolean();
+    RequestHandler silent =
+        exchange -> {
+          OutputStream output = exchange.respondInParts("text/plain");
+          do {
+            output.flush();
+          } while (exchange.await(Duration.ofMillis(10)));
+          hasEnded.set(true);
+        };
+    try (HttpsServer server = start(List.of(0), silent, 1)) {
+      try (KubeletClient client = KubeletClient.anonymous(server.ports().getFirst())) {
+        assertThat(client.follow("/").statusCode()).isEqualTo(200);
+        assertThat(hasEnded).isFalse();
+      }
+      eventually(hasEnded::get);
+    }
+  }
+}

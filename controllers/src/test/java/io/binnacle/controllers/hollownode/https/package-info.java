@@ -1,0 +1,4 @@
+@NullMarked
+package io.binnacle.controllers.hollownode.https;
+
+import org.jspecify.annotations.NullMarked;
