@@ -5,7 +5,6 @@ import io.binnacle.distribution.command.CommandLineInterface;
 import io.binnacle.distribution.command.ExitStatus;
 import io.binnacle.distribution.command.KernelServer;
 import io.binnacle.distribution.jvm.CacheTraining;
-import io.binnacle.distribution.jvm.CommandPreload;
 import io.binnacle.distribution.jvm.JvmReplacement;
 import io.binnacle.distribution.jvm.ServerPreload;
 import io.binnacle.distribution.logging.ErrorStreamLogging;
@@ -28,10 +27,6 @@ public final class Main {
     JvmReplacement.replaceIfUseful(arguments);
     Optional<ServerPreload> preload =
         ServerJvm.isServer(arguments) ? Optional.of(ServerPreload.start()) : Optional.empty();
-    boolean isQuickCommand = ServerJvm.isQuickCommand(arguments);
-    if (isQuickCommand) {
-      CommandPreload.start();
-    }
     HeapMonitor heap = HeapMonitor.start();
     UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
     Thread.setDefaultUncaughtExceptionHandler(errorHandler);
@@ -56,9 +51,6 @@ public final class Main {
     int status = ExitStatus.FAILURE;
     try {
       status = commands.run(arguments);
-      if (isQuickCommand) {
-        CacheTraining.startIfNeeded(Clock.systemUTC(), arguments);
-      }
     } catch (RuntimeException | Error e) {
       // The launcher would wrap the exception.
       errorHandler.uncaughtException(Thread.currentThread(), e);

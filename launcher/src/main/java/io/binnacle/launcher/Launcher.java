@@ -80,7 +80,7 @@ public final class Launcher {
     // The options that this Java was started with, such as -Xmx.
     List<String> userOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
     ServerJvm jvm = new ServerJvm(userOptions, System.getenv());
-    if (ServerJvm.hasOptionsFor(arguments) && jvm.mayAddOptions()) {
+    if (ServerJvm.isServer(arguments) && jvm.mayAddOptions()) {
       File javaHome = java.getCanonicalFile().getParentFile().getParentFile();
       long heapBytes = Runtime.getRuntime().maxMemory();
       Optional<File> cache = jvm.cache(jar, javaHome, heapBytes, arguments);
@@ -107,7 +107,7 @@ public final class Launcher {
    *
    * @return its exit status
    */
-  public static int run(List<String> command) throws IOException, InterruptedException {
+  private static int run(List<String> command) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command).inheritIO().start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process)));
     return process.waitFor();

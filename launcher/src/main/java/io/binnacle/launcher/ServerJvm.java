@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses options for the JVM that runs a server or a {@linkplain #isQuickCommand quick command},
- * so that it starts quickly and is soon at full speed. The user's own options override them.
+ * Chooses options for the JVM that runs a server, so that it starts quickly and is soon at full
+ * speed. The user's own options override them.
  *
  * <p>This class runs in a JVM without a cache, where each lambda would cost milliseconds.
  */
@@ -111,19 +111,6 @@ public final class ServerJvm {
         || arguments[0].equals("server");
   }
 
-  /**
-   * Returns whether the arguments name a command that only sends a request or two, so that the
-   * start of the JVM is most of its time.
-   */
-  public static boolean isQuickCommand(String... arguments) {
-    return arguments.length > 0 && (arguments[0].equals("status") || arguments[0].equals("member"));
-  }
-
-  /** Returns whether this class has options for what the arguments start. */
-  public static boolean hasOptionsFor(String... arguments) {
-    return isServer(arguments) || isQuickCommand(arguments);
-  }
-
   /** Returns whether this class may add options to those of the user. */
   public boolean mayAddOptions() {
     if ("false".equalsIgnoreCase(environment.get(FAST_START_VARIABLE))) {
@@ -153,7 +140,7 @@ public final class ServerJvm {
     return AotCache.of(
         jar,
         javaHome,
-        isQuickCommand(arguments) ? "command" : isShortLived(arguments) ? "ephemeral" : "durable",
+        isShortLived(arguments) ? "ephemeral" : "durable",
         heapBytes,
         environment,
         System.getProperty("user.home", ""));
@@ -167,7 +154,7 @@ public final class ServerJvm {
    */
   public List<String> options(Optional<File> cache, long heapBytes, String... arguments) {
     List<String> options = new ArrayList<>();
-    if (isShortLived(arguments) || isQuickCommand(arguments)) {
+    if (isShortLived(arguments)) {
       if (!hasUserOption("Tiered")) {
         // The optimizing compiler would cost a short-lived server more time than it saves.
         options.add("-XX:TieredStopAtLevel=1");

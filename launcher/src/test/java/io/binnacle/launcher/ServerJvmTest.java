@@ -60,15 +60,6 @@ class ServerJvmTest {
         .isFalse();
   }
 
-  @ParameterizedTest
-  @CsvSource({"status -o json,true", "member list,true", "backup status,false", "version,false"})
-  void quickCommandsGetTheOptionsOfAShortLife(String arguments, boolean isQuick) {
-    String[] words = words(arguments).toArray(String[]::new);
-    assertThat(ServerJvm.hasOptionsFor(words)).isEqualTo(isQuick);
-    List<String> options = new ServerJvm(List.of(), Map.of()).options(Optional.empty(), 1, words);
-    assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(isQuick);
-  }
-
   @Test
   void aVariableTurnsItOff() {
     assertThat(new ServerJvm(List.of("-Xmx1g"), Map.of()).mayAddOptions()).isTrue();

@@ -53,8 +53,7 @@ public final class CommandLineInterface {
   }
 
   private Optional<Invocation> parse(String... words) throws SpiException {
-    Optional<Invocation> plain =
-        plainServer(words).or(() -> PlainOperatorCommands.read(List.of(words)));
+    Optional<Invocation> plain = plainServer(words);
     return plain.isPresent() ? plain : new CommandParser(environment, starter).parse(words);
   }
 

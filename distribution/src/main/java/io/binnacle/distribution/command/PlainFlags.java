@@ -51,7 +51,7 @@ final class PlainFlags {
   }
 
   /// Whether a value can be neither a flag nor the name of a file of arguments.
-  static boolean isPlainValue(String value) {
+  private static boolean isPlainValue(String value) {
     return !value.isEmpty() && !value.startsWith("-") && !value.startsWith("@");
   }
 }

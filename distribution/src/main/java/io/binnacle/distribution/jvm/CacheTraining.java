@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Creates the JVM's AOT cache, with which later servers or commands start sooner, if there is none
-/// yet. A process of the lowest priority runs [TrainingRun] or [CommandTrainingRun] for that, and
-/// continues when this one ends. Failures have no effect but slower starts.
+/// Creates the JVM's AOT cache, with which later servers start sooner, if there is none yet. A
+/// process of the lowest priority runs [TrainingRun] for that, and continues when this one ends.
+/// Failures have no effect but slower starts.
 ///
 /// The process works in a folder beside the cache. If several servers try to create the cache, only
 /// the one that creates this folder goes on.
@@ -53,27 +53,19 @@ public final class CacheTraining {
   private static final Duration RETRY_AFTER = Duration.ofHours(1);
   private static final long BUSY_SECONDS = 10;
 
-  /// What a cache is for.
-  private enum Use {
-    DURABLE_SERVER,
-    SHORT_LIVED_SERVER,
-    COMMAND
-  }
-
   private final Path cache;
-  private final Use use;
+  private final boolean isShortLived;
   private final Clock clock;
 
-  private CacheTraining(Path cache, Use use, Clock clock) {
+  private CacheTraining(Path cache, boolean isShortLived, Clock clock) {
     this.cache = cache;
-    this.use = use;
+    this.isShortLived = isShortLived;
     this.clock = clock;
   }
 
-  /// Creates the cache in the background, as soon as the machine is not busy. Returns at once. A
-  /// command, which is about to end, leaves a busy machine to the next command.
+  /// Creates the cache in the background, as soon as the machine is not busy. Returns at once.
   ///
-  /// @param arguments the arguments that started this server or command
+  /// @param arguments the arguments that started this server
   public static void startIfNeeded(Clock clock, String... arguments) {
     String cache = System.getProperty(ServerJvm.CACHE_PROPERTY, "");
     ServerJvm jvm = new ServerJvm(List.of(), System.getenv());
@@ -81,13 +73,8 @@ public final class CacheTraining {
     if (cache.isEmpty() || !hasShell || !jvm.mayAddOptions()) {
       return;
     }
-    if (ServerJvm.isQuickCommand(arguments)) {
-      new CacheTraining(Path.of(cache), Use.COMMAND, clock).run();
-    } else {
-      Use use = jvm.isShortLived(arguments) ? Use.SHORT_LIVED_SERVER : Use.DURABLE_SERVER;
-      CacheTraining training = new CacheTraining(Path.of(cache), use, clock);
-      Thread.ofPlatform().daemon().name("cache-training").start(training::run);
-    }
+    CacheTraining training = new CacheTraining(Path.of(cache), jvm.isShortLived(arguments), clock);
+    Thread.ofPlatform().daemon().name("cache-training").start(training::run);
   }
 
   private void run() {
@@ -101,9 +88,6 @@ public final class CacheTraining {
         return;
       }
       while (isMachineBusy()) {
-        if (use == Use.COMMAND) {
-          return;
-        }
         TimeUnit.SECONDS.sleep(BUSY_SECONDS);
       }
       Files.createDirectories(
@@ -182,7 +166,7 @@ public final class CacheTraining {
     }
   }
 
-  /// Returns the options of the JVM that makes the cache for short-lived servers or for commands.
+  /// Returns the options of the JVM that makes the cache for short-lived servers.
   static List<String> shortLivedOptions(int processors) {
     List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     if (processors <= FEW_PROCESSORS) {
@@ -206,20 +190,14 @@ public final class CacheTraining {
     // The heap size decides whether pointers are compressed, which must be the same as in this JVM.
     command.add("-Xmx" + Runtime.getRuntime().maxMemory());
     command.addAll(
-        use == Use.DURABLE_SERVER
-            ? ServerJvm.COMPILER_OPTIONS
-            : shortLivedOptions(Runtime.getRuntime().availableProcessors()));
+        isShortLived
+            ? shortLivedOptions(Runtime.getRuntime().availableProcessors())
+            : ServerJvm.COMPILER_OPTIONS);
     command.addAll(List.of("-cp", Path.of(jar).toAbsolutePath().toString()));
-    String data = work.resolve("data").toString();
+    command.addAll(List.of(TrainingRun.class.getName(), work.resolve("data").toString()));
     // The optimizing compiler (C2) uses the execution counts in the cache, which take more rounds.
     // A JVM with C1 alone only needs the classes.
-    command.addAll(
-        switch (use) {
-          case DURABLE_SERVER -> List.of(TrainingRun.class.getName(), data, "300");
-          case SHORT_LIVED_SERVER ->
-              List.of(TrainingRun.class.getName(), data, "20", "--ephemeral");
-          case COMMAND -> List.of(CommandTrainingRun.class.getName(), data);
-        });
+    command.addAll(isShortLived ? List.of("20", "--ephemeral") : List.of("300"));
     ProcessBuilder process =
         new ProcessBuilder(command)
             .directory(work.toFile())

@@ -1,6 +1,5 @@
 package io.binnacle.distribution.jvm;
 
-import io.binnacle.distribution.command.ExitStatus;
 import io.binnacle.distribution.process.JarLocation;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.launcher.ServerJvm;
@@ -25,9 +24,6 @@ import java.util.Optional;
 /// streams, signals and the exit status stay those of the process that the user started.
 ///
 /// Windows has no such call, so the first JVM runs the server there.
-///
-/// Linking that call takes a quarter of a quick command's time, so such a command runs in a child
-/// process instead, where that makes no difference to it.
 public final class JvmReplacement {
   private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
 
@@ -41,7 +37,7 @@ public final class JvmReplacement {
     boolean hasChosenOptions =
         System.getProperty(ServerJvm.CACHE_PROPERTY) != null
             || System.getProperty(Launcher.PARENT_PID_PROPERTY) != null;
-    if (hasChosenOptions || !ServerJvm.hasOptionsFor(arguments) || File.separatorChar != '/') {
+    if (hasChosenOptions || !ServerJvm.isServer(arguments) || File.separatorChar != '/') {
       return;
     }
     try {
@@ -71,44 +67,10 @@ public final class JvmReplacement {
       for (int i = 0; i < chosen.size(); i++) {
         command.add(1 + i, chosen.get(i).getBytes(StandardCharsets.UTF_8));
       }
-      String java = new File(javaHome, "bin/java").getPath();
-      if (ServerJvm.isQuickCommand(arguments) && suitsChildProcess(command)) {
-        runInChildProcess(java, command);
-      }
-      execute(java, command);
+      execute(new File(javaHome, "bin/java").getPath(), command);
     } catch (IOException | RuntimeException | LinkageError e) {
       // The program runs in this JVM instead; it is only slower at first.
     }
-  }
-
-  /// A child process gets neither bytes that Java cannot decode, nor open files such as the
-  /// `/dev/fd/63` that a shell makes of `<(...)`.
-  private static boolean suitsChildProcess(List<byte[]> command) {
-    StringBuilder text = new StringBuilder();
-    for (byte[] word : command) {
-      text.append(new String(word, StandardCharsets.US_ASCII));
-    }
-    for (String value : System.getenv().values()) {
-      if (value.contains("/fd/")) {
-        return false;
-      }
-    }
-    return text.indexOf("/fd/") < 0 && text.indexOf("\uFFFD") < 0;
-  }
-
-  /// Ends this process with the child's exit status. Throws only if the child could not start.
-  private static void runInChildProcess(String program, List<byte[]> arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of(program));
-    for (byte[] word : arguments.subList(1, arguments.size())) {
-      command.add(new String(word, StandardCharsets.US_ASCII));
-    }
-    int status = ExitStatus.FAILURE;
-    try {
-      status = Launcher.run(command);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    Runtime.getRuntime().halt(status);
   }
 
   private static boolean isThisJar(byte[] word) throws IOException {

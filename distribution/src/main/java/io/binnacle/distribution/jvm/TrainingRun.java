@@ -64,7 +64,7 @@ public final class TrainingRun {
     Launcher.main(command.toArray(String[]::new));
   }
 
-  static void haltAfterLimit() {
+  private static void haltAfterLimit() {
     try {
       TimeUnit.MINUTES.sleep(LIMIT_MINUTES);
     } catch (InterruptedException e) {

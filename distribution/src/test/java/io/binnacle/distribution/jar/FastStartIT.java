@@ -17,11 +17,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The jar as users start it, without options for the JVM: the process begins anew with options and
@@ -130,29 +128,6 @@ class FastStartIT {
       assertThat(server.awaitExit(Duration.ofSeconds(30))).isEqualTo(2);
       assertThat(server.complaints()).startsWith("binnacle: unknown flag --bogus");
     }
-  }
-
-  /// The first command has no server, which does not keep it from making the cache.
-  @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void aCommandMakesACacheOfItsOwn() throws Exception {
-    Path made =
-        cache.resolveSibling(cache.getFileName().toString().replace("ephemeral", "command"));
-    Path work = made.resolveSibling(made.getFileName() + ".new");
-    List<String> status = List.of("status", "--data-dir", "data");
-    while (Files.notExists(work)) {
-      // A command leaves it to the next one while the machine is busy.
-      try (JarProcess command = start(status)) {
-        assertThat(command.awaitExit(Duration.ofSeconds(30))).isEqualTo(2);
-      }
-    }
-    Polling.eventually(Duration.ofMinutes(5), () -> Files.exists(made) && Files.notExists(work));
-    Files.setLastModifiedTime(made, FileTime.from(Instant.EPOCH));
-    try (JarProcess command = start(status)) {
-      assertThat(command.awaitExit(Duration.ofSeconds(30))).isEqualTo(2);
-      assertThat(command.complaints()).startsWith("binnacle: ").hasLineCount(1);
-    }
-    assertThat(made).as("a cache that was accepted, however old").exists();
   }
 
   @Test
