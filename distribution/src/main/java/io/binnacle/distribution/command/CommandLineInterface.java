@@ -7,9 +7,7 @@ import io.binnacle.distribution.logging.ErrorStreamLogging;
 import io.binnacle.spi.SpiException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// Parses the command line and runs the command. Errors are reported as one line on standard error.
 public final class CommandLineInterface {
@@ -30,7 +28,8 @@ public final class CommandLineInterface {
   /// @return the exit status
   public int run(String... arguments) {
     try {
-      Optional<Invocation> invocation = parse(withDefaultCommand(arguments));
+      Optional<Invocation> invocation =
+          new CommandParser(environment, starter).parse(withDefaultCommand(arguments));
       return invocation.isPresent() ? execute(invocation.get()) : ExitStatus.CLEAN;
     } catch (SpiException e) {
       String message = String.valueOf(e.getMessage());
@@ -44,32 +43,9 @@ public final class CommandLineInterface {
   /// @param words the command and its flags
   /// @throws SpiException with the message that the command would print
   Configuration configurationOf(String... words) throws SpiException {
-    Optional<Invocation> server = plainServer(words);
-    SettingFlags flags =
-        server.isPresent()
-            ? server.get().settings()
-            : new CommandParser(environment, starter).settingFlags(words);
-    return flags.configuration(environment.variables());
-  }
-
-  private Optional<Invocation> parse(String... words) throws SpiException {
-    Optional<Invocation> plain = plainServer(words);
-    return plain.isPresent() ? plain : new CommandParser(environment, starter).parse(words);
-  }
-
-  /// Returns the start of a server whose flags need no [CommandParser]; see [PlainFlags].
-  private Optional<Invocation> plainServer(String... words) {
-    boolean isDev = words[0].equals(DEFAULT_COMMAND);
-    if (!isDev && !words[0].equals("server")) {
-      return Optional.empty();
-    }
-    return PlainFlags.read(List.of(words).subList(1, words.length))
-        .map(
-            flags ->
-                new Invocation(
-                    isDev ? new DevCommand(starter) : new ServerCommand(starter),
-                    flags,
-                    new Arguments(Map.of(), Set.of())));
+    return new CommandParser(environment, starter)
+        .settingFlags(words)
+        .configuration(environment.variables());
   }
 
   private int execute(Invocation invocation) throws SpiException {
