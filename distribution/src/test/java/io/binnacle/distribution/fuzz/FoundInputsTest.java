@@ -41,8 +41,6 @@ class FoundInputsTest {
         new Found("content-type", "many spaces", "a/b;a" + " ".repeat(500_000) + "b"),
         new Found("accept", "many types to sort", "*,".repeat(100_000) + "a/b,".repeat(100_000)),
         new Found("token-file", "many spaces", "a,b" + " ".repeat(200_000) + "c,d"),
-        new Found(
-            "kubelet-request", "a repeated header", "GET / HTTP/1.1\n" + "a:b\n".repeat(16_000)),
         new Found("cel", "a dot before the variable of a loop", "[0, 1].map(n, 6 / .n)"),
         new Found("yaml", "a line separator before the last newline", "a: \"b\\nc\\L\\n\"\nd: e"),
         new Found("yaml", "a line separator at the end", "a: \"b\\nc\\L\"\nd: e"),

@@ -35,14 +35,11 @@ import io.binnacle.spi.value.ObjectValue;
 import io.etcd.jetcd.api.User;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.Socket;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -278,12 +275,7 @@ final class TextParsers {
         Parser.ofText("content-type", text -> call("kernel.operation.ContentType.mediaType", text)),
         Parser.ofText("trace-parent", text -> call("kernel.trace.TraceParent.parse", text)),
         Parser.ofText("consul-query", TextParsers::consulQuery),
-        Parser.ofBytes("http-response", Parser.seeds("http-response"), TextParsers::response),
-        Parser.ofBytes("kubelet-request", Parser.seeds("kubelet-request"), TextParsers::request),
-        Parser.ofBytes(
-            "kubelet-websocket",
-            List.of(HexFormat.of().parseHex("0281010203046089800000000080fe00020000000068698880")),
-            TextParsers::webSocket));
+        Parser.ofBytes("http-response", Parser.seeds("http-response"), TextParsers::response));
   }
 
   private static Object consulQuery(String text) throws Throwable {
@@ -303,20 +295,5 @@ final class TextParsers {
         call("kernel.outbound.LineReader.readLine", lines));
     call("kernel.outbound.HttpExchange.readHeaders", lines);
     return ((InputStream) call("kernel.outbound.ChunkedBody.new", in)).readAllBytes();
-  }
-
-  private static Object request(byte[] input) throws Throwable {
-    String reader = "controllers.hollownode.https.RequestReader";
-    return call(
-        reader + ".read", call(reader + ".new", new ByteArrayInputStream(input), List.of()));
-  }
-
-  private static Object webSocket(byte[] input) throws Throwable {
-    String type = "controllers.hollownode.https.WebSocket";
-    try (Socket unconnected = new Socket()) {
-      InputStream in = new ByteArrayInputStream(input);
-      return call(
-          type + ".read", call(type + ".new", unconnected, in, OutputStream.nullOutputStream()));
-    }
   }
 }

@@ -152,7 +152,6 @@ content-type: ['application/json; charset="utf\"-8"; a*0=b;c*=utf-8''''d']
 trace-parent: [00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01]
 consul-query: ["a/b%20+?keys&separator=%2f&index=5&wait=1m2.5s&stale"]
 http-response: ["HTTP/1.1 200 OK\r\nA: b\r\nC:\r\n\r\n3;a=b\r\nabc\r\n01\r\nd\r\n0\r\nT: u\r\n\r\n"]
-kubelet-request: ["GET /exec/a/b%20c?command=d&command=e+f&tty HTTP/1.1\r\nA: b\r\nA: c\r\n\r\n"]
 
 configuration:
 - |
