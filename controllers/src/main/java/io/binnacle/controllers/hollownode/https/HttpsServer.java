@@ -110,12 +110,17 @@ public final class HttpsServer implements AutoCloseable {
   /// Closes all ports and connections, and waits for the threads.
   @Override
   public void close() {
+    // On an interrupted thread, Jetty would fail before it has stopped its threads.
+    boolean isInterrupted = Thread.interrupted();
     LifeCycle.stop(server);
     connector.close(); // Jetty does not close the ports of a server that has not started.
     requests.shutdownNow();
     try {
       var _ = requests.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
+      isInterrupted = true;
+    }
+    if (isInterrupted) {
       Thread.currentThread().interrupt();
     }
   }

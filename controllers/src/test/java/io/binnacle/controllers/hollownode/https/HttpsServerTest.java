@@ -48,7 +48,7 @@ class HttpsServerTest {
       }
       assertThat(threadsExcept(before)).hasSizeBetween(1, 5);
     }
-    assertThatThrownBy(() -> new Socket(InetAddress.getByName(ADDRESS), last).close())
+    assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), last).close())
         .isInstanceOf(ConnectException.class);
     eventually(() -> threadsExcept(before).isEmpty());
   }
@@ -58,12 +58,22 @@ class HttpsServerTest {
     try (HttpsServer server = start(List.of(0, 0), ECHO_PORT, 1);
         KubeletClient first = KubeletClient.anonymous(server.ports().getFirst())) {
       assertThat(first.get("/").statusCode()).isEqualTo(200);
-      try (Socket second = new Socket(InetAddress.getByName(ADDRESS), server.ports().getLast())) {
+      try (Socket second = new Socket(InetAddress.getLoopbackAddress(), server.ports().getLast())) {
         second.setSoTimeout(8000); // Shorter than the timeout of the handshake.
         assertThat(second.getInputStream().readAllBytes()).hasSizeLessThan(100); // A TLS alert.
       }
       assertThat(first.get("/").statusCode()).isEqualTo(200);
     }
+  }
+
+  @Test
+  void anInterruptedThreadCanCloseTheServer() throws Exception {
+    Set<Thread> before = threadsExcept(Set.of());
+    HttpsServer server = start(List.of(0), ECHO_PORT, 1);
+    Thread.currentThread().interrupt();
+    server.close();
+    assertThat(Thread.interrupted()).isTrue();
+    eventually(() -> threadsExcept(before).isEmpty());
   }
 
   @Test
