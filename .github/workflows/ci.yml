@@ -64,7 +64,7 @@ jobs:
         with:
           node-version: '22'
           cache: npm
-          cache-dependency-path: compatibility/**/package-lock.json
+          cache-dependency-path: testing/compatibility/**/package-lock.json
       - uses: actions/setup-python@v6
         with:
           python-version: '3.11'
@@ -73,7 +73,7 @@ jobs:
           path: |
             ~/.cache/binnacle-tools
             ~/.cargo/registry
-          key: tools-${{ runner.os }}-${{ hashFiles('build-tools/linters/*', 'compatibility/page/*.json', 'compatibility/page/eslint.config.js', 'compatibility/rust/Cargo.lock') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('testing/build-tools/linters/*', 'testing/compatibility/page/*.json', 'testing/compatibility/page/eslint.config.js', 'testing/compatibility/rust/Cargo.lock') }}
       # The fault tests need root for network namespaces and mounts. Root uses the runner's home directory, which
       # has the caches and the runner's Rust toolchain. Maven ignores HOME, so it gets the repository's path.
       - name: Run .ci/run as root

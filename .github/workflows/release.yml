@@ -16,7 +16,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: build-tools/release-assets notes "$GITHUB_REF_NAME"
+      - run: testing/build-tools/release-assets notes "$GITHUB_REF_NAME"
 
   test:
     name: Test
@@ -49,8 +49,8 @@ jobs:
       - run: mvn --batch-mode --no-transfer-progress -Ppackages -DskipTests package
       - name: Collect the assets
         run: |
-          build-tools/release-assets collect "$GITHUB_REF_NAME" target/release/assets
-          build-tools/release-assets notes "$GITHUB_REF_NAME" > target/release/notes.md
+          testing/build-tools/release-assets collect "$GITHUB_REF_NAME" target/release/assets
+          testing/build-tools/release-assets notes "$GITHUB_REF_NAME" > target/release/notes.md
       - uses: actions/upload-artifact@v6
         with:
           name: release

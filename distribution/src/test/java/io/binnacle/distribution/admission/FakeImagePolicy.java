@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A webhook that judges images by their names, as the one in `compatibility/admission/record.py`
+/// A webhook that judges images by their names, as the one in `testing/compatibility/admission/record.py`
 /// does.
 final class FakeImagePolicy implements AutoCloseable {
   private final HttpServer server;

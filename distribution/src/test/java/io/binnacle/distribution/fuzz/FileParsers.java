@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.jimfs.Jimfs;
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.apimachinery.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.IssuedCertificateCheck;
+import io.binnacle.apimachinery.crypto.KeyPairCheck;
 import io.binnacle.distribution.configuration.Configuration;
 import io.binnacle.distribution.configuration.ConfigurationFile;
 import io.binnacle.kernel.access.AuthorizationConfiguration;
 import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.codec.YamlReader;
-import io.binnacle.apimachinery.crypto.CaBundleCheck;
-import io.binnacle.apimachinery.crypto.IssuedCertificateCheck;
-import io.binnacle.apimachinery.crypto.KeyPairCheck;
 import io.binnacle.kernel.encryption.EncryptionConfiguration;
 import io.binnacle.kernel.expression.PluginExpressionCompiler;
 import io.binnacle.kernel.file.TextFile;
@@ -28,6 +28,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.ExpressionCompiler;
 import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class FileParsers {
 
   private static final Path ACCESS = Path.of("src/test/resources/io/binnacle/distribution/access");
   private static final Path TLS =
-      Path.of("../compatibility/src/test/resources/io/binnacle/compatibility");
+      Checkout.resolve("testing/compatibility/src/test/resources/io/binnacle/compatibility");
   private static final Path ROTATION =
       Path.of("../kernel/src/test/resources/io/binnacle/kernel/rotation/rotation.json");
 

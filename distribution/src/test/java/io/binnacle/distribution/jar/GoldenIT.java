@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/// Replays the requests in `compatibility/golden` and compares the responses with those recorded
+/// Replays the requests in `testing/compatibility/golden` and compares the responses with those recorded
 /// from kube-apiserver. Needs Python 3 with PyYAML.
 @Tag(Tier.FULL)
 @Tag(Suite.CLIENTS)
 class GoldenIT {
-  private static final Path GOLDEN = Checkout.resolve("compatibility/golden");
+  private static final Path GOLDEN = Checkout.resolve("testing/compatibility/golden");
 
   private static final Pattern RESULT = Pattern.compile("(\\d+) passed, (\\d+) failed");
 
@@ -135,7 +135,7 @@ class GoldenIT {
       return replay.start();
     } catch (IOException e) {
       throw new AssertionError(
-          "cannot run python3. Install Python 3.10 or later, then run build-tools/install-tools.",
+          "cannot run python3. Install Python 3.10 or later, then run testing/build-tools/install-tools.",
           e);
     }
   }

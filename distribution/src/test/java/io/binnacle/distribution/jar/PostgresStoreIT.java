@@ -50,7 +50,7 @@ class PostgresStoreIT {
 
   @BeforeAll
   static void build() throws Exception {
-    Path jar = ExampleBuild.jar("postgres-store", work, "spi", "spi-tck");
+    Path jar = ExampleBuild.jar("postgres-store", work, "spi", "testing/spi-tck");
     Path plugin = Files.createDirectories(work.resolve("plugins/postgres"));
     Files.copy(jar, plugin.resolve(jar.getFileName()));
     try (Stream<Path> libraries = Files.list(jar.resolveSibling("lib"))) {

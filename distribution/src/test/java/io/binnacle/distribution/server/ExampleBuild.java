@@ -63,17 +63,19 @@ public final class ExampleBuild {
     }
   }
 
-  /// Makes a local repository in `work` with these modules of Binnacle, and returns the options
-  /// with which Maven uses it.
+  /// Makes a local repository in `work` with the modules in these directories, and returns the
+  /// options with which Maven uses it.
   public static List<String> options(Path work, String... modules) throws IOException {
     Path root = Checkout.root();
     Path repository = work.resolve("repository");
     String version = version(root);
     place(repository, "binnacle", version, root.resolve("pom.xml"), "pom");
     for (String module : modules) {
-      place(repository, module, version, root.resolve(module).resolve("pom.xml"), "pom");
-      Path jar = root.resolve(module).resolve("target").resolve(module + "-" + version + ".jar");
-      place(repository, module, version, jar, "jar");
+      Path directory = root.resolve(module);
+      String artifact = directory.getFileName().toString();
+      place(repository, artifact, version, directory.resolve("pom.xml"), "pom");
+      Path jar = directory.resolve("target").resolve(artifact + "-" + version + ".jar");
+      place(repository, artifact, version, jar, "jar");
     }
     Path settings = work.resolve("settings.xml");
     Path downloaded = Path.of(System.getProperty("binnacle.maven.repository"));

@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// The kube-apiserver responses recorded in `compatibility/golden`.
+/// The kube-apiserver responses recorded in `testing/compatibility/golden`.
 public final class RecordedAnswers {
-  private static final Path DIRECTORY = Checkout.resolve("compatibility/golden");
+  private static final Path DIRECTORY = Checkout.resolve("testing/compatibility/golden");
 
   private RecordedAnswers() {}
 

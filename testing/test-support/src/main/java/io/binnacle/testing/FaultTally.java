@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The seed of a fault test and how much the test did. The tally is printed at the end, also after a
- * failure, for {@code build-tools/fault-series}. Thread-safe.
+ * failure, for {@code testing/build-tools/fault-series}. Thread-safe.
  */
 public final class FaultTally implements AutoCloseable {
   private final long seed;

@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.binnacle</groupId>
+    <artifactId>binnacle</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>launcher</artifactId>
+  <description>The jar's first class, for Java 8 and later: finds a JDK 25 to go on with</description>
+
+  <properties>
+    <module.name>io.binnacle.launcher</module.name>
+    <maven.compiler.release>8</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- No -Werror: javac warns that @NullMarked may annotate modules, which Java 8 does not have.
+         Error Prone's and NullAway's errors stay errors. -->
+    <lint.werror>-Xlint:-options</lint.werror>
+  </properties>
+
+  <dependencies>
+    <!-- Tests of others have this module on their class path, and shall get nothing with it. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+</project>
