@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>kernel</artifactId>
+      <artifactId>assembly</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,14 +9,22 @@
     <version>0.3.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-
   <artifactId>apimachinery</artifactId>
-  <description>The parsers and the API logic that the server and the built-in plugins share</description>
+  <description>Kubernetes' formats, schemas and API logic, shared by the server and plugins</description>
+
+  <properties>
+    <kubernetes.client.version>27.0.0</kubernetes.client.version>
+    <forkCount>1</forkCount>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>spi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -26,5 +34,99 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>test-support</artifactId>
+    </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${project.build.directory}/generated-resources/kubernetes</directory>
+        <targetPath>io/binnacle/apimachinery/builtin</targetPath>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- What the schemas are made from. None of it ships in the jar. -->
+          <execution>
+            <id>schema-sources</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/generator</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.kubernetes</groupId>
+                  <artifactId>client-java-proto</artifactId>
+                  <version>${kubernetes.client.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.kubernetes</groupId>
+                  <artifactId>client-java-proto</artifactId>
+                  <version>${kubernetes.client.version}</version>
+                  <classifier>sources</classifier>
+                  <destFileName>proto-sources.zip</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.kubernetes</groupId>
+                  <artifactId>client-java-api</artifactId>
+                  <version>${kubernetes.client.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>4.35.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.google.code.gson</groupId>
+                  <artifactId>gson</artifactId>
+                  <version>2.14.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.swagger</groupId>
+                  <artifactId>swagger-annotations</artifactId>
+                  <version>1.6.16</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>schemas</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-cp</argument>
+                <argument>${project.build.directory}/generator/*</argument>
+                <argument>${project.basedir}/src/generator/java/SchemaGenerator.java</argument>
+                <argument>${project.build.directory}/generator/proto-sources.zip</argument>
+                <argument>${project.basedir}/src/generator/facts</argument>
+                <argument>${project.build.directory}/generated-resources/kubernetes</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>kernel</artifactId>
+      <artifactId>assembly</artifactId>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>

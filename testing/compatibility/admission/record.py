@@ -3,7 +3,7 @@
     record.py KUBE_APISERVER...
 
 KUBE_APISERVER is the command that starts kube-apiserver and runs the command after it; CONTRIBUTING.md has it.
-Writes the responses into distribution/src/test/resources/io/binnacle/distribution/admission/requests.yaml.
+Writes the responses into testing/server-tests/src/test/resources/io/binnacle/servertests/admission/requests.yaml.
 """
 
 import json
@@ -24,7 +24,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
 from apiclient import Client, JsonObject, at
 
 ROOT = Path(__file__).resolve().parents[3]
-TABLE = ROOT / "distribution/src/test/resources/io/binnacle/distribution/admission"
+TABLE = ROOT / "testing/server-tests/src/test/resources/io/binnacle/servertests/admission"
 PLUGINS = (
     "AlwaysAdmit,AlwaysPullImages,DenyServiceExternalIPs,EventRateLimit,ExtendedResourceToleration,ImagePolicyWebhook,"
     "LimitPodHardAntiAffinityTopology,NamespaceAutoProvision,NamespaceExists,OwnerReferencesPermissionEnforcement"

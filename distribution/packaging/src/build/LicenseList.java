@@ -1,4 +1,4 @@
-import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.File;
 import java.io.IOException;

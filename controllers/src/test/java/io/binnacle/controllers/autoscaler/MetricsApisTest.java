@@ -3,8 +3,8 @@ package io.binnacle.controllers.autoscaler;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.apis.BuiltInApis;
-import io.binnacle.kernel.client.LoopbackClient;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;

@@ -23,7 +23,7 @@ public final class Launcher {
   public static final String PARENT_PID_PROPERTY = "binnacle.launcher.pid";
 
   private static final int REQUIRED_VERSION = 25;
-  private static final String MAIN_CLASS = "io.binnacle.distribution.Main";
+  private static final String MAIN_CLASS = "io.binnacle.cli.Main";
   private static final int FAILURE_STATUS = 1;
 
   /** The time limit for a stop. The server itself stops within ten seconds. */

@@ -5,7 +5,7 @@ import static io.binnacle.packaging.Programs.run;
 import static io.binnacle.packaging.Programs.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Ended;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static io.binnacle.packaging.Programs.run;
 import static io.binnacle.packaging.Programs.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Ended;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -52,7 +52,7 @@ class ImageIT {
         Ended version =
             run(container.inside(image.user(), environment, List.of("binnacle", "version")), "");
         assertThat(succeeded(version).lines())
-            .filteredOn(line -> line.contains(" io.binnacle.distribution.Main "))
+            .filteredOn(line -> line.contains(" io.binnacle.cli.Main "))
             .singleElement()
             .asString()
             .endsWith("source: shared objects file");

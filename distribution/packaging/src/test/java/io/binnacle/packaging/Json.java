@@ -1,7 +1,7 @@
 package io.binnacle.packaging;
 
-import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.codec.MalformedException;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static io.binnacle.packaging.Json.objects;
 import static io.binnacle.packaging.Json.text;
 import static io.binnacle.packaging.Json.texts;
 
-import io.binnacle.distribution.server.Ended;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,8 +6,8 @@ import static io.binnacle.packaging.Programs.run;
 import static io.binnacle.packaging.Programs.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Ended;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

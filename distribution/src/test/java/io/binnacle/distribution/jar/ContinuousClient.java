@@ -1,6 +1,6 @@
 package io.binnacle.distribution.jar;
 
-import io.binnacle.distribution.client.ApiClient;
+import io.binnacle.cli.client.ApiClient;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

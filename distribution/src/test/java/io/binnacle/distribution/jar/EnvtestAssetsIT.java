@@ -2,9 +2,9 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.ReservedPorts;
-import io.binnacle.kernel.discovery.ServerVersion;
+import io.binnacle.discovery.ServerVersion;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.net.HttpURLConnection;

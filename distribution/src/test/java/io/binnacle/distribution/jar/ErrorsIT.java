@@ -2,11 +2,11 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
-import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.codec.YamlReader;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.ByteArrayInputStream;

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/// Replays the requests in `testing/compatibility/golden` and compares the responses with those recorded
-/// from kube-apiserver. Needs Python 3 with PyYAML.
+/// Replays the requests in `testing/compatibility/golden` and compares the responses with those
+/// recorded from kube-apiserver. Needs Python 3 with PyYAML.
 @Tag(Tier.FULL)
 @Tag(Suite.CLIENTS)
 class GoldenIT {

@@ -1,6 +1,6 @@
 package io.binnacle.distribution.jar;
 
-import io.binnacle.kernel.tls.ServingIdentity;
+import io.binnacle.transport.tls.ServingIdentity;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

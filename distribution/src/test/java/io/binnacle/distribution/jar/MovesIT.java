@@ -2,13 +2,13 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.client.ApiClient;
-import io.binnacle.distribution.client.ApiResponse;
-import io.binnacle.distribution.release.ServerHere;
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import io.etcd.jetcd.api.KeyValue;

@@ -2,10 +2,10 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.client.ApiClient;
-import io.binnacle.distribution.client.ApiResponse;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.distribution.server.ReservedPorts;
+import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.binnacle.distribution.jar;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.distribution.jar.JarProcess.Ended;
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;

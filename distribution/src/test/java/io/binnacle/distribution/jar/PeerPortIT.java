@@ -2,9 +2,9 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.ReservedPorts;
-import io.binnacle.distribution.tls.Signer;
+import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
+import io.binnacle.transport.tls.Signer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -4,8 +4,8 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ExampleBuild;
-import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.testing.Checkout;
+import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.IOException;

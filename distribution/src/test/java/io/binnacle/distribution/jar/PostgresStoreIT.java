@@ -3,8 +3,8 @@ package io.binnacle.distribution.jar;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.distribution.server.ExampleBuild;
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;

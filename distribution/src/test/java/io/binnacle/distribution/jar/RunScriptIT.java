@@ -2,9 +2,9 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Ended;
 import io.binnacle.testing.Tier;
 import java.io.File;
 import java.nio.file.Path;

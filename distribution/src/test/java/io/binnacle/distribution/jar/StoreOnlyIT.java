@@ -2,9 +2,9 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.client.ApiClient;
-import io.binnacle.distribution.server.ReservedPorts;
+import io.binnacle.cli.client.ApiClient;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;

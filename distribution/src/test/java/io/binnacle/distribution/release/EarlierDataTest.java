@@ -2,8 +2,9 @@ package io.binnacle.distribution.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.client.ApiClient;
-import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;

@@ -2,9 +2,10 @@ package io.binnacle.distribution.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.client.ApiClient;
-import io.binnacle.distribution.client.ApiResponse;
-import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,11 +3,12 @@ package io.binnacle.distribution.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.client.ApiClient;
-import io.binnacle.distribution.client.ApiResponse;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotReader;
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

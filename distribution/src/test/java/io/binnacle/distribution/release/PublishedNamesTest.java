@@ -2,9 +2,10 @@ package io.binnacle.distribution.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.client.ApiClient;
-import io.binnacle.distribution.command.ExitStatus;
-import io.binnacle.distribution.configuration.Setting;
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.ExitStatus;
+import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigBinder;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;

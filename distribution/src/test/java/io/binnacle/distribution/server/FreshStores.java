@@ -1,9 +1,9 @@
 package io.binnacle.distribution.server;
 
-import io.binnacle.distribution.command.CommandEnvironment;
-import io.binnacle.distribution.command.CommandLineInterface;
-import io.binnacle.distribution.command.KernelServer;
-import io.binnacle.kernel.server.NodeServer;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.CommandLineInterface;
+import io.binnacle.cli.command.KernelServer;
+import io.binnacle.server.NodeServer;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -3,6 +3,8 @@ package io.binnacle.distribution.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement.Door;
+import io.binnacle.testing.Ended;
+import io.binnacle.testing.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -90,13 +90,13 @@ public final class AuthorizationChain implements Authorizer {
   }
 
   /// Joins several errors as Go's `Aggregate` does.
-  static String joined(Collection<String> errors) {
+  public static String joined(Collection<String> errors) {
     String text = String.join(", ", errors);
     return errors.size() > 1 ? "[" + text + "]" : text;
   }
 
   /// A decision, with the errors of authorizers that could not evaluate the request.
-  record Evaluation(Decision decision, Set<String> errors) {
+  public record Evaluation(Decision decision, Set<String> errors) {
     private Evaluation(Decision decision) {
       this(decision, Set.of());
     }
@@ -105,7 +105,7 @@ public final class AuthorizationChain implements Authorizer {
   /// The decision of the authorizers with their errors.
   ///
   /// @throws ApiException when none decides and one of them could not read from the store
-  Evaluation evaluate(AccessRequest request) {
+  public Evaluation evaluate(AccessRequest request) {
     if (request.user().inGroup(UserInfo.MASTERS)) {
       return new Evaluation(new Decision.Allow(""));
     }

@@ -1,18 +1,18 @@
 package io.binnacle.kernel.admission;
 
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.patch.JsonPatch;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.kernel.catalog.KindSchemas;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.patch.JsonPatch;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
-import io.binnacle.kernel.schema.IllTypedException;
-import io.binnacle.kernel.schema.NormalizedObject;
-import io.binnacle.kernel.schema.ObjectNormalizer;
-import io.binnacle.kernel.schema.TypeMetaErrors;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;

@@ -1,10 +1,10 @@
 package io.binnacle.kernel.admission;
 
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
 import io.binnacle.kernel.metrics.MetricRegistry;
-import io.binnacle.kernel.schema.IllTypedException;
-import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,9 +1,9 @@
 package io.binnacle.kernel.admission;
 
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.kernel.schema.TypeMetaErrors;
+import io.binnacle.apimachinery.schema.TypeMetaErrors;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionKind;

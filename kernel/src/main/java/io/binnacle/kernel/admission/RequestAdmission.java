@@ -2,13 +2,13 @@ package io.binnacle.kernel.admission;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
 import io.binnacle.kernel.metrics.MetricRegistry;
-import io.binnacle.kernel.schema.IllTypedException;
-import io.binnacle.kernel.schema.NormalizedObject;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;

@@ -1,13 +1,13 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.kernel.apply.FieldManager;
-import io.binnacle.kernel.apply.ResetFields;
-import io.binnacle.kernel.apply.TypeDefs;
-import io.binnacle.kernel.apply.VersionConverter;
+import io.binnacle.apimachinery.apply.FieldManager;
+import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.apply.TypeDefs;
+import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.kernel.schema.IllTypedException;
-import io.binnacle.kernel.schema.ObjectNormalizer;
-import io.binnacle.kernel.schema.StructSchema;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

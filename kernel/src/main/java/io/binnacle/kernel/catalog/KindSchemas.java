@@ -1,8 +1,8 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.kernel.resource.BuiltInSchemas;
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 
 /// Finds the schemas of kinds, including those that only subresources have.

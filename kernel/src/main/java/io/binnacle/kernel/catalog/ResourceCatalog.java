@@ -1,7 +1,7 @@
 package io.binnacle.kernel.catalog;
 
+import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.schema.SchemaSet;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.binnacle.kernel.catalog;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.schema.IllTypedException;
-import io.binnacle.kernel.schema.NormalizedObject;
-import io.binnacle.kernel.schema.OmittedEmptyFields;
-import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.kernel.table.TablePrinter;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;

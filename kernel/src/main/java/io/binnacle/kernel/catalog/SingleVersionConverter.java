@@ -1,6 +1,6 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.kernel.apply.VersionConverter;
+import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// @param propagationPolicy the propagation policy; empty for the default of the kind
 /// @param dryRun whether the deletion is only checked and not carried out
 /// @param ignoreReadError whether to delete an object that cannot be decrypted
-record DeleteOptions(
+public record DeleteOptions(
     OptionalLong gracePeriodSeconds,
     Optional<String> uid,
     Optional<String> resourceVersion,
@@ -33,13 +33,13 @@ record DeleteOptions(
     Optional<String> propagationPolicy,
     boolean dryRun,
     boolean ignoreReadError) {
-  static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
+  public static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
 
   private static final GroupVersionKind KIND =
       new GroupVersionKind("meta.k8s.io", "v1", "DeleteOptions");
 
   /// The options in the query, which are used when there is no body.
-  static DeleteOptions of(Query query) {
+  public static DeleteOptions of(Query query) {
     return validate(
         QueryParameters.integer(query, "gracePeriodSeconds"),
         query.first("uid").filter(v -> !v.isEmpty()),
@@ -51,7 +51,7 @@ record DeleteOptions(
   }
 
   /// The options in a body.
-  static DeleteOptions of(ObjectValue body) {
+  public static DeleteOptions of(ObjectValue body) {
     List<String> dryRun = new ArrayList<>();
     for (Value value : body.items("dryRun")) {
       dryRun.add(value instanceof TextValue text ? text.text() : value.toString());
@@ -127,12 +127,12 @@ record DeleteOptions(
         .toList();
   }
 
-  static FieldError ignoreReadErrorIsInvalid(String why) {
+  public static FieldError ignoreReadErrorIsInvalid(String why) {
     return FieldError.invalid(IGNORE_READ_ERROR, "true", why);
   }
 
   /// @throws io.binnacle.apimachinery.error.ApiException 422 if the options are for one object only
-  void requireValidForCollection() {
+  public void requireValidForCollection() {
     if (ignoreReadError) {
       throw ApiErrors.invalid(
           KIND,
@@ -144,7 +144,7 @@ record DeleteOptions(
   }
 
   /// Whether the client chose a propagation policy, in the new or the old form.
-  boolean hasPropagationPolicy() {
+  public boolean hasPropagationPolicy() {
     return orphanDependents.isPresent() || propagationPolicy.isPresent();
   }
 
@@ -159,7 +159,7 @@ record DeleteOptions(
         ignoreReadError);
   }
 
-  DeleteOptions withUid(String expected) {
+  public DeleteOptions withUid(String expected) {
     return new DeleteOptions(
         gracePeriodSeconds,
         Optional.of(expected),
@@ -170,7 +170,7 @@ record DeleteOptions(
         ignoreReadError);
   }
 
-  DeleteOptions withDryRun() {
+  public DeleteOptions withDryRun() {
     return new DeleteOptions(
         gracePeriodSeconds,
         uid,
@@ -181,7 +181,7 @@ record DeleteOptions(
         ignoreReadError);
   }
 
-  DeleteOptions withResourceVersion(String expected) {
+  public DeleteOptions withResourceVersion(String expected) {
     return new DeleteOptions(
         gracePeriodSeconds,
         uid,
@@ -204,7 +204,7 @@ record DeleteOptions(
   }
 
   /// The options as an object for admission.
-  ObjectValue toValue() {
+  public ObjectValue toValue() {
     ObjectValue.Builder value =
         ObjectValue.builder().put("kind", "DeleteOptions").put("apiVersion", "meta.k8s.io/v1");
     gracePeriodSeconds.ifPresent(g -> value.put("gracePeriodSeconds", g));

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 
 /// What a deletion does to an object: it removes the object or only marks it. [#of] decides as
 /// upstream's `rest.BeforeDelete` and `Store.updateForGracefulDeletionAndFinalizers` do. Pure.
-sealed interface DeletionPlan {
+public sealed interface DeletionPlan {
 
   /// The object is removed.
   ///

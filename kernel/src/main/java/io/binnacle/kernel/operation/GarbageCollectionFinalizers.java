@@ -9,14 +9,14 @@ import java.util.Optional;
 
 /// Computes the finalizers `orphan` and `foregroundDeletion` of an object that is being deleted:
 /// `deletionFinalizersForGarbageCollection` upstream. Pure.
-final class GarbageCollectionFinalizers {
+public final class GarbageCollectionFinalizers {
   static final String ORPHAN = "orphan";
   static final String FOREGROUND = "foregroundDeletion";
 
   private GarbageCollectionFinalizers() {}
 
   /// The new finalizers of the object; empty when they do not change.
-  static Optional<List<String>> finalizers(
+  public static Optional<List<String>> finalizers(
       ObjectValue object, DeleteOptions options, DefaultPropagation defaultPolicy) {
     List<String> before = Metadata.finalizers(object);
     List<String> after = new ArrayList<>(before);

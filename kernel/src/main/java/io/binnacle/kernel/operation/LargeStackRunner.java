@@ -1,18 +1,18 @@
 package io.binnacle.kernel.operation;
 
-import io.binnacle.kernel.codec.LargeStackThread;
+import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.trace.RequestTrace;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /// Does a request's work on a deeply nested object.
-final class LargeStackRunner {
+public final class LargeStackRunner {
   private LargeStackRunner() {}
 
   /// Runs the work on a thread with a large stack, which adds to the trace and the audit event of
   /// the caller's request.
-  static <T> T run(Supplier<T> work) {
+  public static <T> T run(Supplier<T> work) {
     RequestTrace trace = RequestTrace.current();
     BiConsumer<String, String> annotations = AuditAnnotations.current();
     return LargeStackThread.run(

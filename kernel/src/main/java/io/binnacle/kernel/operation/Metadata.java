@@ -1,7 +1,7 @@
 package io.binnacle.kernel.operation;
 
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.kernel.value.ObjectValues;
+import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -26,7 +26,7 @@ public final class Metadata {
 
   private Metadata() {}
 
-  static ObjectValue of(ObjectValue object) {
+  public static ObjectValue of(ObjectValue object) {
     return object.object("metadata").orElse(ObjectValue.empty());
   }
 
@@ -42,11 +42,11 @@ public final class Metadata {
     return text(object, "uid");
   }
 
-  static boolean isBeingDeleted(ObjectValue object) {
+  public static boolean isBeingDeleted(ObjectValue object) {
     return object.text("metadata", "deletionTimestamp").isPresent();
   }
 
-  static List<String> finalizers(ObjectValue object) {
+  public static List<String> finalizers(ObjectValue object) {
     List<String> finalizers = new ArrayList<>();
     for (Value finalizer : object.items("metadata", "finalizers")) {
       if (finalizer instanceof TextValue text) {
@@ -56,7 +56,7 @@ public final class Metadata {
     return finalizers;
   }
 
-  static ObjectValue withFinalizers(ObjectValue object, List<String> finalizers) {
+  public static ObjectValue withFinalizers(ObjectValue object, List<String> finalizers) {
     return finalizers.isEmpty()
         ? object.withoutAt("metadata", "finalizers")
         : object.withAt(
@@ -66,7 +66,7 @@ public final class Metadata {
   }
 
   /// Removes the system fields of a new object, which clients cannot set.
-  static ObjectValue withoutSystemFields(ObjectValue object) {
+  public static ObjectValue withoutSystemFields(ObjectValue object) {
     ObjectValue metadata =
         of(object)
             .without("creationTimestamp")
@@ -78,12 +78,12 @@ public final class Metadata {
   }
 
   /// Removes the deprecated `selfLink`.
-  static ObjectValue withoutSelfLink(ObjectValue object) {
+  public static ObjectValue withoutSelfLink(ObjectValue object) {
     return object.withoutAt("metadata", "selfLink");
   }
 
   /// Sets uid and creationTimestamp of a new object.
-  static ObjectValue withUid(ObjectValue object, UUID uid, String now) {
+  public static ObjectValue withUid(ObjectValue object, UUID uid, String now) {
     ObjectValue metadata =
         of(object).with("uid", Value.of(uid.toString())).with("creationTimestamp", Value.of(now));
     return object.with("metadata", metadata);
@@ -108,7 +108,7 @@ public final class Metadata {
         "the namespace of the provided object does not match the namespace sent on the request");
   }
 
-  static void checkName(ObjectValue object, String name) {
+  public static void checkName(ObjectValue object, String name) {
     String sent = name(object);
     if (sent.isEmpty()) {
       throw ApiErrors.badRequest(
@@ -126,11 +126,11 @@ public final class Metadata {
     }
   }
 
-  static boolean usesGenerateName(ObjectValue object) {
+  public static boolean usesGenerateName(ObjectValue object) {
     return name(object).isEmpty() && !text(object, "generateName").isEmpty();
   }
 
-  static ObjectValue withGeneratedName(ObjectValue object, RandomGenerator random) {
+  public static ObjectValue withGeneratedName(ObjectValue object, RandomGenerator random) {
     String base = text(object, "generateName");
     String kept = base.substring(0, Math.min(base.length(), LONGEST_NAME - SUFFIX_LENGTH));
     StringBuilder name = new StringBuilder(kept);
@@ -141,12 +141,13 @@ public final class Metadata {
   }
 
   /// Removes duplicate owner references that a client sent, with a warning.
-  static ObjectValue withDistinctOwners(ObjectValue object, Warnings warnings) {
+  public static ObjectValue withDistinctOwners(ObjectValue object, Warnings warnings) {
     return withDistinctOwners(object, "", warnings);
   }
 
   /// Removes duplicate owner references that mutating admission added, with a warning.
-  static ObjectValue withDistinctOwnersAfterAdmission(ObjectValue object, Warnings warnings) {
+  public static ObjectValue withDistinctOwnersAfterAdmission(
+      ObjectValue object, Warnings warnings) {
     return withDistinctOwners(object, " after mutating admission happens", warnings);
   }
 
@@ -177,7 +178,7 @@ public final class Metadata {
   }
 
   /// Restores uid, creationTimestamp and deletionTimestamp, which an update cannot change.
-  static ObjectValue withSystemFieldsOf(ObjectValue object, ObjectValue old) {
+  public static ObjectValue withSystemFieldsOf(ObjectValue object, ObjectValue old) {
     ObjectValue metadata = of(object);
     ObjectValue before = of(old);
     if (metadata.text("uid").orElse("").isEmpty()) {
@@ -195,7 +196,7 @@ public final class Metadata {
     return object.with("metadata", metadata);
   }
 
-  static ObjectValue withGenerationOf(ObjectValue object, ObjectValue old) {
+  public static ObjectValue withGenerationOf(ObjectValue object, ObjectValue old) {
     return object.with("metadata", ObjectValues.copyMember(of(object), of(old), "generation"));
   }
 

@@ -1,19 +1,19 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.kernel.apply.FieldManager;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.kernel.catalog.ScaleConversion;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.schema.IllTypedException;
-import io.binnacle.kernel.schema.NormalizedObject;
-import io.binnacle.kernel.schema.ObjectNormalizer;
-import io.binnacle.kernel.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 
 /// The form in which the path of a request shows a stored object: the object itself, or an object
 /// of another type, such as a Scale. Pure.
-interface ObjectView {
+public interface ObjectView {
 
   /// The type of the shown object.
   GroupVersionKind kind();

@@ -16,7 +16,7 @@ public final class PreconditionErrors {
   /// Returns the error for a stored object with another uid or resourceVersion than required.
   ///
   /// @param what `UID` or `ResourceVersion`
-  static ApiException failed(
+  public static ApiException failed(
       ResourceDefinition resource, ObjectKey key, String what, String expected, String actual) {
     return ApiErrors.conflict(
         resource.address(),
@@ -31,7 +31,7 @@ public final class PreconditionErrors {
   /// checks these separately, with other messages than for other kinds.
   ///
   /// @throws ApiException 409 when the object has another uid or resourceVersion than required
-  static void throwIfUnmet(
+  public static void throwIfUnmet(
       ObjectValue object, GroupVersionResource resource, DeleteOptions options) {
     throwIfDifferent(object, resource, "UID", options.uid(), Metadata.uid(object));
     throwIfDifferent(

@@ -12,21 +12,21 @@ import java.util.OptionalLong;
 
 /// Reads query parameters as apimachinery's conversions do, and validates the parameters that
 /// several types of options share.
-final class QueryParameters {
+public final class QueryParameters {
   private static final int LONGEST_FIELD_MANAGER = 128;
 
   private QueryParameters() {}
 
-  static String text(Query query, String name) {
+  public static String text(Query query, String name) {
     return query.first(name).orElse("");
   }
 
   /// Returns a boolean parameter; empty when it is absent. Anything but `false` and `0` is true.
-  static Optional<Boolean> flag(Query query, String name) {
+  public static Optional<Boolean> flag(Query query, String name) {
     return query.first(name).map(v -> !v.equalsIgnoreCase("false") && !v.equals("0"));
   }
 
-  static OptionalLong integer(Query query, String name) {
+  public static OptionalLong integer(Query query, String name) {
     Optional<String> value = query.first(name);
     if (value.isEmpty()) {
       return OptionalLong.empty();
@@ -38,7 +38,7 @@ final class QueryParameters {
     return OptionalLong.of(GoInteger.parse(value.get()).orElse(0L));
   }
 
-  static List<FieldError> dryRunErrors(List<String> dryRun) {
+  public static List<FieldError> dryRunErrors(List<String> dryRun) {
     for (String value : dryRun) {
       if (!value.equals("All")) {
         String quoted =
@@ -51,7 +51,7 @@ final class QueryParameters {
     return List.of();
   }
 
-  static List<FieldError> fieldValidationErrors(String fieldValidation) {
+  public static List<FieldError> fieldValidationErrors(String fieldValidation) {
     return switch (fieldValidation) {
       case "", "Ignore", "Strict", "Warn" -> List.of();
       default ->
@@ -63,7 +63,7 @@ final class QueryParameters {
     };
   }
 
-  static List<FieldError> fieldManagerErrors(String fieldManager) {
+  public static List<FieldError> fieldManagerErrors(String fieldManager) {
     List<FieldError> errors = new ArrayList<>();
     if (bytes(fieldManager) > LONGEST_FIELD_MANAGER) {
       errors.add(FieldError.tooLong("fieldManager", LONGEST_FIELD_MANAGER));
@@ -84,7 +84,7 @@ final class QueryParameters {
 
   /// Makes the name of a field manager from a user agent: its printable characters, cut to the
   /// maximum length.
-  static String fieldManager(String userAgent) {
+  public static String fieldManager(String userAgent) {
     StringBuilder manager = new StringBuilder();
     int size = 0;
     for (int c : userAgent.codePoints().toArray()) {

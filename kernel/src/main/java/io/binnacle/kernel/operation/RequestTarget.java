@@ -29,36 +29,37 @@ public record RequestTarget(
     ObjectKey key,
     ObjectView view) {
 
-  ResourceDefinition definition() {
+  public ResourceDefinition definition() {
     return resource.definition();
   }
 
-  Strategy strategy() {
+  public Strategy strategy() {
     return handlers.strategy();
   }
 
   /// The same request for one object of the collection.
-  RequestTarget withName(String name) {
+  public RequestTarget withName(String name) {
     return new RequestTarget(
         request, resource, handlers, new ObjectKey(key.namespace(), name), view);
   }
 
   /// Returns the strategy for updates through the path, which depends on its subresource.
-  UpdateStrategy updateStrategy() {
+  public UpdateStrategy updateStrategy() {
     return UpdateStrategies.of(strategy(), request.subresource())
         .orElseThrow(ApiErrors::resourceNotServed);
   }
 
   /// Returns the writes that must be in the same commit as a write of the object.
-  List<RelatedWrite> relatedWrites(Optional<ObjectVersion> before, Optional<ObjectValue> after) {
+  public List<RelatedWrite> relatedWrites(
+      Optional<ObjectVersion> before, Optional<ObjectValue> after) {
     return handlers.relatedWrites().of(key, before, after);
   }
 
-  Warnings warnings() {
+  public Warnings warnings() {
     return request.warnings();
   }
 
-  AdmissionRequest admissionRequest(
+  public AdmissionRequest admissionRequest(
       Operation operation,
       Optional<ObjectValue> object,
       Optional<ObjectValue> old,

@@ -5,19 +5,19 @@ import io.binnacle.apimachinery.error.FieldError;
 import java.util.regex.Pattern;
 
 /// Parses resourceVersions of requests and objects, with upstream's errors.
-final class ResourceVersionParser {
+public final class ResourceVersionParser {
   private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
   private ResourceVersionParser() {}
 
   /// Checks the resourceVersion of a GET.
-  static void checkForGet(String version) {
+  public static void checkForGet(String version) {
     if (!version.isEmpty()) {
       parseForWatch(version);
     }
   }
 
-  static long parseForList(String version) {
+  public static long parseForList(String version) {
     try {
       return parse(version);
     } catch (NumberFormatException malformed) {
@@ -27,7 +27,7 @@ final class ResourceVersionParser {
 
   /// Parses the resourceVersion of a watch or GET, for which upstream returns 500 when it is
   /// malformed.
-  static long parseForWatch(String version) {
+  public static long parseForWatch(String version) {
     try {
       return parse(version);
     } catch (NumberFormatException malformed) {
@@ -38,7 +38,7 @@ final class ResourceVersionParser {
   /// The resourceVersion of an object; 0 when it has none.
   ///
   /// @throws io.binnacle.apimachinery.error.ApiException 500 when it is malformed, as in upstream
-  static long ofObject(String version) {
+  public static long ofObject(String version) {
     if (version.isEmpty()) {
       return 0;
     }
@@ -51,7 +51,7 @@ final class ResourceVersionParser {
 
   /// Whether a new object has a resourceVersion other than 0. A malformed one is ignored, as in
   /// upstream.
-  static boolean isSet(String version) {
+  public static boolean isSet(String version) {
     try {
       return !version.isEmpty() && parse(version) != 0;
     } catch (NumberFormatException malformed) {

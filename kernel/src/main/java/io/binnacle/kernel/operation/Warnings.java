@@ -34,7 +34,7 @@ public final class Warnings {
 
   /// Adds the errors of strict decoding. An error of the YAML decoder becomes one warning for each
   /// of its lines.
-  void addDecodingErrors(List<String> errors) {
+  public void addDecodingErrors(List<String> errors) {
     for (String error : errors) {
       if (error.startsWith(YAML_ERRORS) || error.startsWith(YAML_CONVERSION + YAML_ERRORS)) {
         String lines = error.substring(error.indexOf('\n') + 1);

@@ -4,7 +4,7 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.value.ObjectValue;
 
 /// The result of a create or update.
-sealed interface WriteResult {
+public sealed interface WriteResult {
 
   /// The object as stored.
   ///

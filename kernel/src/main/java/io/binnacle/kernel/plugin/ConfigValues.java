@@ -1,6 +1,6 @@
 package io.binnacle.kernel.plugin;
 
-import io.binnacle.kernel.file.PathParser;
+import io.binnacle.files.PathParser;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;

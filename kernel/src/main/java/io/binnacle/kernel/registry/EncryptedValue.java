@@ -1,8 +1,8 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ProtobufMessage;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.codec.ProtobufMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.ChangeBatch;

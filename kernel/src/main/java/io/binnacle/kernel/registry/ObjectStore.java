@@ -5,7 +5,6 @@ import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -69,7 +68,7 @@ public final class ObjectStore implements AutoCloseable {
     this(backend, resources, new RecentChanges(), metrics, time);
   }
 
-  ObjectStore(
+  public ObjectStore(
       StorageBackend backend,
       Collection<StoredResource> resources,
       RecentChanges recentChanges,

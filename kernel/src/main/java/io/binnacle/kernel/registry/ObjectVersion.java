@@ -1,13 +1,12 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.codec.JsonNameCache;
-import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.codec.PartialJsonReader;
-import io.binnacle.kernel.encryption.UnreadableValue;
+import io.binnacle.apimachinery.codec.JsonNameCache;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.RepresentationCache.Representations;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// The recent changes of all resources, in the order in which they were applied. Limits the memory
 /// that all of them take together. Watches that start at an older revision read the store's
 /// history. Thread-safe.
-final class RecentChanges {
+public final class RecentChanges {
   /// The part of the heap that the changes may keep from being freed.
   private static final int PART_OF_HEAP = 128;
 
@@ -21,7 +21,7 @@ final class RecentChanges {
 
   private record CachedChange(ResourceCache cache, ObjectChange change) {}
 
-  RecentChanges() {
+  public RecentChanges() {
     this(Math.clamp(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MIN_LIMIT, MAX_LIMIT));
   }
 

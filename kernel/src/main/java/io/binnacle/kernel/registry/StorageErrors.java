@@ -43,7 +43,7 @@ public final class StorageErrors {
   }
 
   /// Translates the failure of a commit, for which `TIMEOUT` means that nothing was applied.
-  static ApiException translateCommit(StorageException failure) {
+  public static ApiException translateCommit(StorageException failure) {
     return failure.reason() == StorageException.Code.TIMEOUT
         ? unavailable(failure)
         : translate(failure);

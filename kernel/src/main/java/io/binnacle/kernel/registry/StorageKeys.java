@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.codec.JsonNameCache;
+import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;

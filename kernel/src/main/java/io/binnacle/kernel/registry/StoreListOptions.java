@@ -4,11 +4,11 @@ import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.ReadOptions;
 
 /// Creates the options for lists of the store's entries.
-final class StoreListOptions {
+public final class StoreListOptions {
   private StoreListOptions() {}
 
   /// Returns the options for all entries of a range, with their values, in one page.
-  static ListOptions wholeRange(ReadOptions read) {
+  public static ListOptions wholeRange(ReadOptions read) {
     return new ListOptions(read, 0, /* keysOnly= */ false);
   }
 }

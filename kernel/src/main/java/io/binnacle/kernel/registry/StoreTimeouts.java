@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /// The longest times that a request waits for the store, however long its client would wait: after
 /// some seconds the client gets an error and can try another server.
-final class StoreTimeouts {
+public final class StoreTimeouts {
   private static final Duration READ = Duration.ofSeconds(5);
   private static final Duration COMMIT = Duration.ofSeconds(10);
 
@@ -16,13 +16,13 @@ final class StoreTimeouts {
   private StoreTimeouts() {}
 
   /// Returns the deadline of a consistent read, which needs a quorum.
-  static Deadline forRead(Deadline requested) {
+  public static Deadline forRead(Deadline requested) {
     return earlier(requested, READ);
   }
 
   /// Returns the deadline of a commit. A commit that was proposed before the deadline may still be
   /// applied after it: the store then reports `INDETERMINATE`, not `TIMEOUT`.
-  static Deadline forCommit(Deadline requested) {
+  public static Deadline forCommit(Deadline requested) {
     return earlier(requested, COMMIT);
   }
 

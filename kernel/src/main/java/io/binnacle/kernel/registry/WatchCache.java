@@ -1,7 +1,6 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.kernel.encryption.UnreadableValue;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
 import io.binnacle.kernel.registry.ResourceCache.Update;

@@ -1,13 +1,13 @@
 package io.binnacle.kernel.request;
 
-import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.operation.StatusRendering;
+import io.binnacle.kernel.rendering.StatusRendering;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.slf4j.Logger;

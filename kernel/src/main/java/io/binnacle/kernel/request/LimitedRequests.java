@@ -3,13 +3,12 @@ package io.binnacle.kernel.request;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
-import io.binnacle.kernel.flowcontrol.RequestLimiter;
-import io.binnacle.kernel.flowcontrol.RequestLimiter.Admitted;
-import io.binnacle.kernel.flowcontrol.RequestLimiter.Arrival;
-import io.binnacle.kernel.flowcontrol.RequestLimiter.Refused;
-import io.binnacle.kernel.flowcontrol.RequestLimiter.Seat;
 import io.binnacle.kernel.metrics.InflightRequests;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.request.RequestLimiter.Admitted;
+import io.binnacle.kernel.request.RequestLimiter.Arrival;
+import io.binnacle.kernel.request.RequestLimiter.Refused;
+import io.binnacle.kernel.request.RequestLimiter.Seat;
 import io.binnacle.spi.model.Status;
 import java.util.function.Function;
 

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.resource;
 
-import io.binnacle.kernel.schema.StructSchema;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.List;

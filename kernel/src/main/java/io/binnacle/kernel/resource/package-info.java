@@ -1,5 +1,4 @@
-/// The built-in resources as data, read from the tables of this package: names, scope, verbs,
-/// subresources and schemas.
+/// The names, scope, verbs and storage of a resource.
 @NullMarked
 package io.binnacle.kernel.resource;
 

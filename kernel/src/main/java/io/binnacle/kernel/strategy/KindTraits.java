@@ -1,6 +1,6 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.kernel.value.ObjectValues;
+import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -151,24 +151,24 @@ public record KindTraits(
   }
 
   /// Removes the status that a new object may not have.
-  ObjectValue dropStatus(ObjectValue object) {
+  public ObjectValue dropStatus(ObjectValue object) {
     return status == StatusRule.SEPARATE ? object.without("status") : object;
   }
 
   /// Returns `object` with the status of `old`, if only `/status` changes it.
-  ObjectValue keepStatus(ObjectValue object, ObjectValue old) {
+  public ObjectValue keepStatus(ObjectValue object, ObjectValue old) {
     return status == StatusRule.FREE ? object : ObjectValues.copyMember(object, old, "status");
   }
 
   /// Sets the generation of a new object to 1, if the kind has one.
-  ObjectValue beginGeneration(ObjectValue object) {
+  public ObjectValue beginGeneration(ObjectValue object) {
     return has(StrategyOption.SETS_FIRST_GENERATION)
         ? object.withAt(NumberValue.of(1), "metadata", "generation")
         : object;
   }
 
   /// Raises the generation if one of the fields in [#generation] changed.
-  ObjectValue raiseGeneration(ObjectValue object, ObjectValue old) {
+  public ObjectValue raiseGeneration(ObjectValue object, ObjectValue old) {
     for (List<String> path : generation) {
       String[] steps = path.toArray(String[]::new);
       boolean same =
@@ -184,7 +184,7 @@ public record KindTraits(
   }
 
   /// Returns `old` with the status of `object`, and with the metadata that may change with it.
-  ObjectValue keepAllButStatus(ObjectValue object, ObjectValue old) {
+  public ObjectValue keepAllButStatus(ObjectValue object, ObjectValue old) {
     ObjectValue.Builder kept = ObjectValue.builder(old.size() + 1);
     for (int i = 0; i < old.size(); i++) {
       String name = old.nameAt(i);
@@ -224,7 +224,7 @@ public record KindTraits(
 
   /// Compares as Go's `Semantic.DeepEqual` does: an absent value equals null and an empty one. In
   /// nested values, null equals an empty value too, since Go writes either.
-  static boolean semanticDeepEqual(Optional<Value> one, Optional<Value> other) {
+  public static boolean semanticDeepEqual(Optional<Value> one, Optional<Value> other) {
     return areEqual(
         one.orElse(NullValue.NULL), other.orElse(NullValue.NULL), KindTraits::isEmptyOrNull);
   }

@@ -1,5 +1,4 @@
-/// Strategies of resources, as in upstream's `pkg/registry`: what is particular to a kind when its
-/// objects are created, updated or deleted.
+/// The interface through which a kind prepares and validates its objects.
 @NullMarked
 package io.binnacle.kernel.strategy;
 

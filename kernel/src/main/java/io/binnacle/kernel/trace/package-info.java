@@ -1,5 +1,4 @@
-/// The steps of requests and their durations: for the log of slow requests, for metrics, and for
-/// traces that are sent to a collector.
+/// The steps of a request with their durations, and the choice of requests to trace.
 @NullMarked
 package io.binnacle.kernel.trace;
 

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.codec.JsonWriter;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.spi.model.GroupVersionKind;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The store in memory, whose feed of changes can be held or cut, and whose calls can be interfered
 /// with. Thread-safe.
-final class InterceptedBackend extends ForwardingBackend {
+public final class InterceptedBackend extends ForwardingBackend {
   /// Done instead of, or before, a call of the store.
   interface Interference {
     void run() throws StorageException;

@@ -2,7 +2,7 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;

@@ -25,20 +25,20 @@ import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /// An object store over a store that tests can interfere with, with gizmos in it.
-final class RegistryFixture implements AutoCloseable {
-  static final ResourceDefinition GIZMOS = MadeUpResource.GIZMOS.definition();
+public final class RegistryFixture implements AutoCloseable {
+  public static final ResourceDefinition GIZMOS = MadeUpResource.GIZMOS.definition();
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /// At most this many changes are in memory. Watches from older revisions read the store's
   /// history.
   static final int RECENT_CHANGES = 100;
 
-  final InterceptedBackend backend = new InterceptedBackend();
+  public final InterceptedBackend backend = new InterceptedBackend();
   final ObjectStore store;
   private final MetricRegistry metricRegistry = new MetricRegistry();
   private final StorageMetrics metrics = new StorageMetrics(metricRegistry);
 
-  RegistryFixture() throws Exception {
+  public RegistryFixture() throws Exception {
     backend.start();
     store = another();
   }
@@ -66,16 +66,16 @@ final class RegistryFixture implements AutoCloseable {
         .sum();
   }
 
-  static Deadline soon() {
+  public static Deadline soon() {
     return Deadline.after(PATIENCE);
   }
 
-  static ObjectKey key(String text) {
+  public static ObjectKey key(String text) {
     return StorageKeys.parse(text);
   }
 
   /// A gizmo whose label `on` tells whether it is wanted, and whose data hold a text.
-  static ObjectValue gizmo(String key, boolean on, String text) {
+  public static ObjectValue gizmo(String key, boolean on, String text) {
     ObjectKey parsed = key(key);
     return ObjectValue.builder()
         .put("kind", "Gizmo")
@@ -95,7 +95,7 @@ final class RegistryFixture implements AutoCloseable {
     return object.value().text("metadata", "labels", "on").orElse("").equals("true");
   }
 
-  static String text(ObjectVersion object) {
+  public static String text(ObjectVersion object) {
     return object.value().text("data", "text").orElse("");
   }
 
@@ -156,12 +156,12 @@ final class RegistryFixture implements AutoCloseable {
     return event.type() + " " + object.key() + "=" + text(object) + " @" + event.revision();
   }
 
-  static Status failure(ThrowingCallable call) {
+  public static Status failure(ThrowingCallable call) {
     return Assertions.catchThrowableOfType(ApiException.class, call).status();
   }
 
   /// Waits until something is so.
-  static void eventually(BooleanSupplier condition) {
+  public static void eventually(BooleanSupplier condition) {
     Deadline deadline = soon();
     while (!condition.getAsBoolean()) {
       if (deadline.passed()) {

@@ -1,12 +1,12 @@
 package io.binnacle.benchmarks;
 
-import io.binnacle.kernel.codec.JsonReader;
-import io.binnacle.kernel.codec.JsonWriter;
-import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.codec.ProtobufReader;
-import io.binnacle.kernel.schema.IllTypedException;
-import io.binnacle.kernel.schema.NormalizedObject;
-import io.binnacle.kernel.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ProtobufReader;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.ObjectNormalizer;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.binnacle.benchmarks;
 
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.benchmarks.load.PodManifests;
-import io.binnacle.kernel.apis.BuiltInApis;
-import io.binnacle.kernel.codec.JsonReader;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;

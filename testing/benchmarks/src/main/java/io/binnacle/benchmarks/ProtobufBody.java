@@ -1,12 +1,12 @@
 package io.binnacle.benchmarks;
 
-import io.binnacle.kernel.schema.Field;
-import io.binnacle.kernel.schema.ListSchema;
-import io.binnacle.kernel.schema.MapSchema;
-import io.binnacle.kernel.schema.ScalarSchema;
-import io.binnacle.kernel.schema.ScalarType;
-import io.binnacle.kernel.schema.Schema;
-import io.binnacle.kernel.schema.StructSchema;
+import io.binnacle.apimachinery.schema.Field;
+import io.binnacle.apimachinery.schema.ListSchema;
+import io.binnacle.apimachinery.schema.MapSchema;
+import io.binnacle.apimachinery.schema.ScalarSchema;
+import io.binnacle.apimachinery.schema.ScalarType;
+import io.binnacle.apimachinery.schema.Schema;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;

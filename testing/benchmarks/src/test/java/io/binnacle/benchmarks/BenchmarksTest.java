@@ -2,8 +2,8 @@ package io.binnacle.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.codec.MalformedException;
-import io.binnacle.kernel.codec.ProtobufReader;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ProtobufReader;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Tier;
 import java.util.Collection;

@@ -16,7 +16,11 @@ class ExampleIT {
   void theOperatorIsBuiltAndTested(@TempDir Path work) throws Exception {
     assertThat(
             ExampleBuild.jar(
-                "website-operator-java", work, "testing/embedded", "distribution/launcher", "testing/binnacle-test"))
+                "website-operator-java",
+                work,
+                "testing/embedded",
+                "distribution/launcher",
+                "testing/binnacle-test"))
         .isNotEmptyFile();
     assertThat(work.resolve("website-operator-java/target/surefire-reports"))
         .isDirectoryContaining("glob:**WebsiteOperatorTest.txt");

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A client written in Go, built from its module under `testing/compatibility/go` the first time it is
-/// asked for. Where Go is missing its tests fail.
+/// A client written in Go, built from its module under `testing/compatibility/go` the first time it
+/// is asked for. Where Go is missing its tests fail.
 ///
 /// Thread-safe.
 public final class GoProgram {

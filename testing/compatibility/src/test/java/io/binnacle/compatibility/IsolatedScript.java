@@ -1,7 +1,7 @@
 package io.binnacle.compatibility;
 
-import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

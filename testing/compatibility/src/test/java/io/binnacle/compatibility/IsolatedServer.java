@@ -2,8 +2,8 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Ended;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.binnacle.compatibility;
 
-import io.binnacle.distribution.server.Ended;
-import io.binnacle.distribution.server.ReservedPorts;
 import io.binnacle.distribution.server.Served;
+import io.binnacle.testing.Ended;
+import io.binnacle.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.binnacle.compatibility;
 
-import io.binnacle.distribution.server.ReservedPorts;
+import io.binnacle.testing.ReservedPorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Ended;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;

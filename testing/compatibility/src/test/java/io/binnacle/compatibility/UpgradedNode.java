@@ -2,9 +2,9 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.Ended;
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.distribution.server.ReservedPorts;
+import io.binnacle.testing.Ended;
+import io.binnacle.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import com.google.gson.reflect.TypeToken;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.binnacle.distribution.server.Ended;
+import io.binnacle.testing.Ended;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

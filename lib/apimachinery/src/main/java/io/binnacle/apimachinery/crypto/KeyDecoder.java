@@ -42,7 +42,7 @@ public final class KeyDecoder {
             .orElseThrow(() -> new InvalidKeyException("it holds no private key")));
   }
 
-  static PrivateKey privateKey(PemBlock block) throws GeneralSecurityException {
+  public static PrivateKey privateKey(PemBlock block) throws GeneralSecurityException {
     byte[] der = block.content().unsafeArray();
     try {
       PrivateKeyInfo info =

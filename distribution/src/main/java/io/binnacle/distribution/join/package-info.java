@@ -1,5 +1,0 @@
-/// Makes a new node a member of a cluster.
-@NullMarked
-package io.binnacle.distribution.join;
-
-import org.jspecify.annotations.NullMarked;

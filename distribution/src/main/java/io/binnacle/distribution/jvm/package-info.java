@@ -1,6 +1,0 @@
-/// Makes a server's JVM start quickly: its options, and a cache of loaded classes that it keeps
-/// between runs.
-@NullMarked
-package io.binnacle.distribution.jvm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The entry point of the process.
-@NullMarked
-package io.binnacle.distribution;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What ordinary users may not do, through the whole server in this JVM.
-@NullMarked
-package io.binnacle.distribution.access;
-
-import org.jspecify.annotations.NullMarked;

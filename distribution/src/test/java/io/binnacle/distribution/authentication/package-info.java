@@ -1,5 +1,0 @@
-/// Tests of authenticators with the expressions, files and certificates of the kernel.
-@NullMarked
-package io.binnacle.distribution.authentication;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.distribution.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What operators see of a server: its metrics, and the files in `docs` that use them.
-@NullMarked
-package io.binnacle.distribution.monitoring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.distribution.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Admission webhooks with a whole server and webhooks that a test runs.
-@NullMarked
-package io.binnacle.distribution.webhook;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The group `admissionregistration.k8s.io`: webhook configurations, admission policies and their
-/// bindings.
-@NullMarked
-package io.binnacle.kernel.apis.admissionregistration;
-
-import org.jspecify.annotations.NullMarked;

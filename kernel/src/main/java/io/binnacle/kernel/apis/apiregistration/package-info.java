@@ -1,5 +1,0 @@
-/// The group `apiregistration.k8s.io`: APIServices.
-@NullMarked
-package io.binnacle.kernel.apis.apiregistration;
-
-import org.jspecify.annotations.NullMarked;

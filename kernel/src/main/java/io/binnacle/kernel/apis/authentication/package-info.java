@@ -1,5 +1,0 @@
-/// The group `authentication.k8s.io`: TokenReviews and SelfSubjectReviews.
-@NullMarked
-package io.binnacle.kernel.apis.authentication;
-
-import org.jspecify.annotations.NullMarked;

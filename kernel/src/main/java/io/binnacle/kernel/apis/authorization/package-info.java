@@ -1,5 +1,0 @@
-/// The group `authorization.k8s.io`: access reviews and SelfSubjectRulesReviews.
-@NullMarked
-package io.binnacle.kernel.apis.authorization;
-
-import org.jspecify.annotations.NullMarked;

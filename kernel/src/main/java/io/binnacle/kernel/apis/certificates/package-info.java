@@ -1,5 +1,0 @@
-/// The group `certificates.k8s.io`: CertificateSigningRequests.
-@NullMarked
-package io.binnacle.kernel.apis.certificates;
-
-import org.jspecify.annotations.NullMarked;

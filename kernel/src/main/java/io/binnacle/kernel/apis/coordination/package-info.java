@@ -1,5 +1,0 @@
-/// The group `coordination.k8s.io`: Leases.
-@NullMarked
-package io.binnacle.kernel.apis.coordination;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// ConfigMaps and Secrets.
-@NullMarked
-package io.binnacle.kernel.apis.core.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Events, of both `v1` and `events.k8s.io/v1`: the two groups serve the same objects.
-@NullMarked
-package io.binnacle.kernel.apis.core.event;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Namespaces, and the controller that deletes the objects of a terminating one.
-@NullMarked
-package io.binnacle.kernel.apis.core.namespace;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Pods and their subresources: `binding`, `eviction`, `log`, `exec`, `resize` and the others.
-@NullMarked
-package io.binnacle.kernel.apis.core.pod;
-
-import org.jspecify.annotations.NullMarked;

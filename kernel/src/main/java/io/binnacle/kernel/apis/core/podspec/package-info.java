@@ -1,6 +1,0 @@
-/// The defaults, validation and warnings of a pod specification, which Pods and the pod templates
-/// of all workloads share.
-@NullMarked
-package io.binnacle.kernel.apis.core.podspec;
-
-import org.jspecify.annotations.NullMarked;

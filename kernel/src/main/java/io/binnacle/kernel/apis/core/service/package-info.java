@@ -1,5 +1,0 @@
-/// Services and Endpoints. [ServiceAllocator] chooses cluster IPs and node ports.
-@NullMarked
-package io.binnacle.kernel.apis.core.service;
-
-import org.jspecify.annotations.NullMarked;

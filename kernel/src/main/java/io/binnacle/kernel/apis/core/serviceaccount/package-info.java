@@ -1,5 +1,0 @@
-/// ServiceAccounts.
-@NullMarked
-package io.binnacle.kernel.apis.core.serviceaccount;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The group `discovery.k8s.io`: EndpointSlices.
-@NullMarked
-package io.binnacle.kernel.apis.discovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The group `flowcontrol.apiserver.k8s.io`: FlowSchemas and PriorityLevelConfigurations.
-@NullMarked
-package io.binnacle.kernel.apis.flowcontrol;
-
-import org.jspecify.annotations.NullMarked;

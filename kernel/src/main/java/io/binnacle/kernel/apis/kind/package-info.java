@@ -1,6 +1,0 @@
-/// What a built-in kind consists of ([KindDefinition]), and how the kernel serves it
-/// ([BuiltInResource]).
-@NullMarked
-package io.binnacle.kernel.apis.kind;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The group `networking.k8s.io`: Ingresses, IngressClasses, NetworkPolicies, IPAddresses, and
-/// ServiceCIDRs with their controller.
-@NullMarked
-package io.binnacle.kernel.apis.networking;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The group `node.k8s.io`: RuntimeClasses.
-@NullMarked
-package io.binnacle.kernel.apis.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Reads the columns of `kubectl get`, and prints the cells that several API groups share.
-@NullMarked
-package io.binnacle.kernel.apis.printing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Finds the kubelets, pods and Service endpoints that subresources such as `proxy`, `exec` and
-/// `log` connect to.
-@NullMarked
-package io.binnacle.kernel.apis.proxy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The group `rbac.authorization.k8s.io`: roles, their bindings, and the check against privilege
-/// escalation.
-@NullMarked
-package io.binnacle.kernel.apis.rbac;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The group `resource.k8s.io`: the kinds of dynamic resource allocation.
-@NullMarked
-package io.binnacle.kernel.apis.resource;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The group `storage.k8s.io`: StorageClasses, VolumeAttachments and the CSI kinds.
-@NullMarked
-package io.binnacle.kernel.apis.storage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.binnacle.kernel.cel.step;
-
-import io.binnacle.kernel.cel.value.CelValue;
-
-/// The result of an evaluation.
-///
-/// @param value the value, or an error
-/// @param cost the cost; higher than the limit if the evaluation was cancelled because of it
-public record Evaluation(CelValue value, long cost) {}

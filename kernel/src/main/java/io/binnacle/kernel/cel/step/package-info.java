@@ -1,6 +1,0 @@
-/// Evaluates CEL expressions that were compiled to trees of steps, with the semantics and the costs
-/// of cel-go and of the CEL libraries of Kubernetes 1.36. Pure.
-@NullMarked
-package io.binnacle.kernel.cel.step;
-
-import org.jspecify.annotations.NullMarked;

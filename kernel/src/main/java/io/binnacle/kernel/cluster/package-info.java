@@ -1,5 +1,0 @@
-/// Joining nodes: bootstrap tokens for them, and the request by which a node joins the cluster.
-@NullMarked
-package io.binnacle.kernel.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Runs controllers: elects the server that runs them, informs them of changes, and has their keys
-/// reconciled.
-@NullMarked
-package io.binnacle.kernel.controller;
-
-import org.jspecify.annotations.NullMarked;

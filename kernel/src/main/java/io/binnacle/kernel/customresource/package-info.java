@@ -1,7 +1,0 @@
-/// Serves custom resources: watches the CustomResourceDefinitions, and makes a served resource for
-/// each of their versions. Sets the conditions of the definitions, and deletes the objects of
-/// deleted ones.
-@NullMarked
-package io.binnacle.kernel.customresource;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Discovery, `/version` and OpenAPI, made from the catalog of resources and cached as bytes.
-@NullMarked
-package io.binnacle.kernel.discovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Secretbox, the cipher of NaCl that the JDK does not have.
-@NullMarked
-package io.binnacle.kernel.encryption.crypto;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package io.binnacle.kernel.engine;
+
+import io.binnacle.apimachinery.codec.DeepDocumentException;
+import io.binnacle.apimachinery.codec.NestingDepth;
+import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.operation.LargeStackRunner;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.spi.storage.Deadline;
+import java.io.InputStream;
+
+/// Dispatches requests. If a body is nested too deeply for the stack of the request's thread, uses
+/// a thread with a large stack: decoding, defaulting and validation are recursive. Thread-safe.
+final class DeepBodyDispatcher implements OperationDispatcher {
+  private final OperationDispatcher dispatcher;
+
+  DeepBodyDispatcher(OperationDispatcher dispatcher) {
+    this.dispatcher = dispatcher;
+  }
+
+  @Override
+  public Response dispatch(OperationRequest request) {
+    try {
+      return dispatcher.dispatch(request.withBody(new LimitedBody(request.body())));
+    } catch (DeepDocumentException deep) {
+      // Nothing was done yet: an operation reads the body before it reads or writes objects.
+      return LargeStackRunner.run(() -> dispatcher.dispatch(request.withBody(deep::document)));
+    }
+  }
+
+  /// Throws a [DeepDocumentException] instead of returning a body that may be nested too deeply.
+  private record LimitedBody(RequestBody body) implements RequestBody {
+    @Override
+    public byte[] read() {
+      byte[] read = body.read();
+      RequestTrace.completed("read the body");
+      if (NestingDepth.mayBeDeep(read)) {
+        throw new DeepDocumentException(read);
+      }
+      return read;
+    }
+
+    @Override
+    public InputStream stream() {
+      return body.stream();
+    }
+
+    @Override
+    public RequestBody withDeadline(Deadline end) {
+      return new LimitedBody(body.withDeadline(end));
+    }
+  }
+}

@@ -1,0 +1,237 @@
+package io.binnacle.kernel.engine;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.kernel.catalog.KindSchemas;
+import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.operation.ObjectView;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.operation.ResourceHandlers;
+import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.SubresourceDefinition;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds the operation for a request, as go-restful's routes do upstream: 404 for unknown paths,
+/// 405 for unsupported methods. Custom resources have no such routes upstream, and other errors.
+/// Thread-safe.
+final class ResourceDispatcher implements OperationDispatcher {
+  private final LiveCatalog catalog;
+  private final Map<Verb, Operation> verbs;
+  private final Map<GroupVersionResource, ResourceHandlers> handlers;
+
+  /// @param verbs the operation for each verb of stored resources
+  /// @param handlers the handlers of the resources that need more than the generic ones
+  ResourceDispatcher(
+      LiveCatalog catalog,
+      Map<Verb, Operation> verbs,
+      Map<GroupVersionResource, ResourceHandlers> handlers) {
+    this.catalog = catalog;
+    this.verbs = Map.copyOf(verbs);
+    this.handlers = Map.copyOf(handlers);
+  }
+
+  @Override
+  public Response dispatch(OperationRequest request) {
+    GroupVersionResource address = request.resource();
+    ResourceCatalog served = catalog.get();
+    Optional<ServedResource> found = served.findServed(address);
+    if (found.isEmpty()) {
+      // Another server may have defined it a moment ago.
+      served = catalog.newest(address, request.deadline());
+      found = served.findServed(address);
+    }
+    if (found.isEmpty()) {
+      if (!served.isBuiltIn(address.group())) {
+        return pageNotFound();
+      }
+      throw ApiErrors.resourceNotServed();
+    }
+    ServedResource resource = found.get();
+    if (isCustom(resource) && !fitsScope(request, resource.definition())) {
+      return pageNotFound();
+    }
+    ObjectKey key = key(request, resource.definition());
+    checkName(key.name());
+    try {
+      return request.subresource().isEmpty()
+          ? dispatchResource(request, resource, key)
+          : dispatchSubresource(request, resource, key, served);
+    } catch (ApiException e) {
+      // Its definition was deleted while the request ran: answer as to the next one.
+      if (e.status().code() == 404
+          && isCustom(resource)
+          && catalog.get().findServed(address).isEmpty()) {
+        return pageNotFound();
+      }
+      throw e;
+    }
+  }
+
+  private static boolean isCustom(ServedResource resource) {
+    return resource.goType().isEmpty();
+  }
+
+  /// Whether the path of a custom resource names a namespace if the resource is namespaced, and
+  /// none otherwise. A cluster-scoped custom resource may have the name `namespaces`: the path of
+  /// its object `a` looks like that of a Namespace, and was authorized in the namespace `a`.
+  private static boolean fitsScope(OperationRequest request, ResourceDefinition definition) {
+    boolean spansNamespaces = request.verb() == Verb.LIST || request.verb() == Verb.WATCH;
+    return definition.namespaced()
+        ? spansNamespaces || !request.namespace().isEmpty()
+        : request.namespace().isEmpty();
+  }
+
+  private Response dispatchResource(
+      OperationRequest request, ServedResource resource, ObjectKey key) {
+    ResourceDefinition definition = resource.definition();
+    Verb verb = request.verb();
+    if (!supports(verb, definition, key)) {
+      throw isCustom(resource) && key.name().isEmpty()
+          ? ApiErrors.badRequest("name must be provided")
+          : ApiErrors.methodNotAllowed();
+    }
+    RequestTarget target = target(request, resource, key, new ObjectView.WholeObject(resource));
+    Optional<Operation> own = target.handlers().operationFor(request);
+    if (own.isPresent()) {
+      return own.get().execute(target);
+    }
+    if (!definition.isStored()) {
+      throw ApiErrors.resourceNotServed();
+    }
+    return operation(verb).execute(target);
+  }
+
+  /// Whether the resource supports the verb on a path with this key.
+  private static boolean supports(Verb verb, ResourceDefinition definition, ObjectKey key) {
+    boolean named = !key.name().isEmpty();
+    boolean namespaceFits = !definition.namespaced() || !key.namespace().isEmpty();
+    boolean pathFits =
+        switch (verb) {
+          case GET, UPDATE, PATCH, DELETE -> named;
+          case CREATE, DELETE_COLLECTION -> !named && namespaceFits;
+          case LIST -> !named;
+          case WATCH -> true;
+          case NONE -> false;
+        };
+    return pathFits && definition.supports(verb.word());
+  }
+
+  private Response dispatchSubresource(
+      OperationRequest request, ServedResource resource, ObjectKey key, ResourceCatalog served) {
+    ResourceDefinition definition = resource.definition();
+    SubresourceDefinition subresource =
+        definition
+            .subresource(request.subresource())
+            .orElseThrow(
+                () ->
+                    isCustom(resource)
+                        ? ApiErrors.notFound(definition.address(), key.name())
+                        : ApiErrors.resourceNotServed());
+    if (key.name().isEmpty()) {
+      throw ApiErrors.resourceNotServed();
+    }
+    if (request.verb() == Verb.WATCH) {
+      // Subresources cannot be watched.
+      throw ApiErrors.resourceNotServed();
+    }
+    if (!subresource.verbs().contains(request.verb().word())) {
+      throw isCustom(resource)
+          ? ApiErrors.methodNotSupported(definition.address(), request.verb().word())
+          : ApiErrors.methodNotAllowed();
+    }
+    RequestTarget target = target(request, resource, key, view(resource, subresource, served));
+    Optional<Operation> own = target.handlers().operationFor(request);
+    if (own.isPresent()) {
+      return own.get().execute(target);
+    }
+    if (request.verb() == Verb.CREATE) {
+      throw ApiErrors.resourceNotServed();
+    }
+    target.updateStrategy(); // fails with 404 if the subresource has none
+    return operation(request.verb()).execute(target);
+  }
+
+  private static ObjectView view(
+      ServedResource resource, SubresourceDefinition subresource, ResourceCatalog served) {
+    if (subresource.kind().equals(resource.definition().kind())) {
+      return new ObjectView.WholeObject(resource);
+    }
+    StructSchema schema = KindSchemas.of(served, subresource.kind());
+    return subresource.name().equals("scale")
+        ? new ObjectView.Scale(subresource.kind(), schema, resource.scale().orElseThrow())
+        : new ObjectView.OtherType(subresource.kind(), schema);
+  }
+
+  private Operation operation(Verb verb) {
+    Operation operation = verbs.get(verb);
+    if (operation == null) {
+      throw ApiErrors.methodNotAllowed();
+    }
+    return operation;
+  }
+
+  private RequestTarget target(
+      OperationRequest request, ServedResource resource, ObjectKey key, ObjectView view) {
+    resource
+        .deprecationWarning()
+        .ifPresent(
+            warning -> {
+              request.warnings().add(warning);
+              request.audit().annotate("k8s.io/deprecated", "true");
+            });
+    ResourceHandlers bound = handlers.get(resource.definition().address());
+    return new RequestTarget(
+        request, resource, bound == null ? ResourceHandlers.generic(resource) : bound, key, view);
+  }
+
+  /// The key of the object in the path. The request was authorized in the namespace of its path, so
+  /// the path must fit the scope of the resource: cluster-scoped objects, Namespaces among them,
+  /// cannot be addressed through a namespace.
+  private static ObjectKey key(OperationRequest request, ResourceDefinition definition) {
+    boolean allNamespaces = request.namespace().isEmpty();
+    boolean scopeFits =
+        definition.namespaced()
+            ? !allNamespaces || request.name().isEmpty()
+            : !request.inNamespace();
+    boolean subpathFits = request.subpath().isEmpty() || request.subresource().equals("proxy");
+    if (!scopeFits || !subpathFits) {
+      throw ApiErrors.resourceNotServed();
+    }
+    return new ObjectKey(definition.namespaced() ? request.namespace() : "", request.name());
+  }
+
+  /// Refuses names that cannot be a path segment.
+  private static void checkName(String name) {
+    List<String> errors = NameRules.pathSegment(name);
+    if (!errors.isEmpty()) {
+      throw ApiErrors.badRequest(
+          "Name parameter invalid: " + FieldError.quote(name) + ": " + String.join(";", errors));
+    }
+  }
+
+  /// The response of Go's multiplexer for paths that nothing serves.
+  private static Response pageNotFound() {
+    byte[] text = "404 page not found\n".getBytes(StandardCharsets.UTF_8);
+    return new Response.Content(
+        404,
+        "text/plain; charset=utf-8",
+        List.of(new Header("X-Content-Type-Options", "nosniff")),
+        List.of(text));
+  }
+}

@@ -1,0 +1,6 @@
+/// Creates the generic operations ([ResourceEngine]) and finds the one for a request
+/// ([ResourceDispatcher]).
+@NullMarked
+package io.binnacle.kernel.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// CEL expressions for plugins.
-@NullMarked
-package io.binnacle.kernel.expression;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.binnacle.kernel.maintenance;
-
-/// Identifies this server.
-///
-/// @param node the name of this server in its store; the host name for a store of one server
-/// @param version the version of Binnacle
-/// @param store the name of the storage backend, e.g. `raft-mapdb`
-public record ServerIdentity(String node, String version, String store) {}

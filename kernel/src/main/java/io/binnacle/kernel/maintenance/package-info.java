@@ -1,6 +1,0 @@
-/// Maintenance of the store: the HTTP paths for operators, scheduled backups, the storage quota and
-/// the store's metrics.
-@NullMarked
-package io.binnacle.kernel.maintenance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Converts the entries that kube-apiserver keeps in etcd to those of this server, and back.
-@NullMarked
-package io.binnacle.kernel.migration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// JSON patch, JSON merge patch and strategic merge patch, with the results and error messages of
-/// kube-apiserver's Go libraries. Pure: functions of values to values.
-@NullMarked
-package io.binnacle.kernel.patch;
-
-import org.jspecify.annotations.NullMarked;

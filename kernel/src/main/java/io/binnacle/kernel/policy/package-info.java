@@ -1,6 +1,0 @@
-/// ValidatingAdmissionPolicies and MutatingAdmissionPolicies: matches requests and evaluates their
-/// expressions.
-@NullMarked
-package io.binnacle.kernel.policy;
-
-import org.jspecify.annotations.NullMarked;

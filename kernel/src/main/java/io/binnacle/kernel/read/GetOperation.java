@@ -1,0 +1,41 @@
+package io.binnacle.kernel.read;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.Negotiation;
+import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.QueryParameters;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.operation.ResourceVersionParser;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.rendering.Rendering;
+
+/// GET of one object or subresource.
+public final class GetOperation implements Operation {
+  private final ObjectStore store;
+  private final Rendering rendering;
+
+  public GetOperation(ObjectStore store, Rendering rendering) {
+    this.store = store;
+    this.rendering = rendering;
+  }
+
+  @Override
+  public Response execute(RequestTarget target) {
+    OutputFormat format = Negotiation.output(target);
+    if (QueryParameters.flag(target.request().query(), "export").orElse(false)) {
+      throw ApiErrors.badRequest(
+          "the export parameter, deprecated since v1.14, is no longer supported");
+    }
+    String version = QueryParameters.text(target.request().query(), "resourceVersion");
+    ResourceVersionParser.checkForGet(version);
+    ObjectVersion object =
+        store
+            .get(target.definition(), target.key(), version, target.request().deadline())
+            .orElseThrow(
+                () -> ApiErrors.notFound(target.definition().address(), target.key().name()));
+    return rendering.storedObject(target, target.view(), format, 200, object);
+  }
+}

@@ -1,0 +1,164 @@
+package io.binnacle.kernel.read;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.Negotiation;
+import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceSnapshot;
+import io.binnacle.kernel.registry.UnreadableObject;
+import io.binnacle.kernel.rendering.ListPage;
+import io.binnacle.kernel.rendering.ListRendering;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.Status;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// GET of a collection.
+public final class ListOperation implements Operation {
+  private static final String INCONSISTENT_CONTINUE =
+      "The provided continue parameter is too old to display a consistent list result. You can"
+          + " start a new list without the continue parameter, or use the continue token in this"
+          + " response to retrieve the remainder of the results. Continuing with the provided token"
+          + " results in an inconsistent list - objects that were created, modified, or deleted"
+          + " between the time the first chunk was returned and now may show up in the list.";
+
+  /// Stands for the last key of the previous page where there is no such page.
+  private static final String NO_PREVIOUS_PAGE = "";
+
+  private final ObjectStore store;
+  private final Operation watch;
+  private final ListRendering rendering;
+
+  /// @param watch handles lists with `watch` in their options
+  public ListOperation(ObjectStore store, Operation watch, ListRendering rendering) {
+    this.store = store;
+    this.watch = watch;
+    this.rendering = rendering;
+  }
+
+  @Override
+  public Response execute(RequestTarget target) {
+    OutputFormat format = Negotiation.outputOfWatchableRoute(target);
+    CollectionOptions options = CollectionOptions.of(target.request().query());
+    if (options.watch()) {
+      return watch.execute(target);
+    }
+    SelectionPredicate selection = SelectionPredicate.of(target, options);
+    ListPage page = page(target, options, selection);
+    store.recordList(target.definition(), page.examined(), page.objects().size());
+    return rendering.list(target, format, page);
+  }
+
+  public ListPage page(
+      RequestTarget target, CollectionOptions options, SelectionPredicate selection) {
+    String namespace = target.key().namespace();
+    if (options.continueToken().isEmpty()) {
+      ResourceSnapshot snapshot =
+          store.snapshot(target.definition(), options.listVersion(), target.request().deadline());
+      Optional<ObjectKey> onlyKey = selection.onlyKey(target);
+      return onlyKey.isPresent()
+          ? pageOfOne(snapshot, onlyKey.get(), selection)
+          : page(snapshot, namespace, NO_PREVIOUS_PAGE, limit(target, options), selection);
+    }
+    ContinueToken token = ContinueToken.decode(options.continueToken());
+    String version = options.resourceVersion();
+    if (!version.isEmpty() && !version.equals("0")) {
+      throw ApiErrors.badRequest("specifying resource version is not allowed when using continue");
+    }
+    ListVersion listVersion =
+        token.revision() < 0 ? new ListVersion.Latest() : new ListVersion.Exact(token.revision());
+    ResourceSnapshot snapshot = snapshot(target, listVersion, token);
+    // The page begins after this key: the one that the token names without its final `\0`.
+    String last =
+        token.start().endsWith("\0")
+            ? token.start().substring(0, token.start().length() - 1)
+            : token.start();
+    String after = namespace.isEmpty() ? last : namespace + "/" + last;
+    return page(snapshot, namespace, after, options.limit(), selection);
+  }
+
+  /// Returns the maximum number of objects; 0 for no maximum. Upstream's watch cache ignores
+  /// `limit` for resourceVersion `0`, but upstream does not cache every resource.
+  private static long limit(RequestTarget target, CollectionOptions options) {
+    boolean ignoresLimit =
+        options.resourceVersion().equals("0")
+            && !target.definition().storage().bypassesWatchCache();
+    return ignoresLimit ? 0 : options.limit();
+  }
+
+  /// Returns the state at the revision of the first page. If that revision is compacted, the error
+  /// has a token with which the client can continue at the newest revision.
+  private ResourceSnapshot snapshot(
+      RequestTarget target, ListVersion listVersion, ContinueToken token) {
+    try {
+      return store.snapshot(target.definition(), listVersion, target.request().deadline());
+    } catch (ApiException failed) {
+      if (failed.status().code() != 410) {
+        throw failed;
+      }
+      throw new ApiException(
+          Status.failure(410, "Expired", INCONSISTENT_CONTINUE),
+          ContinueToken.atNewestRevision(token.start()).encode());
+    }
+  }
+
+  /// The page for a selector that can match only one object.
+  private static ListPage pageOfOne(
+      ResourceSnapshot snapshot, ObjectKey onlyKey, SelectionPredicate selection) {
+    List<ObjectVersion> objects = snapshot.get(onlyKey).filter(selection).stream().toList();
+    return new ListPage(snapshot.revision(), objects, "", OptionalLong.empty(), 1);
+  }
+
+  /// @param after the last key of the previous page
+  /// @param limit the maximum number of objects; 0 for no maximum
+  private static ListPage page(
+      ResourceSnapshot snapshot,
+      String namespace,
+      String after,
+      long limit,
+      SelectionPredicate selection) {
+    List<ObjectVersion> objects = new ArrayList<>();
+    int examined = 0;
+    Iterator<ObjectVersion> remainingObjects = snapshot.readableAfter(namespace, after).iterator();
+    while (remainingObjects.hasNext() && (limit <= 0 || objects.size() < limit)) {
+      ObjectVersion object = remainingObjects.next();
+      examined++;
+      if (selection.test(object)) {
+        objects.add(object);
+      }
+    }
+    // Only a full page that ends before an object that cannot be decrypted is complete.
+    Optional<UnreadableObject> unreadable =
+        snapshot.firstUnreadableAfter(namespace, after, selection);
+    if (unreadable.isPresent()
+        && (limit <= 0
+            || objects.size() < limit
+            || unreadable.get().isBefore(objects.getLast().key()))) {
+      throw unreadable.get().listError();
+    }
+    if (unreadable.isEmpty() && (!remainingObjects.hasNext() || objects.isEmpty())) {
+      return new ListPage(snapshot.revision(), objects, "", OptionalLong.empty(), examined);
+    }
+    ObjectKey last = objects.getLast().key();
+    String relative = namespace.isEmpty() ? last.toString() : last.name();
+    OptionalLong remaining =
+        selection.selectsEverything() && unreadable.isEmpty()
+            ? OptionalLong.of(snapshot.countAfter(namespace, last.toString()))
+            : OptionalLong.empty();
+    return new ListPage(
+        snapshot.revision(),
+        objects,
+        ContinueToken.after(snapshot.revision(), relative).encode(),
+        remaining,
+        examined);
+  }
+}

@@ -1,0 +1,179 @@
+package io.binnacle.kernel.read;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.selector.FieldSelector;
+import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ObjectFilter;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Selects objects by the label selector, field selector and name of a request. Immutable and
+/// thread-safe.
+public final class SelectionPredicate implements ObjectFilter {
+  private static final String NAME = "metadata.name";
+  private static final String NAMESPACE = "metadata.namespace";
+
+  private final LabelSelector labels;
+  private final List<Requirement> requirements;
+  private final Strategy strategy;
+
+  /// One requirement of a field selector.
+  ///
+  /// @param path the path of the field
+  private record Requirement(String field, List<String> path, boolean equal, String value) {}
+
+  private SelectionPredicate(
+      LabelSelector labels, List<Requirement> requirements, Strategy strategy) {
+    this.labels = labels;
+    this.requirements = List.copyOf(requirements);
+    this.strategy = strategy;
+  }
+
+  /// The predicate of a list, watch or deletecollection.
+  public static SelectionPredicate of(RequestTarget target, CollectionOptions options) {
+    LabelSelector labels = LabelSelector.parse(options.labelSelector());
+    List<Requirement> requirements = new ArrayList<>();
+    for (FieldSelector.Requirement requirement :
+        FieldSelector.parse(options.fieldSelector()).requirements()) {
+      String field = target.resource().selectableField(requirement.field());
+      requirements.add(requirementOf(field, requirement.equal(), requirement.value()));
+    }
+    String name = target.key().name();
+    if (!name.isEmpty() && requirements.isEmpty()) {
+      requirements.add(requirementOf(NAME, /* equal= */ true, name));
+    } else if (!name.isEmpty() && !requiresName(requirements, name)) {
+      throw ApiErrors.badRequest("fieldSelector metadata.name doesn't match requested name");
+    }
+    return new SelectionPredicate(labels, requirements, target.strategy());
+  }
+
+  private static boolean requiresName(List<Requirement> requirements, String name) {
+    return requirements.stream()
+        .filter(requirement -> requirement.equal() && requirement.field().equals(NAME))
+        .findFirst()
+        .filter(requirement -> requirement.value().equals(name))
+        .isPresent();
+  }
+
+  private static Requirement requirementOf(String field, boolean equal, String value) {
+    return new Requirement(field, List.of(field.split("\\.", -1)), equal, value);
+  }
+
+  /// Whether it selects every object.
+  boolean selectsEverything() {
+    return labels.isEmpty() && requirements.isEmpty();
+  }
+
+  /// The only object that can match; empty when several can.
+  Optional<ObjectKey> onlyKey(RequestTarget target) {
+    Optional<String> name = requiredValue(NAME).filter(n -> !n.isEmpty());
+    if (name.isEmpty() || !target.definition().namespaced()) {
+      return name.map(n -> new ObjectKey("", n));
+    }
+    Optional<String> namespace =
+        Optional.of(target.key().namespace())
+            .filter(n -> !n.isEmpty())
+            .or(() -> requiredValue(NAMESPACE).filter(n -> !n.isEmpty()));
+    return namespace.map(n -> new ObjectKey(n, name.get()));
+  }
+
+  /// The value that a field must have.
+  private Optional<String> requiredValue(String field) {
+    return requirements.stream()
+        .filter(t -> t.equal() && t.field().equals(field))
+        .map(Requirement::value)
+        .findFirst();
+  }
+
+  @Override
+  public boolean test(ObjectVersion version) {
+    return (labels.isEmpty() || labels.matches(version.labels())) && matchesFields(version);
+  }
+
+  @Override
+  public boolean maySelect(ObjectKey key) {
+    return requirements.stream()
+        .allMatch(
+            requirement ->
+                switch (requirement.field()) {
+                  case NAME -> key.name().equals(requirement.value()) == requirement.equal();
+                  case NAMESPACE ->
+                      key.namespace().equals(requirement.value()) == requirement.equal();
+                  default -> true;
+                });
+  }
+
+  /// Parses the object only for fields that cannot be read without that.
+  private boolean matchesFields(ObjectVersion version) {
+    for (Requirement requirement : requirements) {
+      String value =
+          version
+              .selectorField(requirement.field())
+              .orElseGet(() -> field(version.value(), requirement));
+      if (value.equals(requirement.value()) != requirement.equal()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Whether it selects an object that is not stored and has no labels: a ComponentStatus.
+  public boolean selects(ObjectValue object) {
+    return matchesFields(object) && labels.matches(ObjectValue.empty());
+  }
+
+  private boolean matchesFields(ObjectValue object) {
+    for (Requirement requirement : requirements) {
+      if (field(object, requirement).equals(requirement.value()) != requirement.equal()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// The field as text; a missing one has Go's zero value.
+  private String field(ObjectValue object, Requirement requirement) {
+    return strategy
+        .selectableField(object, requirement.field())
+        .orElseGet(
+            () ->
+                at(object, requirement.path())
+                    .map(SelectionPredicate::text)
+                    .orElse(zeroValue(requirement)));
+  }
+
+  private static Optional<Value> at(ObjectValue object, List<String> path) {
+    Optional<Value> value = object.get(path.getFirst());
+    for (int i = 1; i < path.size() && value.isPresent(); i++) {
+      String step = path.get(i);
+      value = value.get() instanceof ObjectValue inner ? inner.get(step) : Optional.<Value>empty();
+    }
+    return value;
+  }
+
+  private static String text(Value value) {
+    return switch (value) {
+      case TextValue text -> text.text();
+      case NumberValue.IntegerNumber number -> Long.toString(number.number());
+      case BoolValue flag -> flag == BoolValue.TRUE ? "true" : "false";
+      default -> "";
+    };
+  }
+
+  private static String zeroValue(Requirement requirement) {
+    return switch (requirement.field()) {
+      case "status.replicas", "status.successful" -> "0";
+      default -> "";
+    };
+  }
+}

@@ -1,6 +1,0 @@
-/// The releases that the nodes of a cluster run, and the features that all of them must know before
-/// one is used.
-@NullMarked
-package io.binnacle.kernel.release;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package io.binnacle.kernel.rendering;
+
+import io.binnacle.apimachinery.codec.ProtobufWriter;
+import io.binnacle.apimachinery.schema.SchemaSet;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Writes objects and lists as protobuf, from messages that all responses share. Thread-safe.
+public final class ProtobufRendering {
+  private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
+  private static final byte[] TAIL = ProtobufWriter.envelopeTail();
+
+  /// The numbers of the fields of a list. In an object, `metadata` has the same number.
+  private static final int METADATA_FIELD = 1;
+
+  private static final int ITEMS_FIELD = 2;
+
+  private final StructSchema status;
+  private final StructSchema listMeta;
+  private final StructSchema objectMeta;
+
+  public ProtobufRendering(SchemaSet schemas) {
+    this.status = schemas.get(META + "Status");
+    this.listMeta = schemas.get(META + "ListMeta");
+    this.objectMeta = schemas.get(META + "ObjectMeta");
+  }
+
+  /// The message of a stored object.
+  byte[] message(RequestTarget target, ObjectVersion object) {
+    StructSchema schema = target.definition().schema();
+    return object.encoded("protobuf", value -> ProtobufWriter.message(value, schema));
+  }
+
+  /// The message of the `PartialObjectMetadata` of a stored object.
+  byte[] metadata(RequestTarget target, ObjectVersion object) {
+    return object.encoded(
+        "protobuf metadata",
+        value -> metadata(target.strategy().withoutVersionSpecificMetadata(value)));
+  }
+
+  /// The message of the `PartialObjectMetadata` of an object.
+  byte[] metadata(ObjectValue object) {
+    byte[] message = ProtobufWriter.message(Metadata.of(object), objectMeta);
+    return join(ProtobufWriter.fieldHead(METADATA_FIELD, message.length), message);
+  }
+
+  byte[] status(ObjectValue object) {
+    return ProtobufWriter.message(object, status);
+  }
+
+  Response.Content object(int code, GroupVersionKind kind, byte[] message) {
+    return response(code, inEnvelope(kind, message.length, List.of(message)));
+  }
+
+  /// @param metadata the metadata of the list
+  /// @param items the messages of the objects
+  Response.Content list(GroupVersionKind kind, ObjectValue metadata, List<byte[]> items) {
+    byte[] meta = ProtobufWriter.message(metadata, listMeta);
+    List<byte[]> chunks = new ArrayList<>(2 * items.size() + 2);
+    chunks.add(ProtobufWriter.fieldHead(METADATA_FIELD, meta.length));
+    chunks.add(meta);
+    for (byte[] item : items) {
+      chunks.add(ProtobufWriter.fieldHead(ITEMS_FIELD, item.length));
+      chunks.add(item);
+    }
+    int length = chunks.stream().mapToInt(chunk -> chunk.length).sum();
+    return response(200, inEnvelope(kind, length, chunks));
+  }
+
+  /// Returns a `WatchEvent`, preceded by its length in four bytes. Copies the message once.
+  byte[] watchEvent(String type, GroupVersionKind kind, byte[] message) {
+    byte[] envelopeHead =
+        ProtobufWriter.envelopeHead(kind.apiVersion(), kind.kind(), message.length);
+    int objectLength = envelopeHead.length + message.length + TAIL.length;
+    byte[] head = ProtobufWriter.watchEventHead(type, objectLength);
+    byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(head.length + objectLength).array();
+    return join(length, head, envelopeHead, message, TAIL);
+  }
+
+  /// A message in its `runtime.Unknown` envelope.
+  private static List<byte[]> inEnvelope(GroupVersionKind kind, int length, List<byte[]> message) {
+    List<byte[]> chunks = new ArrayList<>(message.size() + 2);
+    chunks.add(ProtobufWriter.envelopeHead(kind.apiVersion(), kind.kind(), length));
+    chunks.addAll(message);
+    chunks.add(TAIL);
+    return chunks;
+  }
+
+  private static Response.Content response(int code, List<byte[]> chunks) {
+    return new Response.Content(code, Encoding.PROTOBUF.mediaType(), List.of(), chunks);
+  }
+
+  static byte[] join(byte[]... chunks) {
+    int length = 0;
+    for (byte[] chunk : chunks) {
+      length += chunk.length;
+    }
+    byte[] joined = new byte[length];
+    int at = 0;
+    for (byte[] chunk : chunks) {
+      System.arraycopy(chunk, 0, joined, at, chunk.length);
+      at += chunk.length;
+    }
+    return joined;
+  }
+}

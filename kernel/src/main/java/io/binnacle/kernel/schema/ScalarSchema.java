@@ -1,4 +1,0 @@
-package io.binnacle.kernel.schema;
-
-/// The type of a string, number, boolean or other scalar value.
-public record ScalarSchema(ScalarType type) implements Schema {}

@@ -1,7 +1,0 @@
-/// Wires the server together: [io.binnacle.kernel.server.BinnacleServer] creates and starts all
-/// parts in their order and stops them in reverse. Also the health checks, the background tasks,
-/// and the store of a data directory without a server.
-@NullMarked
-package io.binnacle.kernel.server;
-
-import org.jspecify.annotations.NullMarked;

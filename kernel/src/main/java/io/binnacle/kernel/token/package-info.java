@@ -1,6 +1,0 @@
-/// Tokens of service accounts: TokenRequests, signing, and the OpenID Connect documents for
-/// verification.
-@NullMarked
-package io.binnacle.kernel.token;
-
-import org.jspecify.annotations.NullMarked;

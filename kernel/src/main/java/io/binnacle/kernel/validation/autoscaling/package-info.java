@@ -1,5 +1,0 @@
-/// Validation of the kinds in `autoscaling`.
-@NullMarked
-package io.binnacle.kernel.validation.autoscaling;
-
-import org.jspecify.annotations.NullMarked;

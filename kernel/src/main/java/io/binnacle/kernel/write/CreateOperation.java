@@ -1,0 +1,39 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.Negotiation;
+import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.operation.WriteResult;
+import io.binnacle.kernel.rendering.Rendering;
+import io.binnacle.spi.value.ObjectValue;
+
+/// POST of an object to its collection.
+public final class CreateOperation implements Operation {
+  private final ObjectDecoder decoder;
+  private final ObjectWriter writer;
+  private final Rendering rendering;
+
+  public CreateOperation(ObjectDecoder decoder, ObjectWriter writer, Rendering rendering) {
+    this.decoder = decoder;
+    this.writer = writer;
+    this.rendering = rendering;
+  }
+
+  @Override
+  public Response execute(RequestTarget target) {
+    OutputFormat format = Negotiation.outputOfWrite(target);
+    CreateRequest create = CreateRequest.read(target, decoder);
+    ObjectValue object = Metadata.withoutSystemFields(create.submitted().object());
+    object = Metadata.inNamespace(object, target.key().namespace());
+    object = Metadata.withDistinctOwners(object, target.warnings());
+    WriteResult written =
+        writer.create(
+            target.withName(Metadata.name(object)),
+            create.options(),
+            create.submitted().withObject(object));
+    return rendering.writeResult(target, target.view(), format, written);
+  }
+}

@@ -1,0 +1,470 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.apimachinery.codec.GoValues;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ParsedDocument;
+import io.binnacle.apimachinery.codec.ProtobufReader;
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.schema.TypeMetaErrors;
+import io.binnacle.apimachinery.schema.UnstructuredConversionErrors;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.negotiation.Negotiation;
+import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
+import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.GoTypeNames;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.ObjectView;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.write.WriteOptions.FieldValidation;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Decodes the bodies of requests, with the error messages of apimachinery's decoders. Thread-safe.
+public final class ObjectDecoder {
+  private static final int SUMMARY_LENGTH = 30;
+
+  /// The maximum number of strict decoding errors that Go's JSON decoder reports.
+  private static final int MAX_STRICT_ERRORS = 100;
+
+  /// The end of upstream's messages about unknown kinds. They name the scheme by the source line
+  /// that creates it.
+  private static final String IN_SCHEME = " in scheme \"pkg/runtime/scheme.go:111\"";
+
+  /// The kinds of `meta/v1` that upstream registers in every group and version.
+  private static final Set<String> KINDS_OF_ALL_GROUPS =
+      Set.of("Status", "APIVersions", "APIGroupList", "APIGroup", "APIResourceList");
+
+  /// Removed versions that are still accepted, with the versions that replace them and have the
+  /// same schema.
+  private static final Map<GroupVersionKind, GroupVersionKind> SUCCESSORS =
+      Map.of(
+          new GroupVersionKind("policy", "v1beta1", "Eviction"),
+          new GroupVersionKind("policy", "v1", "Eviction"));
+
+  /// The type of options in upstream's audit log, whatever the client sends.
+  private static final GroupVersionKind RECORDED_DELETE_OPTIONS =
+      new GroupVersionKind("meta.k8s.io", "__internal", "DeleteOptions");
+
+  private static final String DELETE_OPTIONS = "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
+
+  private final Supplier<ResourceCatalog> catalog;
+
+  public ObjectDecoder(Supplier<ResourceCatalog> catalog) {
+    this.catalog = catalog;
+  }
+
+  /// Decodes the object in a body. It must have the type that the view shows.
+  SubmittedObject decode(
+      RequestTarget target,
+      ObjectView view,
+      Encoding encoding,
+      byte[] body,
+      FieldValidation validation) {
+    GroupVersionKind expected = view.kind();
+    if (view.isUnstructured() && encoding == Encoding.PROTOBUF) {
+      throw ApiErrors.unsupportedMediaType(
+          List.of(Encoding.JSON.mediaType(), Encoding.YAML.mediaType()));
+    }
+    ParsedDocument parsed = parse(encoding, body, expected.kind(), view.schema());
+    ObjectValue document = requireObject(parsed.value(), body, expected.kind());
+    Optional<String> typeMetaError =
+        encoding == Encoding.PROTOBUF ? Optional.empty() : TypeMetaErrors.of(document);
+    if (typeMetaError.isPresent()) {
+      throw unrecognized(expected.kind(), typeMetaError.get(), body);
+    }
+    if (view.isUnstructured()) {
+      checkUnstructuredType(document, expected, body);
+    }
+    GroupVersionKind sent = typeOf(document, expected);
+    if (!SUCCESSORS.getOrDefault(sent, sent).equals(expected)) {
+      throw otherType(sent, expected);
+    }
+    NormalizedObject normalized;
+    try {
+      normalized = view.decode(withType(document, expected));
+    } catch (IllTypedException illTyped) {
+      throw unusable(sent, expected, String.valueOf(illTyped.getMessage()));
+    }
+    Optional<String> conversionError = conversionError(target, view, normalized.object());
+    if (conversionError.isPresent()) {
+      throw unusable(sent, expected, conversionError.get());
+    }
+    List<String> strictErrors = strictErrors(encoding, body, parsed, normalized);
+    if (!strictErrors.isEmpty()) {
+      switch (validation) {
+        case STRICT ->
+            throw unusable(
+                sent, expected, "strict decoding error: " + String.join(", ", strictErrors));
+        case WARN -> target.warnings().addDecodingErrors(strictErrors);
+        case IGNORE -> {}
+      }
+    }
+    ObjectValue object = withManagedFieldsReset(document, normalized.object());
+    target
+        .request()
+        .audit()
+        .submitted(
+            object,
+            () ->
+                view.hasStoredType()
+                    ? target.strategy().normalize(target.resource().withDefaults(object))
+                    : object);
+    return submittedObject(target, object, view, document);
+  }
+
+  /// Checks the type of an object without a Go type. Upstream decodes a wrong kind too, and refuses
+  /// it only when it validates the object.
+  private static void checkUnstructuredType(
+      ObjectValue document, GroupVersionKind expected, byte[] body) {
+    if (document.text("kind").orElse("").isEmpty()) {
+      throw unrecognized(
+          expected.kind(), missingKind(new String(body, StandardCharsets.UTF_8)), body);
+    }
+    String apiVersion = document.text("apiVersion").orElse("");
+    if (!apiVersion.equals(expected.apiVersion())) {
+      throw otherVersion(apiVersion, expected);
+    }
+    requireType(document, expected);
+  }
+
+  private static void requireType(ObjectValue object, GroupVersionKind expected) {
+    List<FieldError> errors = TypeMetaErrors.mismatches(object, expected);
+    if (!errors.isEmpty()) {
+      throw ApiErrors.invalid(typeOf(object, expected), Metadata.name(object), errors);
+    }
+  }
+
+  private static String missingKind(String document) {
+    return "Object 'Kind' is missing in '" + document + "'";
+  }
+
+  /// The errors of strict decoding. Those of the YAML parser come first.
+  private static List<String> strictErrors(
+      Encoding encoding, byte[] body, ParsedDocument parsed, NormalizedObject normalized) {
+    List<String> strictErrors = new ArrayList<>(parsed.strictErrors());
+    if (encoding == Encoding.JSON && !parsed.duplicates().isEmpty()) {
+      strictErrors = JsonReader.strictErrors(body, normalized.unknownFields());
+    } else {
+      strictErrors.addAll(unknownFieldErrors(normalized));
+    }
+    return encoding == Encoding.JSON && strictErrors.size() > MAX_STRICT_ERRORS
+        ? strictErrors.subList(0, MAX_STRICT_ERRORS)
+        : strictErrors;
+  }
+
+  /// Pairs the object with the document that was sent. Leaves the document out if it has another
+  /// type than the stored object, such as Scale.
+  private static SubmittedObject submittedObject(
+      RequestTarget target, ObjectValue object, ObjectView view, ObjectValue original) {
+    return view.hasStoredType()
+        ? SubmittedObject.of(object, original, target.resource().omittedEmptyFields(original))
+        : SubmittedObject.of(object);
+  }
+
+  /// The error of upstream's conversion to the internal version, if there is one.
+  private static Optional<String> conversionError(
+      RequestTarget target, ObjectView view, ObjectValue object) {
+    return view.hasStoredType() ? target.strategy().conversionError(object) : Optional.empty();
+  }
+
+  /// Keeps an empty `managedFields`: unlike an absent one, it resets the field managers.
+  static ObjectValue withManagedFieldsReset(ObjectValue sent, ObjectValue normalized) {
+    return sent.at("metadata", "managedFields").filter(ListValue.empty()::equals).isPresent()
+        ? normalized.withAt(ListValue.empty(), "metadata", "managedFields")
+        : normalized;
+  }
+
+  /// The result of decoding a patched object.
+  sealed interface DecodeResult {
+    /// The object, with the errors of strict decoding.
+    record Success(SubmittedObject object, List<String> strictErrors) implements DecodeResult {}
+
+    /// The object fits its schema, but upstream could not convert it to its internal version.
+    record ConversionFailure(String why) implements DecodeResult {}
+
+    /// The object has another type, or does not fit its schema. `why` is the message of Go's
+    /// decoder.
+    record DecodeFailure(String why) implements DecodeResult {}
+  }
+
+  /// Decodes the result of a JSON patch or a merge patch. As upstream does, decodes it like a
+  /// request body, but directly into the internal version.
+  DecodeResult decodePatched(RequestTarget target, ObjectValue object) {
+    ObjectView view = target.view();
+    GroupVersionKind expected = view.kind();
+    Optional<String> typeMetaError = TypeMetaErrors.of(object);
+    if (typeMetaError.isPresent()) {
+      return new DecodeResult.DecodeFailure(typeMetaError.get());
+    }
+    String version = object.text("apiVersion").orElse("");
+    if (view.isUnstructured()) {
+      if (object.text("kind").orElse("").isEmpty()) {
+        return new DecodeResult.DecodeFailure(missingKind(GoValues.json(object)));
+      }
+      if (version.isEmpty()) {
+        throw ApiErrors.internal(
+            "Object 'apiVersion' is missing in 'object has no apiVersion field'");
+      }
+      requireType(object, expected);
+    }
+    if (version.isEmpty()) {
+      return decodeUnversioned(object, expected);
+    }
+    GroupVersionKind sent = typeOf(object, expected);
+    if (!sent.equals(expected)) {
+      return new DecodeResult.DecodeFailure(typeMismatch(sent, expected));
+    }
+    try {
+      return normalize(target, object);
+    } catch (IllTypedException illTyped) {
+      return new DecodeResult.DecodeFailure(String.valueOf(illTyped.getMessage()));
+    }
+  }
+
+  /// Decodes an object without `apiVersion` as the internal version, where all fields are unknown.
+  private static DecodeResult decodeUnversioned(ObjectValue object, GroupVersionKind expected) {
+    String kind = object.text("kind").filter(k -> !k.isEmpty()).orElse(expected.kind());
+    if (!kind.equals(expected.kind())) {
+      return new DecodeResult.DecodeFailure(
+          "no kind "
+              + FieldError.quote(kind)
+              + " is registered for the internal version of group "
+              + FieldError.quote(expected.group())
+              + IN_SCHEME);
+    }
+    return new DecodeResult.Success(
+        SubmittedObject.of(withType(ObjectValue.empty(), expected)),
+        object.names().stream()
+            .filter(name -> !name.equals("apiVersion") && !name.equals("kind"))
+            .map(name -> "unknown field " + FieldError.quote(name))
+            .toList());
+  }
+
+  /// Decodes the result of a strategic merge patch or of server-side apply, whose type is that of
+  /// the stored object.
+  DecodeResult decodeMerged(RequestTarget target, ObjectValue object) {
+    ObjectView view = target.view();
+    try {
+      return normalize(target, object);
+    } catch (IllTypedException illTyped) {
+      return new DecodeResult.DecodeFailure(
+          UnstructuredConversionErrors.first(object, view.schema())
+              .orElse(String.valueOf(illTyped.getMessage())));
+    }
+  }
+
+  /// Decodes an object of the type that the path shows.
+  private static DecodeResult normalize(RequestTarget target, ObjectValue object)
+      throws IllTypedException {
+    ObjectView view = target.view();
+    // An `apiVersion` or `kind` that is not text is kept, since decoding must fail because of it.
+    boolean isTypeIllTyped =
+        object.get("apiVersion").filter(v -> !(v instanceof TextValue)).isPresent()
+            || object.get("kind").filter(v -> !(v instanceof TextValue)).isPresent();
+    NormalizedObject normalized =
+        view.decode(isTypeIllTyped ? object : withType(object, view.kind()));
+    Optional<String> conversionError = conversionError(target, view, normalized.object());
+    if (conversionError.isPresent()) {
+      return new DecodeResult.ConversionFailure(conversionError.get());
+    }
+    ObjectValue decoded =
+        withManagedFieldsReset(object, withType(normalized.object(), view.kind()));
+    return new DecodeResult.Success(
+        submittedObject(target, decoded, view, object), unknownFieldErrors(normalized));
+  }
+
+  private static List<String> unknownFieldErrors(NormalizedObject normalized) {
+    return normalized.unknownFields().stream()
+        .map(u -> "unknown field " + FieldError.quote(u))
+        .toList();
+  }
+
+  private static ParsedDocument parse(
+      Encoding encoding, byte[] body, String kind, StructSchema schema) {
+    try {
+      return read(encoding, body, schema);
+    } catch (MalformedException malformed) {
+      String prefix =
+          encoding == Encoding.JSON ? "couldn't get version/kind; json parse error: " : "";
+      throw unrecognized(kind, prefix + malformed.getMessage(), body);
+    }
+  }
+
+  private static ParsedDocument read(Encoding encoding, byte[] body, StructSchema schema)
+      throws MalformedException {
+    return switch (encoding) {
+      case JSON -> JsonReader.parse(body);
+      case YAML -> asJson(YamlReader.parse(body));
+      case PROTOBUF -> new ParsedDocument(ProtobufReader.read(body, schema), List.of());
+    };
+  }
+
+  /// Upstream converts YAML to JSON before decoding, which writes `80.0` as `80`.
+  private static ParsedDocument asJson(ParsedDocument yaml) {
+    return new ParsedDocument(
+        NumberNormalizer.normalizeKeepingText(yaml.value()),
+        yaml.duplicates(),
+        yaml.strictErrors());
+  }
+
+  private static ObjectValue requireObject(Value value, byte[] body, String kind) {
+    return switch (value) {
+      case ObjectValue object -> object;
+      case NullValue _ -> ObjectValue.empty();
+      default -> throw unrecognized(kind, TypeMetaErrors.notAnObject(value), body);
+    };
+  }
+
+  /// The type in a document; the expected one if it has none.
+  private static GroupVersionKind typeOf(ObjectValue document, GroupVersionKind expected) {
+    String kind = document.text("kind").filter(k -> !k.isEmpty()).orElse(expected.kind());
+    Optional<String> apiVersion = document.text("apiVersion").filter(v -> !v.isEmpty());
+    return apiVersion
+        .map(v -> GroupVersionKind.of(v, kind))
+        .orElseGet(() -> new GroupVersionKind(expected.group(), expected.version(), kind));
+  }
+
+  private static ObjectValue withType(ObjectValue document, GroupVersionKind kind) {
+    return document
+        .with("kind", Value.of(kind.kind()))
+        .with("apiVersion", Value.of(kind.apiVersion()));
+  }
+
+  private ApiException otherType(GroupVersionKind sent, GroupVersionKind expected) {
+    boolean isServed = catalog.get().ofKind(sent).isPresent();
+    if (isServed && sent.group().equals(expected.group()) && sent.kind().equals(expected.kind())) {
+      return otherVersion(sent.apiVersion(), expected);
+    }
+    return unusable(sent, expected, typeMismatch(sent, expected));
+  }
+
+  private static ApiException otherVersion(String apiVersion, GroupVersionKind expected) {
+    return ApiErrors.badRequest(
+        "the API version in the data ("
+            + apiVersion
+            + ") does not match the expected API version ("
+            + expected.apiVersion()
+            + ")");
+  }
+
+  /// The error for an object of another type than expected.
+  private String typeMismatch(GroupVersionKind sent, GroupVersionKind expected) {
+    return catalog.get().ofKind(sent).isEmpty()
+        ? "no kind "
+            + FieldError.quote(sent.kind())
+            + " is registered for version "
+            + FieldError.quote(sent.apiVersion())
+            + IN_SCHEME
+        : "converting ("
+            + sent.version()
+            + "."
+            + sent.kind()
+            + ") to ("
+            + GoTypeNames.internalPackage(expected.group())
+            + "."
+            + expected.kind()
+            + "): unknown conversion";
+  }
+
+  private static ApiException unusable(
+      GroupVersionKind sent, GroupVersionKind expected, String why) {
+    return ApiErrors.badRequest(
+        sent.kind()
+            + " in version "
+            + FieldError.quote(sent.version())
+            + " cannot be handled as a "
+            + expected.kind()
+            + ": "
+            + why);
+  }
+
+  private static ApiException unrecognized(String kind, String why, byte[] body) {
+    return ApiErrors.badRequest(
+        "the object provided is unrecognized (must be of type "
+            + kind
+            + "): "
+            + why
+            + " ("
+            + summary(body)
+            + ")");
+  }
+
+  private static String summary(byte[] body) {
+    if (body.length == 0) {
+      return "<empty>";
+    }
+    byte[] start = Arrays.copyOf(body, Math.min(body.length, SUMMARY_LENGTH));
+    String ellipsis = body.length > SUMMARY_LENGTH ? " ..." : "";
+    return (body[0] == '{'
+            ? new String(start, StandardCharsets.UTF_8)
+            : HexFormat.of().formatHex(start))
+        + ellipsis;
+  }
+
+  /// The error for a body that is not a `DeleteOptions`.
+  private static String notDeleteOptions(String kind, ObjectValue object) {
+    String version = object.text("apiVersion").filter(v -> !v.isEmpty()).orElse("meta.k8s.io/v1");
+    return KINDS_OF_ALL_GROUPS.contains(kind)
+        ? "converting (v1." + kind + ") to (v1.DeleteOptions): unknown conversion"
+        : "no kind "
+            + FieldError.quote(kind)
+            + " is registered for version "
+            + FieldError.quote(version)
+            + IN_SCHEME;
+  }
+
+  /// The options of a deletion: from the body if there is one, else from the query.
+  DeleteOptions deleteOptions(OperationRequest request) {
+    byte[] body = request.body().read();
+    if (body.length == 0) {
+      return DeleteOptions.of(request.query());
+    }
+    Encoding encoding = Negotiation.bodyEncoding(request);
+    try {
+      ParsedDocument parsed = read(encoding, body, catalog.get().schemas().get(DELETE_OPTIONS));
+      if (parsed.value() instanceof ObjectValue object) {
+        String kind = object.text("kind").orElse("DeleteOptions");
+        if (!kind.equals("DeleteOptions")) {
+          throw ApiErrors.badRequest(notDeleteOptions(kind, object));
+        }
+        ObjectValue options =
+            ObjectNormalizer.normalize(object, catalog.get().schemas().get(DELETE_OPTIONS))
+                .object();
+        request.audit().submitted(options, () -> withType(options, RECORDED_DELETE_OPTIONS));
+        return DeleteOptions.of(options);
+      }
+      if (parsed.value() == NullValue.NULL) {
+        return DeleteOptions.of(ObjectValue.empty());
+      }
+      throw ApiErrors.badRequest(TypeMetaErrors.notAnObject(parsed.value()));
+    } catch (IllTypedException illTyped) {
+      throw ApiErrors.badRequest(String.valueOf(illTyped.getMessage()));
+    } catch (MalformedException malformed) {
+      throw ApiErrors.badRequest(
+          "couldn't get version/kind; json parse error: " + malformed.getMessage());
+    }
+  }
+}

@@ -1,0 +1,310 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.apimachinery.codec.NestingDepth;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.operation.LargeStackRunner;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.PreconditionErrors;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.operation.ResourceVersionParser;
+import io.binnacle.kernel.operation.WriteResult;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.RelatedWrite;
+import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceVersions;
+import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Creates and updates objects of any kind. [#create] and [Attempts#attempt] do the steps of a
+/// write in kube-apiserver's order. Thread-safe.
+public final class ObjectWriter {
+  /// Upstream's `maxNameGenerationCreateAttempts`.
+  private static final int NAME_TRIES = 8;
+
+  private final ObjectStore store;
+  private final WriteSteps steps;
+
+  public ObjectWriter(ObjectStore store, WriteSteps steps) {
+    this.store = store;
+    this.steps = steps;
+  }
+
+  /// Creates an object.
+  WriteResult create(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
+    WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty());
+    ObjectValue object = steps.withDefaults(write);
+    object = steps.withFieldManagers(write, object);
+    ObjectValue admitted = steps.afterMutatingAdmission(write, object);
+    return retryWhileTaken(
+        target,
+        Metadata.usesGenerateName(admitted),
+        () -> {
+          WriteRequest attempt = write.withTime(steps.now());
+          ObjectValue identified = steps.withIdentity(attempt, admitted);
+          ObjectValue prepared =
+              steps.prepareForCreate(attempt.withName(Metadata.name(identified)), identified);
+          // A strategy may name an object that has no name.
+          WriteRequest named = attempt.withName(Metadata.name(prepared));
+          steps.validateCreate(named, prepared);
+          steps.runValidatingAdmission(named, prepared);
+          return commit(named, steps.afterStorageRoundTrip(named, prepared));
+        });
+  }
+
+  /// Tries a creation again with another generated name, or other allocations, when another object
+  /// got them first.
+  ///
+  /// @param attempt returns empty when an allocation was taken
+  private static WriteResult retryWhileTaken(
+      RequestTarget target, boolean generatesName, Supplier<Optional<WriteResult>> attempt) {
+    int names = 1;
+    while (true) {
+      try {
+        Optional<WriteResult> written = attempt.get();
+        if (written.isPresent()) {
+          return written.get();
+        }
+      } catch (ApiException failed) {
+        boolean nameTaken = failed.status().reason().equals("AlreadyExists");
+        if (!nameTaken || !generatesName || names == NAME_TRIES) {
+          throw failed;
+        }
+        names++;
+      }
+      if (target.request().deadline().passed()) {
+        throw ApiErrors.timeout("too many conflicting allocations; please try again", 1);
+      }
+    }
+  }
+
+  /// @return empty when another object got an allocation first
+  private Optional<WriteResult> commit(WriteRequest write, ObjectValue object) {
+    RequestTarget target = write.target();
+    try {
+      if (write.options().dryRun()) {
+        // Upstream's store rejects a resourceVersion; a dry run does not reach the store.
+        return Optional.of(simulateCreation(target, object));
+      }
+      if (ResourceVersionParser.isSet(Metadata.text(object, "resourceVersion"))) {
+        throw ApiErrors.withoutReason("resourceVersion should not be set on objects to be created");
+      }
+      return store
+          .create(
+              target.definition(),
+              target.key(),
+              object,
+              target.relatedWrites(Optional.empty(), Optional.of(object)),
+              target.request().deadline())
+          .map(version -> new WriteResult.Stored(version, /* created= */ true));
+    } catch (ApiException failed) {
+      throw failed.status().reason().equals("AlreadyExists")
+          ? alreadyExists(target, object)
+          : failed;
+    }
+  }
+
+  private WriteResult simulateCreation(RequestTarget target, ObjectValue object) {
+    if (current(target).isPresent()) {
+      throw alreadyExists(target, object);
+    }
+    return new WriteResult.NotPersisted(afterConversion(target, object), /* created= */ true);
+  }
+
+  /// Converts the object of a dry run as the store would: the conversion may refuse or change it.
+  private static ObjectValue afterConversion(RequestTarget target, ObjectValue object) {
+    StorageConversion conversion = target.resource().storageConversion();
+    return conversion.mayFail() ? conversion.toServed(conversion.toStorage(object)) : object;
+  }
+
+  private ApiException alreadyExists(RequestTarget target, ObjectValue object) {
+    ApiException error =
+        Metadata.text(object, "generateName").isEmpty()
+            ? ApiErrors.alreadyExists(target.definition().address(), target.key().name())
+            : ApiErrors.nameNotGenerated(target.definition().address(), target.key().name());
+    Status status = error.status();
+    return isBeingDeleted(target)
+        ? new ApiException(
+            new Status(
+                status.code(),
+                status.reason(),
+                "object is being deleted: " + status.message(),
+                status.details()))
+        : error;
+  }
+
+  /// Returns whether the stored object is being deleted; false if it cannot be read.
+  private boolean isBeingDeleted(RequestTarget target) {
+    try {
+      return current(target).map(ObjectVersion::value).filter(Metadata::isBeingDeleted).isPresent();
+    } catch (ApiException unreadable) {
+      return false;
+    }
+  }
+
+  private Optional<ObjectVersion> current(RequestTarget target) {
+    return store.get(
+        target.definition(), target.key(), ResourceVersions.NEWEST, target.request().deadline());
+  }
+
+  /// An update that can be applied to any state of the stored object.
+  ///
+  /// @param object returns the object to write, given the stored one, which is empty when there is
+  ///   none: upstream's `rest.UpdatedObjectInfo`
+  /// @param expectedUid the uid that the stored object must have, or [#ANY_UID]
+  /// @param mayCreate whether a missing object is created
+  record Update(
+      Function<ObjectValue, SubmittedObject> object, String expectedUid, boolean mayCreate) {
+    static final String ANY_UID = "";
+
+    /// Returns an update that fails if there is no object.
+    static Update ofExisting(Function<ObjectValue, SubmittedObject> object) {
+      return new Update(object, ANY_UID, /* mayCreate= */ false);
+    }
+  }
+
+  /// Updates an object, and tries again from the newest state after each conflict.
+  WriteResult update(RequestTarget target, WriteOptions options, Update update) {
+    Attempts attempts = new Attempts(target, options, update);
+    return attempts.result(
+        store.update(
+            target.definition(), target.key(), attempts::nextAction, target.request().deadline()));
+  }
+
+  /// The attempts of one update. Confined to the request's thread.
+  private final class Attempts {
+    private final RequestTarget target;
+    private final WriteOptions options;
+    private final Update update;
+    private Optional<ObjectValue> notPersisted = Optional.empty();
+    private boolean created;
+
+    Attempts(RequestTarget target, WriteOptions options, Update update) {
+      this.target = target;
+      this.options = options;
+      this.update = update;
+    }
+
+    UpdateAction nextAction(Optional<ObjectVersion> current) {
+      return current
+              .filter(object -> NestingDepth.mayBeDeep(object.stored().unsafeArray()))
+              .isPresent()
+          ? LargeStackRunner.run(() -> attempt(current))
+          : attempt(current);
+    }
+
+    /// Updates the stored object, or creates it where that is allowed.
+    private UpdateAction attempt(Optional<ObjectVersion> current) {
+      if (current.isEmpty() && !update.mayCreate()) {
+        throw ApiErrors.notFound(target.definition().address(), target.key().name());
+      }
+      ObjectValue old = current.map(ObjectVersion::value).orElse(ObjectValue.empty());
+      checkUid(target, update.expectedUid(), old);
+      SubmittedObject submitted = update.object().apply(old);
+
+      WriteRequest write = steps.writeRequest(target, options, submitted, old);
+      ObjectValue shown = steps.withDefaults(write);
+      shown = steps.withFieldManagers(write, shown);
+      shown = steps.afterMutatingAdmission(write, shown);
+      ObjectValue object = target.view().merge(shown, old);
+      object = withStoredVersion(write, object);
+      write = write.withTime(steps.now());
+      if (write.creates()) {
+        // A plugin must not rename the object: it is stored under the name in the path.
+        Metadata.checkName(object, target.key().name());
+        // Unlike a POST, this keeps deletionTimestamp and the like, as upstream does.
+        object = steps.prepareForCreate(write, steps.withIdentity(write, object));
+        steps.validateCreate(write, object);
+      } else {
+        ObjectValue before = steps.storedForComparison(write, object);
+        object = steps.prepareForUpdate(write, object, before);
+        steps.validateUpdate(write, object, before);
+      }
+      steps.runValidatingAdmission(write, object);
+      object = steps.afterStorageRoundTrip(write, object);
+      return commit(write, object, current);
+    }
+
+    private UpdateAction commit(
+        WriteRequest write, ObjectValue converted, Optional<ObjectVersion> current) {
+      ObjectValue old = write.old();
+      ObjectValue object =
+          write.creates() ? converted : steps.ignoringTimestampChanges(write, converted);
+      boolean deletes = !write.creates() && completesDeletion(target, object, old);
+      created = write.creates();
+      notPersisted =
+          options.dryRun()
+              ? Optional.of(afterConversion(target, object))
+              : Optional.of(object).filter(_ -> deletes);
+      // An object in an outdated storage version is written even if it does not change.
+      boolean isOutdated = current.filter(ObjectVersion::isOutdated).isPresent();
+      if (options.dryRun() || (!deletes && !isOutdated && object.equals(old))) {
+        return new UpdateAction.None();
+      }
+      List<RelatedWrite> related =
+          target.relatedWrites(current, deletes ? Optional.empty() : Optional.of(object));
+      return deletes
+          ? new UpdateAction.Delete(object, related)
+          : new UpdateAction.Put(object, related);
+    }
+
+    WriteResult result(Optional<ObjectVersion> version) {
+      return notPersisted
+          .<WriteResult>map(object -> new WriteResult.NotPersisted(object, created))
+          .orElseGet(() -> new WriteResult.Stored(version.orElseThrow(), created));
+    }
+  }
+
+  private static void checkUid(RequestTarget target, String expected, ObjectValue old) {
+    String uid = Metadata.uid(old);
+    if (!expected.isEmpty() && !expected.equals(uid)) {
+      throw PreconditionErrors.failed(target.definition(), target.key(), "UID", expected, uid);
+    }
+  }
+
+  /// Checks the object's resourceVersion and replaces it by that of the stored object. A new object
+  /// has none.
+  private static ObjectValue withStoredVersion(WriteRequest write, ObjectValue object) {
+    RequestTarget target = write.target();
+    long version = ResourceVersionParser.ofObject(Metadata.text(object, "resourceVersion"));
+    if (write.creates()) {
+      return object.withoutAt("metadata", "resourceVersion");
+    }
+    String stored = Metadata.text(write.old(), "resourceVersion");
+    boolean specified = version != 0;
+    if (!specified && target.strategy().traits().has(StrategyOption.REQUIRES_RESOURCE_VERSION)) {
+      // Upstream names the resource where other validation failures name the kind.
+      GroupVersionResource resource = target.definition().address();
+      throw ApiErrors.invalid(
+          new GroupVersionKind(resource.group(), resource.version(), resource.resource()),
+          target.key().name(),
+          List.of(
+              FieldError.invalid(
+                  "metadata.resourceVersion", "0", "must be specified for an update")));
+    }
+    if (specified && version != ResourceVersionParser.ofObject(stored)) {
+      throw ApiErrors.modified(target.definition().address(), target.key().name());
+    }
+    return object.withAt(Value.of(stored), "metadata", "resourceVersion");
+  }
+
+  /// Whether the update removes the last finalizer of an object that is being deleted.
+  private static boolean completesDeletion(
+      RequestTarget target, ObjectValue object, ObjectValue old) {
+    return Metadata.isBeingDeleted(old)
+        && Metadata.finalizers(object).isEmpty()
+        && !target.handlers().deletion().hasOwnFinalizers(object)
+        && old.integer("metadata", "deletionGracePeriodSeconds").orElse(0L) == 0;
+  }
+}

@@ -1,0 +1,239 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.apimachinery.codec.GoValues;
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ParsedDocument;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.patch.GoValueFormatter;
+import io.binnacle.apimachinery.patch.JsonPatch;
+import io.binnacle.apimachinery.patch.MergePatch;
+import io.binnacle.apimachinery.patch.StrategicMergePatch;
+import io.binnacle.apimachinery.schema.Field;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.apimachinery.schema.Schema;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.schema.TypeMetaErrors;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.Negotiation;
+import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.ObjectView;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.operation.WriteResult;
+import io.binnacle.kernel.rendering.Rendering;
+import io.binnacle.kernel.write.WriteOptions.FieldValidation;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// PATCH of an object or subresource. Server-side apply is in [ApplyOperation].
+public final class PatchOperation implements Operation {
+  public static final String JSON_PATCH = "application/json-patch+json";
+  public static final String MERGE_PATCH = "application/merge-patch+json";
+  public static final String STRATEGIC_MERGE_PATCH = "application/strategic-merge-patch+json";
+
+  private static final List<String> MEDIA_TYPES =
+      List.of(JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH, ApplyOperation.MEDIA_TYPE);
+
+  /// Without strategic merge patches: these need a Go type, which custom resources do not have.
+  private static final List<String> CUSTOM_RESOURCE_MEDIA_TYPES =
+      List.of(JSON_PATCH, MERGE_PATCH, ApplyOperation.MEDIA_TYPE);
+
+  private static final GroupVersionKind NO_KIND = new GroupVersionKind("", "", "");
+
+  private final ObjectDecoder decoder;
+  private final ObjectWriter writer;
+  private final Rendering rendering;
+  private final ApplyOperation apply;
+
+  public PatchOperation(
+      ObjectDecoder decoder,
+      ObjectWriter writer,
+      WriteSteps steps,
+      Rendering rendering,
+      CreateOnUpdateAuthorizer createAuthorizer) {
+    this.decoder = decoder;
+    this.writer = writer;
+    this.rendering = rendering;
+    this.apply = new ApplyOperation(decoder, writer, steps, rendering, createAuthorizer);
+  }
+
+  @Override
+  public Response execute(RequestTarget target) {
+    boolean isCustomResource = target.resource().goType().isEmpty();
+    String type =
+        Negotiation.patchMediaType(
+            target, isCustomResource ? CUSTOM_RESOURCE_MEDIA_TYPES : MEDIA_TYPES);
+    OutputFormat format = Negotiation.outputOfWrite(target);
+    byte[] body = target.request().body().read();
+    if (type.equals(ApplyOperation.MEDIA_TYPE)) {
+      return apply.execute(target, format, body);
+    }
+    WriteOptions options = WriteOptions.of(WriteOptions.Kind.PATCH, target.request().query());
+    target.request().audit().patched(body);
+    // Parsed on first use: a missing object is reported before errors of the patch.
+    AtomicReference<Optional<Patch>> patch = new AtomicReference<>(Optional.empty());
+    ObjectView view = target.view();
+    ObjectWriter.Update update =
+        ObjectWriter.Update.ofExisting(
+            old -> {
+              Patch parsedPatch =
+                  patch.get().orElseGet(() -> Patch.of(type, body, options.fieldValidation()));
+              patch.set(Optional.of(parsedPatch));
+              return withCheckedKey(
+                  target,
+                  applyPatch(target, options, parsedPatch, view.showWithFieldManagers(old)));
+            });
+    WriteResult written = writer.update(target, options.as(WriteOptions.Kind.UPDATE), update);
+    return rendering.writeResult(target, view, format, written);
+  }
+
+  /// A parsed patch.
+  ///
+  /// @param patcher applies the patch to an object
+  /// @param strictErrors the errors of strict decoding
+  /// @param quoted the patch for error messages if it is a strategic merge patch; empty for the
+  ///   other types, whose messages quote the patched object
+  private record Patch(Patcher patcher, List<String> strictErrors, String quoted) {
+
+    @FunctionalInterface
+    interface Patcher {
+      Value apply(ObjectValue object, StructSchema schema);
+    }
+
+    boolean isStrategicMergePatch() {
+      return !quoted.isEmpty();
+    }
+
+    static Patch of(String type, byte[] body, FieldValidation validation) {
+      boolean unvalidated = validation == FieldValidation.IGNORE;
+      ParsedDocument parsed = parse(type, body, unvalidated);
+      List<String> strictErrors = new ArrayList<>();
+      String prefix = type.equals(JSON_PATCH) ? "json patch " : "";
+      for (String duplicate : parsed.duplicates()) {
+        strictErrors.add(prefix + "duplicate field " + FieldError.quote(duplicate));
+      }
+      return switch (type) {
+        case JSON_PATCH -> {
+          JsonPatch patch =
+              unvalidated ? JsonPatch.ofUnvalidated(parsed.value()) : JsonPatch.of(parsed.value());
+          strictErrors.addAll(patch.unknownFields());
+          yield new Patch((object, _) -> patch.apply(object), strictErrors, "");
+        }
+        case STRATEGIC_MERGE_PATCH -> {
+          ObjectValue patch = StrategicMergePatch.parse(NumberNormalizer.normalize(parsed.value()));
+          yield new Patch(
+              (object, schema) -> StrategicMergePatch.apply(object, patch, schema),
+              strictErrors,
+              GoValueFormatter.of(patch));
+        }
+        default ->
+            unvalidated
+                ? new Patch(
+                    (object, _) -> MergePatch.applyUnvalidated(object, parsed.value()),
+                    strictErrors,
+                    "")
+                : new Patch(
+                    (object, _) -> MergePatch.apply(object, parsed.value()), strictErrors, "");
+      };
+    }
+
+    private static ParsedDocument parse(String type, byte[] body, boolean unvalidated) {
+      try {
+        return JsonReader.parse(body);
+      } catch (MalformedException malformed) {
+        String why = String.valueOf(malformed.getMessage());
+        // "Invalid JSON Patch" is the error of upstream's library for merge patches too.
+        throw ApiErrors.badRequest(
+            type.equals(MERGE_PATCH) && unvalidated
+                ? "Invalid JSON Patch"
+                : type.equals(STRATEGIC_MERGE_PATCH) || unvalidated
+                    ? why
+                    : "error decoding patch: " + why);
+      }
+    }
+  }
+
+  /// Checks that the patched object still has the name and the namespace of the path.
+  private static SubmittedObject withCheckedKey(RequestTarget target, SubmittedObject patched) {
+    ObjectValue object = Metadata.inNamespace(patched.object(), target.key().namespace());
+    Metadata.checkName(object, target.key().name());
+    return patched.withObject(object);
+  }
+
+  private SubmittedObject applyPatch(
+      RequestTarget target, WriteOptions options, Patch patch, ObjectValue shown) {
+    ObjectView view = target.view();
+    Value raw = patch.patcher().apply(shown, view.schema());
+    if (!(raw instanceof ObjectValue object)) {
+      throw invalid(patch, view, shown, TypeMetaErrors.notAnObject(raw));
+    }
+    ObjectDecoder.DecodeResult result =
+        patch.isStrategicMergePatch()
+            ? decoder.decodeMerged(target, object)
+            : decoder.decodePatched(target, object);
+    return switch (result) {
+      case ObjectDecoder.DecodeResult.DecodeFailure(String why) ->
+          throw invalid(patch, view, shown, why);
+      case ObjectDecoder.DecodeResult.ConversionFailure(String why) ->
+          throw patch.isStrategicMergePatch()
+              ? ApiErrors.withoutReason(why)
+              : invalid(patch, view, shown, why);
+      case ObjectDecoder.DecodeResult.Success(SubmittedObject decoded, List<String> found) -> {
+        List<String> strictErrors = new ArrayList<>(patch.strictErrors());
+        strictErrors.addAll(found);
+        if (!strictErrors.isEmpty() && options.fieldValidation() == FieldValidation.STRICT) {
+          throw invalid(
+              patch, view, shown, "strict decoding error: " + String.join(", ", strictErrors));
+        }
+        if (options.fieldValidation() == FieldValidation.WARN) {
+          target.warnings().addDecodingErrors(strictErrors);
+        }
+        yield decoded;
+      }
+    };
+  }
+
+  /// The error for an invalid patch. Upstream quotes the patched object, or the patch itself if it
+  /// is a strategic merge patch.
+  private static ApiException invalid(Patch patch, ObjectView view, ObjectValue shown, String why) {
+    String quoted = patch.quoted();
+    if (quoted.isEmpty() && view.isUnstructured()) {
+      quoted = GoValues.json(patch.patcher().apply(shown, view.schema()));
+    } else if (quoted.isEmpty()) {
+      quoted = JsonWriter.text(patch.patcher().apply(inGoOrder(shown, view), view.schema()));
+    }
+    return ApiErrors.invalid(
+        NO_KIND, "", List.of(FieldError.invalid("patch", FieldError.quote(quoted), why)));
+  }
+
+  /// Sorts the metadata in the order of Go's encoding, which error messages quote.
+  private static ObjectValue inGoOrder(ObjectValue object, ObjectView view) {
+    Optional<ObjectValue> metadata = object.object("metadata");
+    Optional<Schema> schema = view.schema().field("metadata").map(Field::schema);
+    if (metadata.isEmpty() || !(schema.orElse(null) instanceof StructSchema struct)) {
+      return object;
+    }
+    ObjectValue.Builder ordered = ObjectValue.builder(metadata.get().size());
+    for (Field field : struct.fields()) {
+      metadata.get().get(field.name()).ifPresent(value -> ordered.append(field.name(), value));
+    }
+    ordered.putAll(metadata.get());
+    // `with` would not replace metadata that differs only in its order.
+    ObjectValue.Builder result = ObjectValue.builder(object.size());
+    for (int i = 0; i < object.size(); i++) {
+      String name = object.nameAt(i);
+      result.append(name, name.equals("metadata") ? ordered.build() : object.valueAt(i));
+    }
+    return result.build();
+  }
+}

@@ -1,0 +1,39 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.Negotiation;
+import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.rendering.Rendering;
+import io.binnacle.spi.value.ObjectValue;
+
+/// POST of a review such as a SubjectAccessReview, which is answered in its status and not stored.
+public final class ReviewOperation implements Operation {
+  private final ObjectDecoder decoder;
+  private final WriteSteps steps;
+  private final Rendering rendering;
+  private final Reviewer reviewer;
+
+  public ReviewOperation(
+      ObjectDecoder decoder, WriteSteps steps, Rendering rendering, Reviewer reviewer) {
+    this.decoder = decoder;
+    this.steps = steps;
+    this.rendering = rendering;
+    this.reviewer = reviewer;
+  }
+
+  @Override
+  public Response execute(RequestTarget target) {
+    OutputFormat format = Negotiation.outputWithoutTables(target.request());
+    CreateRequest create = CreateRequest.read(target, decoder);
+    ObjectValue submitted =
+        steps.withFieldManagers(
+            steps.writeRequest(target, create.options(), create.submitted(), ObjectValue.empty()),
+            create.objectInNamespace(target));
+    ObjectValue review = steps.mutateUnstored(target, create.options(), submitted);
+    steps.validateUnstored(target, create.options(), review);
+    ObjectValue reviewed = reviewer.review(target.request(), review);
+    return rendering.object(target, target.view(), format, 201, target.view().normalize(reviewed));
+  }
+}

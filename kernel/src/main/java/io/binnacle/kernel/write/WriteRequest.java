@@ -1,0 +1,69 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Instant;
+import java.util.Optional;
+
+/// One attempt to create or update an object, which [WriteSteps] processes. Immutable.
+///
+/// @param submitted the object that the client wants to write
+/// @param old the stored object; empty when the object is created
+/// @param now the time of the attempt, to the second
+record WriteRequest(
+    RequestTarget target,
+    WriteOptions options,
+    SubmittedObject submitted,
+    ObjectValue old,
+    Instant now) {
+
+  boolean creates() {
+    return old.isEmpty();
+  }
+
+  /// Returns the same write for an object whose name has been generated.
+  WriteRequest withName(String name) {
+    return new WriteRequest(target.withName(name), options, submitted, old, now);
+  }
+
+  /// Returns the same write at a later time: mutating admission may have taken long.
+  WriteRequest withTime(Instant time) {
+    return new WriteRequest(target, options, submitted, old, time);
+  }
+
+  ServedResource resource() {
+    return target.resource();
+  }
+
+  WriteContext context() {
+    return new WriteContext(
+        target.request().user(),
+        target.request().verb().word(),
+        target.key(),
+        now,
+        options.dryRun(),
+        target.warnings()::add,
+        submitted.original());
+  }
+
+  /// Returns the request for the admission plugins.
+  ///
+  /// @param object the new object in the type of the path, such as Scale
+  AdmissionRequest admissionRequest(ObjectValue object) {
+    WriteOptions.Kind kind = creates() ? WriteOptions.Kind.CREATE : WriteOptions.Kind.UPDATE;
+    // The path of a creation has no name.
+    RequestTarget named =
+        target.key().name().isEmpty() ? target.withName(Metadata.name(submitted.object())) : target;
+    return named.admissionRequest(
+        creates() ? Operation.CREATE : Operation.UPDATE,
+        Optional.of(object),
+        creates() ? Optional.empty() : Optional.of(target.view().showWithFieldManagers(old)),
+        options.as(kind).toValue(),
+        options.dryRun());
+  }
+}

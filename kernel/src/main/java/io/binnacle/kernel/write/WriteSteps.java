@@ -1,0 +1,336 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.apimachinery.apply.FieldManager;
+import io.binnacle.apimachinery.apply.ManagedFields;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.RandomUuids;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.kernel.catalog.ObjectUpdate;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.strategy.KindTraits.StatusRule;
+import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.kernel.strategy.UpdateStrategy;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Operation;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// The steps of a write between decoding and the store. [ObjectWriter] calls them in the order of
+/// kube-apiserver. Thread-safe.
+public final class WriteSteps {
+  private final AdmissionControl admission;
+  private final Clock clock;
+  private final RandomGenerator random;
+
+  public WriteSteps(AdmissionControl admission, Clock clock, RandomGenerator random) {
+    this.admission = admission;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  /// Returns the current time, truncated to seconds like the timestamps of objects.
+  public Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /// @param old the stored object; empty when there is none
+  public WriteRequest writeRequest(
+      RequestTarget target, WriteOptions options, SubmittedObject submitted, ObjectValue old) {
+    return new WriteRequest(target, options, submitted, old, now());
+  }
+
+  /// Sets the defaults of the submitted object and normalizes it. Leaves an object of another type
+  /// than the stored one, such as a Scale, as it is.
+  ObjectValue withDefaults(WriteRequest write) {
+    RequestTarget target = write.target();
+    ObjectValue object = write.submitted().object();
+    return target.view().isWholeObject() && !isUnchangedByApply(write)
+        ? target.strategy().normalize(applyDefaults(write, object))
+        : object;
+  }
+
+  /// Whether server-side apply changed nothing but field managers of a custom resource. Such an
+  /// object gets no defaults: it may lack some because it is stored in another version, and would
+  /// then change with every apply.
+  private static boolean isUnchangedByApply(WriteRequest write) {
+    return write.submitted().hasNewManagedFields()
+        && isCustomResource(write)
+        && ManagedFields.withoutEntries(write.submitted().object())
+            .equals(ManagedFields.withoutEntries(write.old()));
+  }
+
+  private static boolean isCustomResource(WriteRequest write) {
+    return write.resource().goType().isEmpty();
+  }
+
+  /// Records in `managedFields` what the client's field manager changes. After server-side apply
+  /// this is already done.
+  ///
+  /// @param shown the new object as the path shows it, such as its Scale
+  public ObjectValue withFieldManagers(WriteRequest write, ObjectValue shown) {
+    if (write.submitted().hasNewManagedFields()) {
+      return shown;
+    }
+    RequestTarget target = write.target();
+    FieldManager manager =
+        target.view().fieldManager(target.resource(), target.request().subresource());
+    return manager.update(
+        write.creates() ? manager.zero() : target.view().showWithFieldManagers(write.old()),
+        shown,
+        write.options().effectiveFieldManager(target.request().headers()),
+        write.now());
+  }
+
+  /// Performs a server-side apply: merges the applied configuration into the object as the path
+  /// shows it.
+  ///
+  /// @param old the stored object; empty when there is none
+  ObjectValue serverSideApply(
+      RequestTarget target, WriteOptions options, ObjectValue old, ObjectValue configuration) {
+    FieldManager manager =
+        target.view().fieldManager(target.resource(), target.request().subresource());
+    return manager.apply(
+        old.isEmpty() ? manager.zero() : target.view().showWithFieldManagers(old),
+        configuration,
+        options.fieldManager(),
+        options.force(),
+        now());
+  }
+
+  /// Lets the mutating admission plugins change the object. Sets the defaults of fields that they
+  /// added, and removes duplicate owners.
+  ///
+  /// @param written the new object in the type of the path, such as Scale
+  ObjectValue afterMutatingAdmission(WriteRequest write, ObjectValue written) {
+    RequestTarget target = write.target();
+    ObjectValue object =
+        Metadata.inNamespace(Metadata.withoutSelfLink(written), target.key().namespace());
+    if (!write.creates() && target.view().isWholeObject()) {
+      Metadata.checkName(object, target.key().name());
+    }
+    ObjectValue mutated =
+        runMutatingAdmission(write.admissionRequest(object), object, target.request());
+    RequestTrace.completed("mutating admission");
+    // A plugin must not move the object: it is stored where the request was authorized.
+    ObjectValue admitted = Metadata.inNamespace(mutated, target.key().namespace());
+    boolean hasDefaults =
+        !target.view().isWholeObject() || (isCustomResource(write) && admitted.equals(object));
+    return Metadata.withDistinctOwnersAfterAdmission(
+        hasDefaults ? admitted : applyDefaults(write, admitted), target.warnings());
+  }
+
+  /// Returns the object as the mutating plugins change it. Restores its field managers if a plugin
+  /// made them invalid.
+  private ObjectValue runMutatingAdmission(
+      AdmissionRequest request, ObjectValue object, OperationRequest origin) {
+    ObjectValue mutated = admission.mutate(request, origin).orElse(object);
+    if (ManagedFields.entries(mutated).equals(ManagedFields.entries(object))) {
+      return mutated;
+    }
+    Optional<String> error = ManagedFields.decodingError(mutated);
+    if (error.isEmpty()) {
+      return mutated;
+    }
+    origin
+        .warnings()
+        .add(
+            ".metadata.managedFields was in an invalid state after admission; this could be caused"
+                + " by an outdated mutating admission controller; please fix your requests: "
+                + error.get());
+    return ManagedFields.withEntries(mutated, new ListValue(ManagedFields.entries(object)));
+  }
+
+  /// Gives a new object its uid, its time of creation and, if it has only a `generateName`, its
+  /// name.
+  ObjectValue withIdentity(WriteRequest write, ObjectValue admitted) {
+    ObjectValue object =
+        Metadata.withUid(admitted, RandomUuids.next(random), write.now().toString());
+    return Metadata.usesGenerateName(object) ? Metadata.withGeneratedName(object, random) : object;
+  }
+
+  /// Prepares a new object by its strategy and allocates what it needs.
+  ObjectValue prepareForCreate(WriteRequest write, ObjectValue newObject) {
+    Strategy strategy = write.target().strategy();
+    WriteContext context = write.context();
+    ObjectValue object = write.resource().withoutDisabledFields(newObject, Optional.empty());
+    object = applyStoredDefaults(write, strategy.prepareForCreate(object, context));
+    return write.resource().normalize(strategy.allocate(object, Optional.empty(), context));
+  }
+
+  /// Prepares a changed object by its strategy and allocates what it needs.
+  ///
+  /// @param before the stored object, as [#storedForComparison] returns it
+  ObjectValue prepareForUpdate(WriteRequest write, ObjectValue changed, ObjectValue before) {
+    RequestTarget target = write.target();
+    Strategy strategy = target.strategy();
+    WriteContext context = write.context();
+    ObjectValue object = Metadata.withGenerationOf(changed, write.old());
+    object = write.resource().withoutDisabledFields(object, Optional.of(write.old()));
+    if (strategy.traits().has(StrategyOption.EMPTY_DIFFERS_FROM_ABSENT)) {
+      object = write.submitted().emptyFields().restoreIn(object);
+    }
+    UpdateStrategy updateStrategy = target.updateStrategy();
+    object = updateStrategy.prepare(object, before, context);
+    object = applyStoredDefaults(write, Metadata.withSystemFieldsOf(object, write.old()));
+    if (updateStrategy.usesMainStrategy()) {
+      object = strategy.allocate(object, Optional.of(write.old()), context);
+    }
+    return target.resource().normalize(object);
+  }
+
+  /// Validates a new object, and warns of what is valid but questionable.
+  void validateCreate(WriteRequest write, ObjectValue object) {
+    RequestTarget target = write.target();
+    WriteContext context = write.context();
+    ObjectValue forMessages = write.submitted().emptyFields().restoreForMessages(object);
+    ServedResource resource = write.resource();
+    throwIfAny(
+        target,
+        resource.validateCreate(object, forMessages, target.strategy().validate(object, context)));
+    throwIfAny(target, resource.validateNameAfterOtherRules(object));
+    target.warnings().addAll(target.strategy().warnings(object, context));
+    target.warnings().addAll(resource.createWarnings(object));
+  }
+
+  /// Validates a changed object, and warns of what is valid but questionable.
+  ///
+  /// @param before the stored object, as [#storedForComparison] returns it
+  void validateUpdate(WriteRequest write, ObjectValue object, ObjectValue before) {
+    RequestTarget target = write.target();
+    WriteContext context = write.context();
+    UpdateStrategy updateStrategy = target.updateStrategy();
+    String subresource = target.request().subresource();
+    ObjectValue forMessages = write.submitted().emptyFields().restoreForMessages(object);
+    ObjectUpdate update = new ObjectUpdate(subresource, object, forMessages, before, write.old());
+    throwIfAny(
+        // Admission may have changed the name.
+        target.withName(Metadata.name(object)),
+        write.resource().validateUpdate(update, updateStrategy.validate(object, before, context)));
+    if (updateStrategy.usesMainStrategy()) {
+      target.warnings().addAll(target.strategy().warnings(object, context));
+    }
+    target.warnings().addAll(write.resource().updateWarnings(update));
+  }
+
+  /// Runs the validating admission plugins.
+  void runValidatingAdmission(WriteRequest write, ObjectValue object) {
+    RequestTarget target = write.target();
+    RequestTrace.completed("preparation and validation");
+    admission.validate(write.admissionRequest(target.view().show(object)), target.request());
+    RequestTrace.completed("validating admission");
+  }
+
+  /// Returns the object as upstream would read it from its store, whose encoding does not keep
+  /// every empty value.
+  ObjectValue afterStorageRoundTrip(WriteRequest write, ObjectValue object) {
+    ServedResource resource = write.resource();
+    ObjectValue stored = resource.afterStorage(object);
+    // When upstream reads from its store, it sets the defaults again, even of fields that a client
+    // had left empty in order to have no default.
+    return write.submitted().emptyFields().isEmpty()
+        ? stored
+        : resource.normalize(resource.withDefaults(stored));
+  }
+
+  /// Keeps the times of field managers that changed nothing.
+  ObjectValue ignoringTimestampChanges(WriteRequest write, ObjectValue object) {
+    return ManagedFields.ignoreTimestampChanges(object, storedForComparison(write, object));
+  }
+
+  /// Returns the stored object for comparison with a changed one: quantities and bytes of equal
+  /// value are spelled as in the changed one. Covers only the fields that the path may change.
+  ObjectValue storedForComparison(WriteRequest write, ObjectValue changed) {
+    RequestTarget target = write.target();
+    if (target.resource().hasOneNotation()) {
+      return write.old();
+    }
+    ObjectValue changeable;
+    if (target.request().subresource().equals("status")) {
+      changeable =
+          changed
+              .get("status")
+              .map(status -> ObjectValue.of("status", status))
+              .orElse(ObjectValue.empty());
+    } else if (target.strategy().traits().status() == StatusRule.FREE) {
+      changeable = changed;
+    } else {
+      changeable = changed.without("status");
+    }
+    return target.resource().alignNotation(write.old(), changeable);
+  }
+
+  /// Lets the mutating admission plugins change a new object that is not stored.
+  public ObjectValue mutateUnstored(
+      RequestTarget target, WriteOptions options, ObjectValue object) {
+    return admission
+        .mutate(creationOfUnstored(target, options, object), target.request())
+        .orElse(object);
+  }
+
+  /// Runs the validating admission plugins for a new object that is not stored.
+  public void validateUnstored(RequestTarget target, WriteOptions options, ObjectValue object) {
+    admission.validate(creationOfUnstored(target, options, object), target.request());
+  }
+
+  private static AdmissionRequest creationOfUnstored(
+      RequestTarget target, WriteOptions options, ObjectValue object) {
+    return target.admissionRequest(
+        Operation.CREATE,
+        Optional.of(object),
+        Optional.empty(),
+        options.toValue(),
+        options.dryRun());
+  }
+
+  /// Runs mutating and validating admission for a deletion.
+  void admitDeletion(RequestTarget target, DeleteOptions options, Optional<ObjectValue> old) {
+    // Like upstream, admission gets no name for the objects of a collection.
+    AdmissionRequest request =
+        target
+            .withName(target.request().name())
+            .admissionRequest(
+                Operation.DELETE, Optional.empty(), old, options.toValue(), options.dryRun());
+    admission.mutate(request, target.request());
+    admission.validate(request, target.request());
+  }
+
+  /// Sets the defaults that the object will have when it is read from the store: a custom resource
+  /// gets only those of its storage version.
+  private static ObjectValue applyStoredDefaults(WriteRequest write, ObjectValue object) {
+    ServedResource resource = write.resource();
+    boolean isStored = resource.storageKind().equals(resource.definition().kind());
+    return isCustomResource(write) && !isStored ? object : applyDefaults(write, object);
+  }
+
+  private static ObjectValue applyDefaults(WriteRequest write, ObjectValue object) {
+    ServedResource resource = write.resource();
+    OmittedEmptyFields emptyFields = write.submitted().emptyFields();
+    if (emptyFields.isEmpty()) {
+      return resource.withDefaults(object);
+    }
+    ObjectValue withEmptyFields = emptyFields.restoreIn(object);
+    ObjectValue normalized = resource.normalize(resource.withDefaults(withEmptyFields));
+    // An empty list of managedFields resets them, which happens in a later step.
+    return ObjectDecoder.withManagedFieldsReset(object, normalized);
+  }
+
+  private static void throwIfAny(RequestTarget target, List<FieldError> errors) {
+    if (!errors.isEmpty()) {
+      throw ApiErrors.invalid(target.resource().validatedKind(), target.key().name(), errors);
+    }
+  }
+}

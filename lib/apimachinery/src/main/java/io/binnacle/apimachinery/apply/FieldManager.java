@@ -1,0 +1,384 @@
+package io.binnacle.apimachinery.apply;
+
+import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Tracks which field manager owns which fields, and performs server-side apply, for one endpoint
+/// of a kind: the resource or a subresource. Immutable and thread-safe.
+///
+/// Behaves as `FieldManager` of `k8s.io/apimachinery/pkg/util/managedfields`, error messages
+/// included.
+public final class FieldManager {
+  /// The manager of the fields that an object had before the first apply to it.
+  private static final String BEFORE_FIRST_APPLY = "before-first-apply";
+
+  /// Stands for the manager of the current update until it is known whether the update changed any
+  /// fields.
+  private static final ManagerId CURRENT = ManagerId.forUpdate("current-operation", "", "");
+
+  /// The fields that no manager owns, since the server sets them (`stripSet` upstream).
+  private static final FieldSet STRIPPED = strippedFields();
+
+  private final MergeUpdater updater;
+  private final VersionConverter converter;
+  private final GroupVersionKind kind;
+  private final String apiVersion;
+  private final String subresource;
+  private final ObjectValue zero;
+
+  /// @param converter converts between the served versions of the kind, including the version of
+  ///   `kind`
+  /// @param kind the kind that the endpoint serves
+  /// @param subresource the subresource; empty for the resource itself
+  /// @param reset the fields that the endpoint resets
+  /// @param zero an object of the kind without any values, with which new objects are compared
+  public FieldManager(
+      VersionConverter converter,
+      GroupVersionKind kind,
+      String subresource,
+      ResetFields reset,
+      ObjectValue zero) {
+    this.updater = new MergeUpdater(converter, reset, STRIPPED);
+    this.converter = converter;
+    this.kind = kind;
+    this.apiVersion = kind.apiVersion();
+    this.subresource = subresource;
+    this.zero = zero;
+  }
+
+  private static FieldSet strippedFields() {
+    FieldSet set =
+        FieldSet.ofNames("apiVersion")
+            .union(FieldSet.ofNames("kind"))
+            .union(FieldSet.ofNames("metadata"));
+    for (String name :
+        List.of(
+            "name",
+            "namespace",
+            "creationTimestamp",
+            "selfLink",
+            "uid",
+            "clusterName",
+            "generation",
+            "managedFields",
+            "resourceVersion")) {
+      set = set.union(FieldSet.ofNames("metadata", name));
+    }
+    return set;
+  }
+
+  /// Returns an object of the kind without any values. A new object is compared with it.
+  public ObjectValue zero() {
+    return zero;
+  }
+
+  /// Returns the updated object with its `managedFields` as they are after the update.
+  ///
+  /// @param live the object before the update; [#zero] for a new one
+  /// @param updated the object after the update, in which the client may have set `managedFields`
+  /// @param manager the field manager
+  public ObjectValue update(ObjectValue live, ObjectValue updated, String manager, Instant now) {
+    List<Value> entries = ManagedFields.entries(live);
+    if (subresource.isEmpty()) {
+      List<Value> newEntries = ManagedFields.entries(updated);
+      if (isReset(updated, newEntries)) {
+        entries = List.of();
+      } else if (!newEntries.isEmpty() && !newEntries.equals(entries) && isValid(newEntries)) {
+        entries = newEntries;
+      }
+    }
+    ObjectValue content = ManagedFields.withoutEntries(updated);
+    // Existing objects are not tracked before the first apply.
+    if (entries.isEmpty() && !uid(live).isEmpty()) {
+      return content;
+    }
+    try {
+      TypedObject before = toTyped(ManagedFields.withoutEntries(live));
+      TypedObject after = toTyped(content);
+      Comparison changes = updater.compare(before, after);
+      boolean areStored = entries.equals(ManagedFields.entries(live));
+      // If nothing changed, the entries stay. But entries that a client or `scale` wrote may have
+      // to be normalized first.
+      if (changesOnly(changes, STRIPPED) && areStored && isNormalized(live, entries)) {
+        return ManagedFields.withEntries(content, new ListValue(entries));
+      }
+      ManagedFields managed = ManagedFields.decodeOrEmpty(entries);
+      if (!areStored) {
+        managed.dropEncodedForms();
+      }
+      update(managed, before, after, changes, manager, now);
+      return ManagedFields.withEntries(content, managed.encode());
+    } catch (SchemaMismatchException _) {
+      // The object does not match its schema. Validation will report that.
+      return content;
+    } catch (ApiException _) {
+      // A conversion webhook does not answer. The update needs it only to find which managers of
+      // other versions own the changed fields, so the managers stay as they were. Upstream removes
+      // all managers in this case, until 1.37.
+      return ManagedFields.withEntries(content, new ListValue(ManagedFields.entries(live)));
+    }
+  }
+
+  private void update(
+      ManagedFields managed,
+      TypedObject before,
+      TypedObject after,
+      Comparison changes,
+      String manager,
+      Instant now)
+      throws SchemaMismatchException {
+    ManagerId self = ManagerId.forUpdate(nameOrUnknown(manager), apiVersion, subresource);
+    VersionedSet stored = managed.fields().get(self);
+    Map<ManagerId, VersionedSet> managers =
+        updater.update(before, after, changes, apiVersion, managed.fields(), CURRENT);
+    VersionedSet changed = managers.remove(CURRENT);
+    managed.fields().clear();
+    managed.fields().putAll(managers);
+    FieldSet fields = changed == null ? FieldSet.EMPTY : changed.fields().difference(STRIPPED);
+    if (!fields.isEmpty()) {
+      VersionedSet previous = managers.get(self);
+      FieldSet owned = previous == null ? fields : fields.union(previous.fields());
+      // Most managers change fields that they own already, which are then not encoded again.
+      boolean ownsAsBefore = stored != null && stored.fields().equals(owned);
+      managed.fields().put(self, ownsAsBefore ? stored : VersionedSet.forUpdate(owned, apiVersion));
+      managed.times().put(self, time(now));
+    }
+    managed.capUpdateManagers();
+  }
+
+  /// Returns whether each entry has a served version and a manager of its own.
+  private boolean isNormalized(ObjectValue live, List<Value> entries) {
+    Set<ManagerId> managers = new HashSet<>();
+    for (Value value : entries) {
+      if (!(value instanceof ObjectValue entry)) {
+        return false;
+      }
+      String version = entry.text("apiVersion").orElse("");
+      String manager = entry.text("manager").orElse("");
+      String path = entry.text("subresource").orElse("");
+      boolean isApply = entry.text("operation").filter("Apply"::equals).isPresent();
+      ManagerId id =
+          isApply ? ManagerId.forApply(manager, path) : ManagerId.forUpdate(manager, version, path);
+      if (!converter.serves(live, version) || !managers.add(id)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Returns whether no other fields than these changed.
+  private static boolean changesOnly(Comparison changes, FieldSet fields) {
+    return changes.removed().difference(fields).isEmpty()
+        && changes.modified().difference(fields).isEmpty()
+        && changes.added().difference(fields).isEmpty();
+  }
+
+  /// Returns the object with the fields of a configuration, as a mutating admission policy changes
+  /// it. Leaves `managedFields` as they are.
+  ///
+  /// @throws UnmergeableException when the configuration cannot be merged
+  public ObjectValue merge(ObjectValue live, ObjectValue configuration)
+      throws UnmergeableException {
+    return ApplyConfigurationMerge.merge(toTyped(live), configuration);
+  }
+
+  /// Returns the object after an apply, without defaults and not yet normalized. If nothing
+  /// changes, returns `live` itself.
+  ///
+  /// @param live the object before the apply; [#zero] if it does not exist
+  /// @param patch the applied configuration, as the client sent it
+  /// @param manager the field manager
+  /// @param force whether to take ownership of conflicting fields
+  /// @throws ApiException if the configuration is of another kind or does not match the schema, and
+  ///   on conflicts
+  public ObjectValue apply(
+      ObjectValue live, ObjectValue patch, String manager, boolean force, Instant now) {
+    checkType(patch);
+    List<Value> entries = ManagedFields.entries(live);
+    ManagedFields managed;
+    try {
+      managed = ManagedFields.decode(entries);
+    } catch (MalformedFieldsException malformed) {
+      throw internalError("failed to decode managed fields: " + malformed.getMessage());
+    }
+    TypedObject before = toTyped(ManagedFields.withoutEntries(live));
+    if (managed.isEmpty()) {
+      buildBeforeFirstApply(managed, live, before, now);
+    }
+    if (patch.at("metadata", "managedFields").filter(ListValue.class::isInstance).isPresent()) {
+      throw ApiErrors.badRequest("metadata.managedFields must be nil");
+    }
+    String errors = ValidatingWalker.errors(before.type().typeDef(), patch);
+    if (!errors.isEmpty()) {
+      throw internalError(
+          "failed to create typed patch object (" + describe(patch) + "): " + errors);
+    }
+    try {
+      return apply(managed, live, before, patch, manager, force, now);
+    } catch (SchemaMismatchException mismatch) {
+      throw internalError(
+          "failed to create typed live object ("
+              + describe(live)
+              + "): "
+              + errors(before, mismatch));
+    } catch (ConflictException conflict) {
+      throw new ApiException(conflict.status());
+    }
+  }
+
+  /// Makes one manager the owner of all fields that the object had before the first apply.
+  private void buildBeforeFirstApply(
+      ManagedFields managed, ObjectValue live, TypedObject before, Instant now) {
+    try {
+      TypedObject empty = toTyped(zero);
+      Comparison additions = updater.compare(empty, before);
+      update(managed, empty, before, additions, BEFORE_FIRST_APPLY, now);
+    } catch (SchemaMismatchException mismatch) {
+      throw internalError(
+          "failed to create manager for existing fields: failed to convert new object ("
+              + describe(live)
+              + ") to smd typed: "
+              + errors(before, mismatch));
+    }
+  }
+
+  /// Returns the schema errors of an object with their paths.
+  private static String errors(TypedObject object, SchemaMismatchException mismatch) {
+    String errors = ValidatingWalker.errors(object.type().typeDef(), object.object());
+    return errors.isEmpty() ? String.valueOf(mismatch.getMessage()) : errors;
+  }
+
+  private ObjectValue apply(
+      ManagedFields managed,
+      ObjectValue live,
+      TypedObject before,
+      ObjectValue patch,
+      String manager,
+      boolean force,
+      Instant now)
+      throws SchemaMismatchException, ConflictException {
+    ManagerId self = ManagerId.forApply(nameOrUnknown(manager), subresource);
+    MergeUpdater.ApplyResult result;
+    try {
+      result = updater.apply(before, patch, apiVersion, managed.fields(), self, force);
+    } catch (ConflictException conflict) {
+      if (!LastAppliedAnnotation.isMaintainedBy(manager)) {
+        throw conflict;
+      }
+      LastAppliedAnnotation.ignoreClientSideConflicts(before, apiVersion, conflict);
+      result = updater.apply(before, patch, apiVersion, managed.fields(), self, /* force= */ true);
+    }
+    managed.fields().clear();
+    managed.fields().putAll(result.managers());
+    managed
+        .fields()
+        .computeIfPresent(
+            self,
+            (_, owned) -> {
+              FieldSet fields = owned.fields().difference(STRIPPED);
+              if (fields.isEmpty()) {
+                return null;
+              }
+              return fields.equals(owned.fields()) ? owned : owned.with(fields);
+            });
+    boolean same = Values.equal(result.object(), before.object());
+    if (!same) {
+      managed.times().put(self, time(now));
+    }
+    ObjectValue object = same ? before.object() : result.object();
+    if (LastAppliedAnnotation.isMaintainedBy(manager)) {
+      object = LastAppliedAnnotation.update(object, patch);
+    }
+    ListValue encodedEntries = managed.encode();
+    return Values.identical(object, before.object())
+            && encodedEntries.items().equals(ManagedFields.entries(live))
+        ? live
+        : ManagedFields.withEntries(object, encodedEntries);
+  }
+
+  private void checkType(ObjectValue patch) {
+    String version = patch.text("apiVersion").orElse("");
+    // An invalid version leaves the kind empty too, as upstream parses it.
+    GroupVersionKind patchKind =
+        version.indexOf('/') == version.lastIndexOf('/')
+            ? GroupVersionKind.of(version, patch.text("kind").orElse(""))
+            : GroupVersionKind.of("", "");
+    if (!patchKind.equals(kind)) {
+      throw ApiErrors.badRequest("invalid object type: " + describe(patchKind));
+    }
+  }
+
+  private static String describe(GroupVersionKind kind) {
+    return kind.group() + "/" + kind.version() + ", Kind=" + kind.kind();
+  }
+
+  private static String describe(ObjectValue object) {
+    return object.text("metadata", "namespace").orElse("")
+        + "/"
+        + object.text("metadata", "name").orElse("")
+        + "; "
+        + describe(
+            GroupVersionKind.of(
+                object.text("apiVersion").orElse(""), object.text("kind").orElse("")));
+  }
+
+  /// Returns an error that upstream returns without a status, so that clients get a plain 500.
+  private static ApiException internalError(String message) {
+    return new ApiException(Status.failure(500, "", message));
+  }
+
+  private TypedObject toTyped(ObjectValue object) {
+    return converter
+        .convert(object, apiVersion)
+        .orElseThrow(() -> new IllegalStateException(apiVersion + " is not served"));
+  }
+
+  private static String nameOrUnknown(String manager) {
+    return manager.isEmpty() ? "unknown" : manager;
+  }
+
+  private static String time(Instant now) {
+    return now.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /// Returns whether the client removes all managers. It does so by an empty list, or by one with a
+  /// single empty entry.
+  private static boolean isReset(ObjectValue updated, List<Value> entries) {
+    if (entries.isEmpty()) {
+      return updated
+          .at("metadata", "managedFields")
+          .filter(ListValue.class::isInstance)
+          .isPresent();
+    }
+    return entries.size() == 1
+        && entries.getFirst() instanceof ObjectValue entry
+        && (entry.isEmpty()
+            || entry.names().stream()
+                .allMatch(name -> entry.get(name).filter(NullValue.NULL::equals).isPresent()));
+  }
+
+  private static boolean isValid(List<Value> entries) {
+    try {
+      return !ManagedFields.decode(entries).isEmpty();
+    } catch (MalformedFieldsException _) {
+      return false;
+    }
+  }
+
+  private static String uid(ObjectValue object) {
+    return object.text("metadata", "uid").orElse("");
+  }
+}

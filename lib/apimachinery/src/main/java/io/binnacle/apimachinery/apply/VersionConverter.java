@@ -1,0 +1,35 @@
+package io.binnacle.apimachinery.apply;
+
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
+
+/// Converts objects of a kind between its served versions, as `merge.Converter` of
+/// structured-merge-diff does. Server-side apply needs this, since each manager can own fields in
+/// another version. Pure.
+public interface VersionConverter {
+
+  /// Converts an object to another version and normalizes it for that version's schema; empty if
+  /// the version is not served.
+  ///
+  /// @param object an object in the version that its `apiVersion` names
+  Optional<TypedObject> convert(ObjectValue object, String apiVersion);
+
+  /// Returns whether a version of the kind is served.
+  boolean serves(ObjectValue object, String apiVersion);
+
+  /// An object with its type (`typed.TypedValue` upstream).
+  record TypedObject(ObjectValue object, ObjectType type) {}
+
+  /// The type of objects of one version (`typed.ParseableType` upstream).
+  final class ObjectType {
+    private final TypeDef.MapDef typeDef;
+
+    public ObjectType(TypeDef.MapDef typeDef) {
+      this.typeDef = typeDef;
+    }
+
+    TypeDef.MapDef typeDef() {
+      return typeDef;
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.binnacle.apimachinery.builtin;
+
+import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.apimachinery.schema.SchemaFile;
+import io.binnacle.apimachinery.schema.SchemaSet;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.spi.model.GroupVersionKind;
+import java.util.Map;
+
+/// The schemas of the Kubernetes kinds and of the types in them. The build generates `schemas.txt`
+/// and `descriptions.txt`, which are in this package.
+public final class BuiltInSchemas {
+  private static final SchemaSet ALL =
+      SchemaFile.parse(JarResource.text(BuiltInSchemas.class, "schemas.txt"));
+
+  /// The packages of the groups whose types are not in the Go module `k8s.io/api`.
+  private static final Map<String, String> PACKAGES =
+      Map.of(
+          "apiregistration", "io.k8s.kube-aggregator.pkg.apis.apiregistration.",
+          "apiextensions", "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.");
+
+  private BuiltInSchemas() {}
+
+  public static SchemaSet all() {
+    return ALL;
+  }
+
+  /// Returns the schema of a kind.
+  public static StructSchema of(GroupVersionKind kind) {
+    return ALL.get(nameOf(kind));
+  }
+
+  /// Returns the OpenAPI name of a type. It has only the first label of the group:
+  /// `io.k8s.api.networking.v1.Ingress`.
+  public static String nameOf(GroupVersionKind type) {
+    String label = type.group().isEmpty() ? "core" : type.group().split("\\.", 2)[0];
+    String prefix = PACKAGES.getOrDefault(label, "io.k8s.api." + label + ".");
+    return prefix + type.version() + "." + type.kind();
+  }
+}

@@ -1,0 +1,38 @@
+package io.binnacle.apimachinery.codec;
+
+/// Functions of Go's package `strings`. Pure.
+public final class GoStrings {
+  private GoStrings() {}
+
+  /// Compares by UTF-8 bytes, as `strings.Compare` does. This is the order of code points, not of
+  /// Java's chars.
+  public static int compare(String left, String right) {
+    int shared = Math.min(left.length(), right.length());
+    for (int i = 0; i < shared; i++) {
+      char a = left.charAt(i);
+      char b = right.charAt(i);
+      if (a != b) {
+        boolean surrogate = Character.isSurrogate(a);
+        return surrogate == Character.isSurrogate(b) ? Character.compare(a, b) : surrogate ? 1 : -1;
+      }
+    }
+    return Integer.compare(left.length(), right.length());
+  }
+
+  /// Removes white space at both ends, as `strings.TrimSpace`.
+  public static String trimSpace(String text) {
+    int from = 0;
+    int to = text.length();
+    while (from < to && isSpace(text.charAt(from))) {
+      from++;
+    }
+    while (from < to && isSpace(text.charAt(to - 1))) {
+      to--;
+    }
+    return text.substring(from, to);
+  }
+
+  private static boolean isSpace(char c) {
+    return (c >= '\t' && c <= '\r') || c == 0x85 || Character.isSpaceChar(c);
+  }
+}

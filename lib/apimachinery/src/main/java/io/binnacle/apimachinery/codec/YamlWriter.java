@@ -1,0 +1,262 @@
+package io.binnacle.apimachinery.codec;
+
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Writes YAML byte for byte as `sigs.k8s.io/yaml` does: in block style, with sorted members and
+/// lists that are not indented. Strings are folded at the first single space after column 80.
+///
+/// The static methods are thread-safe.
+public final class YamlWriter {
+  private static final int INDENT = 2;
+
+  private static final int MAX_WIDTH = 80;
+
+  /// Longer keys are written after `? ` on a line of their own.
+  private static final int MAX_SIMPLE_KEY_BYTES = 128;
+
+  private final StringBuilder out = new StringBuilder();
+
+  /// Whether a literal has just ended with a line break other than a newline.
+  private boolean hasEndedLine;
+
+  private YamlWriter() {}
+
+  public static byte[] write(Value value) {
+    return text(value).getBytes(StandardCharsets.UTF_8);
+  }
+
+  public static String text(Value value) {
+    YamlWriter writer = new YamlWriter();
+    writer.writeValue(value, 0, Position.LINE_START);
+    writer.beginLine(0);
+    return writer.out.toString();
+  }
+
+  /// The position where a value begins.
+  private enum Position {
+    /// At the beginning of a line or after a dash.
+    LINE_START,
+    /// After a key and its colon.
+    AFTER_KEY
+  }
+
+  /// @param indent the indentation of the enclosing collection
+  private void writeValue(Value value, int indent, Position position) {
+    switch (value) {
+      case ObjectValue object when !object.isEmpty() ->
+          writeMapping(object, position == Position.AFTER_KEY ? indent + INDENT : indent, position);
+      case ListValue list when !list.isEmpty() -> writeSequence(list, indent, position);
+      case ObjectValue _ -> writeWord("{}", position);
+      case ListValue _ -> writeWord("[]", position);
+      case TextValue text -> {
+        writeSpaceAfterKey(position);
+        writeString(
+            text.text(),
+            position == Position.AFTER_KEY ? indent + INDENT : indent,
+            /* isKey= */ false);
+      }
+      case NumberValue.IntegerNumber integer ->
+          writeWord(Long.toString(integer.number()), position);
+      case NumberValue.FloatNumber real ->
+          writeWord(
+              isUnsigned(real.text()) ? real.text() : GoFloat.format(real.number()), position);
+      case BoolValue flag -> writeWord(Boolean.toString(flag.flag()), position);
+      case NullValue _ -> writeWord("null", position);
+    }
+  }
+
+  /// Returns whether go-yaml reads a number as an unsigned 64-bit integer.
+  private static boolean isUnsigned(String number) {
+    return number.length() <= 20
+        && number.chars().allMatch(c -> c >= '0' && c <= '9')
+        && new BigInteger(number).bitLength() <= Long.SIZE;
+  }
+
+  private void writeSpaceAfterKey(Position position) {
+    if (position == Position.AFTER_KEY) {
+      out.append(' ');
+    }
+  }
+
+  private void writeWord(String word, Position position) {
+    writeSpaceAfterKey(position);
+    out.append(word);
+  }
+
+  private void beginLine(int indent) {
+    if (!hasEndedLine) {
+      out.append('\n');
+    }
+    hasEndedLine = false;
+    out.repeat(' ', indent);
+  }
+
+  private void writeMapping(ObjectValue object, int indent, Position position) {
+    Map<String, Value> members = new TreeMap<>(YamlKeyOrder.ORDER);
+    for (int i = 0; i < object.size(); i++) {
+      members.put(object.nameAt(i), object.valueAt(i));
+    }
+    boolean atLineStart = position == Position.LINE_START;
+    for (Map.Entry<String, Value> member : members.entrySet()) {
+      if (!atLineStart) {
+        beginLine(indent);
+      }
+      atLineStart = false;
+      String key = member.getKey();
+      if (isSimpleKey(key)) {
+        writeString(key, indent, /* isKey= */ true);
+        out.append(':');
+        writeValue(member.getValue(), indent, Position.AFTER_KEY);
+      } else {
+        out.append("? ");
+        writeString(key, indent + INDENT, /* isKey= */ false);
+        beginLine(indent);
+        out.append(": ");
+        writeValue(member.getValue(), indent + INDENT, Position.LINE_START);
+      }
+    }
+  }
+
+  private static boolean isSimpleKey(String key) {
+    return !YamlScalarAnalysis.of(key).hasLineBreaks()
+        && key.getBytes(StandardCharsets.UTF_8).length <= MAX_SIMPLE_KEY_BYTES;
+  }
+
+  private void writeSequence(ListValue list, int indent, Position position) {
+    boolean atLineStart = position == Position.LINE_START;
+    for (Value item : list) {
+      if (!atLineStart) {
+        beginLine(indent);
+      }
+      atLineStart = false;
+      out.append("- ");
+      writeValue(item, indent + INDENT, Position.LINE_START);
+    }
+  }
+
+  /// @param indent the indentation of continuation lines
+  private void writeString(String text, int indent, boolean isKey) {
+    switch (YamlScalarAnalysis.of(text).chooseStyle(text, isKey)) {
+      case PLAIN -> writeFolded(text, indent, isKey, Quotes.NONE);
+      case SINGLE_QUOTED -> writeFolded(text, indent, isKey, Quotes.SINGLE);
+      case DOUBLE_QUOTED -> writeFolded(text, indent, isKey, Quotes.DOUBLE);
+      case LITERAL -> writeLiteral(text, indent);
+    }
+  }
+
+  private enum Quotes {
+    NONE(""),
+    SINGLE("'"),
+    DOUBLE("\"");
+
+    private final String mark;
+
+    Quotes(String mark) {
+      this.mark = mark;
+    }
+  }
+
+  /// @param isKey whether the string is a key, which must stay on one line
+  private void writeFolded(String text, int indent, boolean isKey, Quotes quotes) {
+    int lineBegin = out.lastIndexOf("\n") + 1;
+    int column = out.codePointCount(lineBegin, out.length()) + quotes.mark.length();
+    out.append(quotes.mark);
+    boolean afterSpace = false;
+    boolean afterBreak = false;
+    int length = text.length();
+    for (int i = 0; i < length; ) {
+      int c = text.codePointAt(i);
+      int next = i + Character.charCount(c);
+      boolean breaks = YamlScalarAnalysis.isBreak(c) && quotes != Quotes.DOUBLE;
+      if (afterBreak && !breaks) {
+        out.repeat(' ', indent);
+        column = indent;
+      }
+      boolean spaceFollows = next < length && text.charAt(next) == ' ';
+      if (c == ' '
+          && !isKey
+          && !afterSpace
+          && column > MAX_WIDTH
+          && mayFold(quotes, i, length, spaceFollows)) {
+        beginLine(indent);
+        column = indent;
+        if (spaceFollows) {
+          out.append('\\');
+          column++;
+        }
+      } else {
+        String written = escaped(c, quotes);
+        out.append(written);
+        column = breaks ? 0 : column + written.codePointCount(0, written.length());
+      }
+      afterSpace = c == ' ';
+      afterBreak = breaks;
+      i = next;
+    }
+    out.append(quotes.mark);
+  }
+
+  /// Returns whether a line may be folded at a space. Only double-quoted scalars can escape a space
+  /// at the beginning of a line.
+  private static boolean mayFold(Quotes quotes, int at, int length, boolean spaceFollows) {
+    boolean inner = at > 0 && at < length - 1;
+    return switch (quotes) {
+      case NONE -> !spaceFollows;
+      case SINGLE -> inner && !spaceFollows;
+      case DOUBLE -> inner;
+    };
+  }
+
+  private static String escaped(int c, Quotes quotes) {
+    String itself = Character.toString(c);
+    return switch (quotes) {
+      case NONE -> itself;
+      case SINGLE -> c == '\'' ? "''" : itself;
+      case DOUBLE ->
+          YamlScalarAnalysis.isPrintable(c)
+                  && !YamlScalarAnalysis.isBreak(c)
+                  && c != '"'
+                  && c != '\\'
+              ? itself
+              : "\\" + YamlScalarAnalysis.escape(c);
+    };
+  }
+
+  private void writeLiteral(String text, int indent) {
+    out.append('|');
+    char first = text.charAt(0);
+    if (first == ' ' || YamlScalarAnalysis.isBreak(first)) {
+      out.append(INDENT);
+    }
+    int length = text.length();
+    if (!YamlScalarAnalysis.isBreak(text.charAt(length - 1))) {
+      out.append('-');
+    } else if (length == 1 || YamlScalarAnalysis.isBreak(text.charAt(length - 2))) {
+      out.append('+');
+    }
+    out.append('\n');
+    boolean afterBreak = true;
+    for (int i = 0; i < length; i++) {
+      char c = text.charAt(i);
+      if (afterBreak && !YamlScalarAnalysis.isBreak(c)) {
+        out.repeat(' ', indent);
+      }
+      afterBreak = YamlScalarAnalysis.isBreak(c);
+      // The last newline is left out: the caller begins the next line.
+      if (i < length - 1 || c != '\n') {
+        out.append(c);
+      }
+    }
+    hasEndedLine = afterBreak && !text.endsWith("\n");
+  }
+}

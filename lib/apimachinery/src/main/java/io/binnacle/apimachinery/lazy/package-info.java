@@ -1,0 +1,5 @@
+/// Values that are computed when they are first needed. Pure.
+@NullMarked
+package io.binnacle.apimachinery.lazy;
+
+import org.jspecify.annotations.NullMarked;

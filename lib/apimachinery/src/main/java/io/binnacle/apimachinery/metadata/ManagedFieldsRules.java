@@ -1,0 +1,61 @@
+package io.binnacle.apimachinery.metadata;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// Validates `metadata.managedFields`, but not the field sets in it.
+final class ManagedFieldsRules {
+  private static final int MAX_MANAGER_BYTES = 128;
+  private static final int MAX_SUBRESOURCE_BYTES = 256;
+
+  private ManagedFieldsRules() {}
+
+  static void check(List<FieldError> errors, ObjectValue metadata) {
+    List<Value> entries = metadata.items("managedFields");
+    for (int i = 0; i < entries.size(); i++) {
+      if (entries.get(i) instanceof ObjectValue entry) {
+        checkEntry(errors, "metadata.managedFields[" + i + "]", entry);
+      }
+    }
+  }
+
+  private static void checkEntry(List<FieldError> errors, String path, ObjectValue entry) {
+    String operation = entry.text("operation").orElse("");
+    if (!operation.equals("Apply") && !operation.equals("Update")) {
+      errors.add(
+          FieldError.invalid(
+              path + ".operation", FieldError.quote(operation), "must be `Apply` or `Update`"));
+    }
+    String type = entry.text("fieldsType").orElse("");
+    if (!type.isEmpty() && !type.equals("FieldsV1")) {
+      errors.add(
+          FieldError.invalid(path + ".fieldsType", FieldError.quote(type), "must be `FieldsV1`"));
+    }
+    checkManager(errors, path + ".manager", entry.text("manager").orElse(""));
+    if (NameRules.bytes(entry.text("subresource").orElse("")) > MAX_SUBRESOURCE_BYTES) {
+      errors.add(FieldError.tooLong(path + ".subresource", MAX_SUBRESOURCE_BYTES));
+    }
+  }
+
+  private static void checkManager(List<FieldError> errors, String path, String manager) {
+    if (NameRules.bytes(manager) > MAX_MANAGER_BYTES) {
+      errors.add(FieldError.tooLong(path, MAX_MANAGER_BYTES));
+    }
+    int bytePosition = 0;
+    for (int index = 0; index < manager.length(); ) {
+      int point = manager.codePointAt(index);
+      if (Character.isISOControl(point) || !Character.isDefined(point)) {
+        errors.add(
+            FieldError.invalid(
+                path,
+                FieldError.quote(manager),
+                "invalid character U+%04X (at position %d)".formatted(point, bytePosition)));
+      }
+      bytePosition += NameRules.bytes(Character.toString(point));
+      index += Character.charCount(point);
+    }
+  }
+}

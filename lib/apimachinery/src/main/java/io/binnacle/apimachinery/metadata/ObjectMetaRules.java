@@ -1,0 +1,229 @@
+package io.binnacle.apimachinery.metadata;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Validates `metadata`, as apimachinery's `ValidateObjectMeta` and `ValidateObjectMetaUpdate` do.
+public final class ObjectMetaRules {
+  private static final String METADATA = "metadata";
+  private static final int MAX_ANNOTATION_BYTES = 256 * 1024;
+  private static final String ORPHAN = "orphan";
+  private static final String FOREGROUND = "foregroundDeletion";
+
+  private ObjectMetaRules() {}
+
+  /// The errors in those parts of the metadata that upstream validates by the same rules on create
+  /// and on update. On an update, upstream applies the rules for create too, and so reports the
+  /// same errors several times. This server does the same, but computes them only once.
+  public record CommonErrors(
+      List<FieldError> labelsAnnotationsAndOwners,
+      List<FieldError> finalizers,
+      List<FieldError> managedFields) {
+    public static CommonErrors of(ObjectValue object) {
+      ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
+      List<FieldError> managedFields = new ArrayList<>();
+      ManagedFieldsRules.check(managedFields, metadata);
+      return new CommonErrors(
+          ObjectMetaRules.labelAnnotationAndOwnerErrors(metadata),
+          ObjectMetaRules.finalizerErrors(metadata),
+          managedFields);
+    }
+  }
+
+  /// Validates the metadata of a new object of any kind, and its name by `rule`.
+  public static List<FieldError> errorsOnCreate(
+      ObjectNameRule rule, boolean namespaced, ObjectValue object) {
+    return errorsOnCreate(rule, namespaced, object, CommonErrors.of(object));
+  }
+
+  /// Validates the metadata of a new object of any kind, and its name by `rule`.
+  ///
+  /// @param common the errors of the object from [CommonErrors#of]
+  public static List<FieldError> errorsOnCreate(
+      ObjectNameRule rule, boolean namespaced, ObjectValue object, CommonErrors common) {
+    ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
+    List<FieldError> errors = new ArrayList<>();
+    String generateName = text(metadata, "generateName");
+    if (!generateName.isEmpty()) {
+      addInvalid(errors, "generateName", generateName, rule.prefixErrors(generateName));
+    }
+    String name = text(metadata, "name");
+    if (name.isEmpty()) {
+      errors.add(FieldError.required(path("name"), "name or generateName is required"));
+    } else {
+      addInvalid(errors, "name", name, rule.errors(name));
+    }
+    checkNamespace(errors, namespaced, text(metadata, "namespace"));
+    long generation = metadata.integer("generation").orElse(0L);
+    if (generation < 0) {
+      errors.add(
+          FieldError.invalid(
+              path("generation"), Long.toString(generation), "must be greater than or equal to 0"));
+    }
+    errors.addAll(common.labelsAnnotationsAndOwners);
+    errors.addAll(common.finalizers);
+    errors.addAll(common.managedFields);
+    return errors;
+  }
+
+  private static void checkNamespace(
+      List<FieldError> errors, boolean namespaced, String namespace) {
+    if (!namespaced) {
+      if (!namespace.isEmpty()) {
+        errors.add(FieldError.forbidden(path("namespace"), "not allowed on this type"));
+      }
+    } else if (namespace.isEmpty()) {
+      errors.add(FieldError.required(path("namespace"), ""));
+    } else {
+      addInvalid(errors, "namespace", namespace, NameRules.dnsLabel(namespace));
+    }
+  }
+
+  /// Validates the metadata of a changed object of any kind against that of the stored object.
+  ///
+  /// @param common the errors of the object from [CommonErrors#of]
+  public static List<FieldError> errorsOnUpdate(
+      ObjectValue object, ObjectValue old, CommonErrors common) {
+    ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
+    ObjectValue before = old.object(METADATA).orElse(ObjectValue.empty());
+    List<FieldError> errors = new ArrayList<>();
+    if (before.has("deletionTimestamp")) {
+      checkNoNewFinalizers(errors, metadata, before);
+    }
+    if (text(metadata, "resourceVersion").isEmpty()) {
+      errors.add(
+          FieldError.invalid(path("resourceVersion"), "\"\"", "must be specified for an update"));
+    }
+    long generation = metadata.integer("generation").orElse(0L);
+    if (generation < before.integer("generation").orElse(0L)) {
+      errors.add(
+          FieldError.invalid(
+              path("generation"), Long.toString(generation), "must not be decremented"));
+    }
+    checkImmutable(errors, metadata, before, "name", new TextValue(""));
+    checkImmutable(errors, metadata, before, "namespace", new TextValue(""));
+    checkImmutable(errors, metadata, before, "uid", new TextValue(""));
+    checkImmutable(errors, metadata, before, "creationTimestamp", NullValue.NULL);
+    checkImmutable(errors, metadata, before, "deletionTimestamp", NullValue.NULL);
+    checkImmutable(errors, metadata, before, "deletionGracePeriodSeconds", NullValue.NULL);
+    errors.addAll(common.labelsAnnotationsAndOwners);
+    errors.addAll(common.managedFields);
+    return errors;
+  }
+
+  private static void checkNoNewFinalizers(
+      List<FieldError> errors, ObjectValue metadata, ObjectValue before) {
+    Set<String> added = new TreeSet<>(TextLists.textsIn(metadata.items("finalizers")));
+    added.removeAll(TextLists.textsIn(before.items("finalizers")));
+    if (!added.isEmpty()) {
+      errors.add(
+          FieldError.forbidden(
+              path("finalizers"),
+              "no new finalizers can be added if the object is being deleted, found new finalizers"
+                  + " []string{"
+                  + added.stream().map(FieldError::quote).collect(Collectors.joining(", "))
+                  + "}"));
+    }
+  }
+
+  /// @param valueIfAbsent the value to compare and to report for an absent field
+  private static void checkImmutable(
+      List<FieldError> errors,
+      ObjectValue now,
+      ObjectValue before,
+      String name,
+      Value valueIfAbsent) {
+    Value value = now.get(name).orElse(valueIfAbsent);
+    if (!value.equals(before.get(name).orElse(valueIfAbsent))) {
+      errors.add(FieldError.invalid(path(name), JsonWriter.text(value), "field is immutable"));
+    }
+  }
+
+  private static List<FieldError> labelAnnotationAndOwnerErrors(ObjectValue metadata) {
+    List<FieldError> errors = new ArrayList<>();
+    errors.addAll(labelErrors(metadata.object("labels").orElse(ObjectValue.empty())));
+    errors.addAll(
+        annotationErrors(
+            "annotations", metadata.object("annotations").orElse(ObjectValue.empty())));
+    OwnerReferenceRules.check(errors, path("ownerReferences"), metadata.items("ownerReferences"));
+    return errors;
+  }
+
+  /// Validates `metadata.labels`.
+  public static List<FieldError> labelErrors(ObjectValue labels) {
+    List<FieldError> errors = new ArrayList<>();
+    for (int i = 0; i < labels.size(); i++) {
+      String key = labels.nameAt(i);
+      addInvalid(errors, "labels", key, NameRules.labelKey(key));
+      if (labels.valueAt(i) instanceof TextValue value) {
+        addInvalid(errors, "labels", value.text(), NameRules.labelValue(value.text()));
+      }
+    }
+    return errors;
+  }
+
+  /// Validates `metadata.annotations`.
+  ///
+  /// @param name the name of the field in errors
+  public static List<FieldError> annotationErrors(String name, ObjectValue annotations) {
+    List<FieldError> errors = new ArrayList<>();
+    long size = 0;
+    for (int i = 0; i < annotations.size(); i++) {
+      String key = annotations.nameAt(i);
+      // An annotation's key is case-insensitive, in its name and in its prefix.
+      addInvalid(errors, name, key, NameRules.labelKey(key.toLowerCase(Locale.ROOT)));
+      size += NameRules.bytes(key);
+      if (annotations.valueAt(i) instanceof TextValue value) {
+        size += NameRules.bytes(value.text());
+      }
+    }
+    if (size > MAX_ANNOTATION_BYTES) {
+      errors.add(FieldError.tooLong(path(name), MAX_ANNOTATION_BYTES));
+    }
+    return errors;
+  }
+
+  private static List<FieldError> finalizerErrors(ObjectValue metadata) {
+    List<FieldError> errors = new ArrayList<>();
+    List<String> finalizers = TextLists.textsIn(metadata.items("finalizers"));
+    for (String finalizer : finalizers) {
+      addInvalid(errors, "finalizers", finalizer, NameRules.labelKey(finalizer));
+    }
+    if (finalizers.contains(ORPHAN) && finalizers.contains(FOREGROUND)) {
+      errors.add(
+          FieldError.invalid(
+              path("finalizers"),
+              JsonWriter.text(new ListValue(metadata.items("finalizers"))),
+              "finalizer " + ORPHAN + " and " + FOREGROUND + " cannot be both set"));
+    }
+    return errors;
+  }
+
+  private static void addInvalid(
+      List<FieldError> errors, String name, String value, List<String> messages) {
+    for (String message : messages) {
+      errors.add(FieldError.invalid(path(name), FieldError.quote(value), message));
+    }
+  }
+
+  private static String path(String name) {
+    return METADATA + "." + name;
+  }
+
+  private static String text(ObjectValue metadata, String name) {
+    return metadata.text(name).orElse("");
+  }
+}

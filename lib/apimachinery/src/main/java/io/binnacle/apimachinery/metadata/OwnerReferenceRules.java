@@ -1,0 +1,76 @@
+package io.binnacle.apimachinery.metadata;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// Validates `metadata.ownerReferences`.
+final class OwnerReferenceRules {
+  /// The limit to the total length of errors about too many controllers, since each of them repeats
+  /// all references.
+  private static final int MAX_REPORTED_LENGTH = 3 * 1024 * 1024;
+
+  private OwnerReferenceRules() {}
+
+  static void check(List<FieldError> errors, String path, List<Value> references) {
+    String controller = "";
+    String allAsJson = "";
+    int reportedLength = 0;
+    for (Value item : references) {
+      if (!(item instanceof ObjectValue reference)) {
+        continue;
+      }
+      checkReference(errors, path, reference);
+      if (reference.flag("controller")) {
+        String current = text(reference, "kind") + "/" + text(reference, "name");
+        if (controller.isEmpty()) {
+          controller = current;
+        } else if (reportedLength <= MAX_REPORTED_LENGTH) {
+          allAsJson = allAsJson.isEmpty() ? JsonWriter.text(new ListValue(references)) : allAsJson;
+          reportedLength += allAsJson.length();
+          errors.add(
+              FieldError.invalid(
+                  path,
+                  allAsJson,
+                  "Only one reference can have Controller set to true. Found \"true\" in references"
+                      + " for "
+                      + controller
+                      + " and "
+                      + current));
+        }
+      }
+    }
+  }
+
+  private static void checkReference(List<FieldError> errors, String path, ObjectValue reference) {
+    String apiVersion = text(reference, "apiVersion");
+    String kind = text(reference, "kind");
+    boolean wellFormed = apiVersion.indexOf('/') == apiVersion.lastIndexOf('/');
+    if (!wellFormed || GroupVersionKind.of(apiVersion, kind).version().isEmpty()) {
+      errors.add(
+          FieldError.invalid(
+              path + ".apiVersion", FieldError.quote(apiVersion), "version must not be empty"));
+    }
+    for (String name : List.of("kind", "name", "uid")) {
+      if (text(reference, name).isEmpty()) {
+        errors.add(FieldError.invalid(path + "." + name, "\"\"", "must not be empty"));
+      }
+    }
+    // Events are too many and too short-lived to own anything.
+    if (apiVersion.equals("v1") && kind.equals("Event")) {
+      errors.add(
+          FieldError.invalid(
+              path,
+              JsonWriter.text(reference),
+              "/v1, Kind=Event is disallowed from being an owner"));
+    }
+  }
+
+  private static String text(ObjectValue reference, String name) {
+    return reference.text(name).orElse("");
+  }
+}

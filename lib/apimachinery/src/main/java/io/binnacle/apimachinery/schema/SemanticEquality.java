@@ -1,0 +1,148 @@
+package io.binnacle.apimachinery.schema;
+
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Compares objects as upstream's `apiequality.Semantic.DeepEqual` does, which compares quantities
+/// and bytes by value: `2Gi` equals `2147483648`, and line breaks in base64 make no difference.
+/// Immutable and thread-safe.
+public final class SemanticEquality {
+  /// The fields that are or contain quantities or bytes.
+  private final Map<StructSchema, List<Field>> comparedByValue = new HashMap<>();
+
+  private final StructSchema schema;
+
+  public SemanticEquality(StructSchema schema) {
+    this.schema = schema;
+    findFieldsComparedByValue(schema);
+  }
+
+  /// Fills [#comparedByValue] for the structs in a type.
+  ///
+  /// @return whether the type is or contains quantities or bytes
+  private boolean findFieldsComparedByValue(Schema type) {
+    return switch (type) {
+      case ScalarSchema(ScalarType scalar) ->
+          scalar == ScalarType.QUANTITY || scalar == ScalarType.BYTES;
+      case ListSchema list -> findFieldsComparedByValue(list.element());
+      case MapSchema map -> findFieldsComparedByValue(map.value());
+      case AnySchema _ -> false;
+      case StructSchema struct -> {
+        if (!comparedByValue.containsKey(struct)) {
+          // Types can contain themselves.
+          comparedByValue.put(struct, List.of());
+          comparedByValue.put(
+              struct,
+              struct.fields().stream()
+                  .filter(field -> findFieldsComparedByValue(field.schema()))
+                  .toList());
+        }
+        yield !comparedByValue(struct).isEmpty();
+      }
+    };
+  }
+
+  private List<Field> comparedByValue(StructSchema struct) {
+    return comparedByValue.getOrDefault(struct, List.of());
+  }
+
+  /// Returns whether the type has neither quantities nor bytes, so that `equals` gives the same
+  /// result.
+  public boolean isPlainEquality() {
+    return comparedByValue(schema).isEmpty();
+  }
+
+  /// Returns the older of two objects with its quantities and bytes spelled as in the newer one
+  /// wherever they are equal, so that the result can be compared by plain equality.
+  public ObjectValue alignNotation(ObjectValue older, ObjectValue newer) {
+    return alignStruct(older, newer, schema);
+  }
+
+  private ObjectValue alignStruct(ObjectValue older, ObjectValue newer, StructSchema struct) {
+    ObjectValue aligned = older;
+    for (Field field : comparedByValue(struct)) {
+      aligned = alignMember(aligned, newer, field.name(), field.schema());
+    }
+    return aligned;
+  }
+
+  private ObjectValue alignMember(ObjectValue older, ObjectValue newer, String name, Schema type) {
+    Optional<Value> before = older.get(name);
+    Optional<Value> now = newer.get(name);
+    if (before.isEmpty() || now.isEmpty()) {
+      return older;
+    }
+    Value aligned = alignValue(before.get(), now.get(), type);
+    return same(aligned, before.get()) ? older : older.with(name, aligned);
+  }
+
+  private Value alignValue(Value older, Value newer, Schema type) {
+    return switch (type) {
+      case ScalarSchema(ScalarType scalar) ->
+          differsInNotationOnly(older, newer, scalar) ? newer : older;
+      case StructSchema struct
+          when older instanceof ObjectValue o && newer instanceof ObjectValue n ->
+          alignStruct(o, n, struct);
+      case ListSchema list when older instanceof ListValue o && newer instanceof ListValue n ->
+          alignList(o, n, list.element());
+      case MapSchema map when older instanceof ObjectValue o && newer instanceof ObjectValue n -> {
+        ObjectValue aligned = o;
+        for (String name : o.names()) {
+          aligned = alignMember(aligned, n, name, map.value());
+        }
+        yield aligned;
+      }
+      default -> older;
+    };
+  }
+
+  private ListValue alignList(ListValue older, ListValue newer, Schema element) {
+    List<Value> aligned = new ArrayList<>(older.items());
+    boolean changed = false;
+    for (int i = 0; i < older.size() && i < newer.size(); i++) {
+      Value item = alignValue(older.get(i), newer.get(i), element);
+      changed |= !same(item, older.get(i));
+      aligned.set(i, item);
+    }
+    return changed ? new ListValue(aligned) : older;
+  }
+
+  private static boolean differsInNotationOnly(Value one, Value other, ScalarType type) {
+    if (one.equals(other)
+        || !(one instanceof TextValue text)
+        || !(other instanceof TextValue another)) {
+      return false;
+    }
+    return type == ScalarType.BYTES
+        ? sameBytes(text.text(), another.text())
+        : sameAmount(text.text(), another.text());
+  }
+
+  private static boolean sameBytes(String one, String other) {
+    try {
+      return Base64Text.canonical(one).equals(Base64Text.canonical(other));
+    } catch (IllTypedException _) {
+      return false;
+    }
+  }
+
+  private static boolean sameAmount(String one, String other) {
+    Optional<Quantity> amount = Quantity.parse(one);
+    return amount.isPresent()
+        && Quantity.parse(other).filter(q -> q.compareTo(amount.get()) == 0).isPresent();
+  }
+
+  /// Compares by identity, which suffices: parts that did not change are the same instances.
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean same(Value one, Value other) {
+    return one == other;
+  }
+}

@@ -1,0 +1,141 @@
+package io.binnacle.apimachinery.schema;
+
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Converts objects to the form in which they come back from upstream's store. Built-in kinds are
+/// stored there as protobuf, which has no empty lists and maps: where Go always writes the field,
+/// an empty one comes back as null. Thread-safe.
+public final class StorageRoundTrip {
+  /// The groups whose kinds upstream stores as JSON, which keeps empty lists.
+  private static final Set<String> AS_JSON =
+      Set.of("apiextensions.k8s.io", "apiregistration.k8s.io");
+
+  /// The fields of each struct that come back as null if they are empty, or that contain such
+  /// fields.
+  private final Map<StructSchema, List<Field>> affectedFields = new HashMap<>();
+
+  private final StructSchema schema;
+  private final boolean asJson;
+
+  /// @param group the API group of the kind
+  public StorageRoundTrip(String group, StructSchema schema) {
+    this.schema = schema;
+    this.asJson = AS_JSON.contains(group);
+    if (!asJson) {
+      findAffectedFields(schema);
+    }
+  }
+
+  /// Returns the object as it comes back from the store.
+  public ObjectValue of(ObjectValue object) {
+    return asJson ? object : convertStruct(object, schema);
+  }
+
+  /// Fills [#affectedFields] for a struct and those in it.
+  private void findAffectedFields(StructSchema struct) {
+    if (affectedFields.containsKey(struct)) {
+      return;
+    }
+    // Types can contain themselves.
+    affectedFields.put(struct, List.of());
+    List<Field> fields = new ArrayList<>();
+    for (Field field : struct.fields()) {
+      Optional<StructSchema> inner = structIn(field.schema());
+      inner.ifPresent(this::findAffectedFields);
+      if (isNullIfEmpty(field) || inner.filter(s -> !affectedFields(s).isEmpty()).isPresent()) {
+        fields.add(field);
+      }
+    }
+    affectedFields.put(struct, List.copyOf(fields));
+  }
+
+  private List<Field> affectedFields(StructSchema struct) {
+    return affectedFields.getOrDefault(struct, List.of());
+  }
+
+  private static boolean isNullIfEmpty(Field field) {
+    return field.presence() == JsonPresence.ALWAYS
+        && (field.schema() instanceof ListSchema || field.schema() instanceof MapSchema);
+  }
+
+  private static Optional<StructSchema> structIn(Schema schema) {
+    return switch (schema) {
+      case StructSchema struct -> Optional.of(struct);
+      case ListSchema list -> structIn(list.element());
+      case MapSchema map -> structIn(map.value());
+      case ScalarSchema _, AnySchema _ -> Optional.empty();
+    };
+  }
+
+  private ObjectValue convertStruct(ObjectValue object, StructSchema struct) {
+    ObjectValue converted = object;
+    for (Field field : affectedFields(struct)) {
+      Value value = object.get(field.name()).orElse(NullValue.NULL);
+      Value result =
+          isNullIfEmpty(field) && isEmpty(value)
+              ? NullValue.NULL
+              : convertValue(value, field.schema());
+      if (!same(result, value)) {
+        converted = converted.with(field.name(), result);
+      }
+    }
+    return converted;
+  }
+
+  /// Compares by identity, which suffices: parts that did not change are the same instances.
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean same(Value one, Value other) {
+    return one == other;
+  }
+
+  private static boolean isEmpty(Value value) {
+    return switch (value) {
+      case ListValue list -> list.isEmpty();
+      case ObjectValue object -> object.isEmpty();
+      default -> false;
+    };
+  }
+
+  private Value convertValue(Value value, Schema schema) {
+    return switch (schema) {
+      case StructSchema struct when value instanceof ObjectValue object ->
+          convertStruct(object, struct);
+      case ListSchema list when value instanceof ListValue items ->
+          convertList(items, list.element());
+      case MapSchema map when value instanceof ObjectValue entries ->
+          convertMap(entries, map.value());
+      default -> value;
+    };
+  }
+
+  private Value convertList(ListValue items, Schema element) {
+    List<Value> converted = new ArrayList<>(items.size());
+    boolean unchanged = true;
+    for (Value item : items) {
+      Value result = convertValue(item, element);
+      unchanged &= same(result, item);
+      converted.add(result);
+    }
+    return unchanged ? items : new ListValue(converted);
+  }
+
+  private Value convertMap(ObjectValue entries, Schema element) {
+    ObjectValue converted = entries;
+    for (int i = 0; i < entries.size(); i++) {
+      Value result = convertValue(entries.valueAt(i), element);
+      if (!same(result, entries.valueAt(i))) {
+        converted = converted.with(entries.nameAt(i), result);
+      }
+    }
+    return converted;
+  }
+}

@@ -1,0 +1,126 @@
+package io.binnacle.cel.library;
+
+import io.binnacle.apimachinery.address.GoUrl;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.schema.StringFormats;
+import io.binnacle.cel.library.Implementation.Binary;
+import io.binnacle.cel.library.Implementation.Unary;
+import io.binnacle.cel.library.Implementation.Variadic;
+import io.binnacle.cel.value.CelOptional;
+import io.binnacle.cel.value.CelValue;
+import io.binnacle.cel.value.OpaqueValue;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// The functions that validate strings by named formats, such as
+/// `format.dns1123Label().validate(self)`.
+public final class NamedFormatLibrary {
+  private NamedFormatLibrary() {}
+
+  /// A named format.
+  public static final class NamedFormatValue extends OpaqueValue {
+    private final String name;
+    private final int patternLength;
+    private final Function<String, List<String>> errors;
+
+    private NamedFormatValue(
+        String name, int patternLength, Function<String, List<String>> errors) {
+      this.name = name;
+      this.patternLength = patternLength;
+      this.errors = errors;
+    }
+
+    /// Returns the length of the regular expression on which the cost of validation depends.
+    public int patternLength() {
+      return patternLength;
+    }
+
+    @Override
+    public String typeName() {
+      return "kubernetes.NamedFormat";
+    }
+
+    @Override
+    protected boolean sameAs(OpaqueValue other) {
+      return name.equals(((NamedFormatValue) other).name);
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static final Map<String, NamedFormatValue> FORMATS =
+      Map.ofEntries(
+          format("dns1123Label", "DNS1123Label", 30, NameRules::dnsLabel),
+          format("dns1123Subdomain", "DNS1123Subdomain", 60, NameRules::dnsSubdomain),
+          format("dns1035Label", "DNS1035Label", 30, NameRules::dns1035Label),
+          format("qualifiedName", "QualifiedName", 60, NameRules::labelKey),
+          format(
+              "dns1123LabelPrefix",
+              "DNS1123LabelPrefix",
+              30,
+              text -> NameRules.dnsLabel(withoutTrailingDash(text))),
+          format(
+              "dns1123SubdomainPrefix",
+              "DNS1123SubdomainPrefix",
+              60,
+              text -> NameRules.dnsSubdomain(withoutTrailingDash(text))),
+          format(
+              "dns1035LabelPrefix",
+              "DNS1035LabelPrefix",
+              30,
+              text -> NameRules.dns1035Label(withoutTrailingDash(text))),
+          format("labelValue", "LabelValue", 40, NameRules::labelValue),
+          format("uri", "URI", 1103, NamedFormatLibrary::uri),
+          format("uuid", "uuid", 70, matching("uuid", "does not match the UUID format")),
+          format("byte", "byte", 84, matching("byte", "invalid base64")),
+          format("date", "date", 71, matching("date", "invalid date")),
+          format("datetime", "datetime", 71, matching("datetime", "invalid datetime")));
+
+  static void addTo(Map<String, Implementation> functions) {
+    FORMATS.forEach((name, format) -> functions.put("format." + name, new Variadic(_ -> format)));
+    functions.put(
+        "format-named",
+        new Unary(
+            name -> {
+              NamedFormatValue format = FORMATS.get(name.toString());
+              return format == null ? CelOptional.NONE : CelOptional.of(format);
+            }));
+    functions.put(
+        "format-validate", new Binary((format, text) -> validate((NamedFormatValue) format, text)));
+  }
+
+  private static Map.Entry<String, NamedFormatValue> format(
+      String name, String displayName, int patternLength, Function<String, List<String>> errors) {
+    return Map.entry(name, new NamedFormatValue(displayName, patternLength, errors));
+  }
+
+  private static Function<String, List<String>> matching(String format, String error) {
+    return text -> StringFormats.matches(format, text) ? List.of() : List.of(error);
+  }
+
+  private static CelValue validate(NamedFormatValue format, CelValue text) {
+    List<String> errors = format.errors.apply(text.toString());
+    return errors.isEmpty() ? CelOptional.NONE : CelOptional.of(StringLibrary.listOf(errors));
+  }
+
+  /// Returns a prefix of a name without the dash at its end, which is allowed there. Like upstream,
+  /// replaces it and the character before it by `a`.
+  private static String withoutTrailingDash(String prefix) {
+    return prefix.length() > 1 && prefix.endsWith("-")
+        ? prefix.substring(0, prefix.length() - 2) + "a"
+        : prefix;
+  }
+
+  private static List<String> uri(String text) {
+    try {
+      GoUrl.parseRequestUri(text);
+      return List.of();
+    } catch (GoUrl.Malformed malformed) {
+      return List.of(String.valueOf(malformed.getMessage()));
+    }
+  }
+}

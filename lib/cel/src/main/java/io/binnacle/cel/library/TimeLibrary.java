@@ -1,0 +1,99 @@
+package io.binnacle.cel.library;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.GoInteger;
+import io.binnacle.cel.library.Implementation.Binary;
+import io.binnacle.cel.library.Implementation.Unary;
+import io.binnacle.cel.value.CelDuration;
+import io.binnacle.cel.value.CelError;
+import io.binnacle.cel.value.CelInt;
+import io.binnacle.cel.value.CelTimestamp;
+import io.binnacle.cel.value.CelValue;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoField;
+import java.time.zone.ZoneRulesException;
+import java.time.zone.ZoneRulesProvider;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/// The functions that return parts of timestamps and durations.
+final class TimeLibrary {
+  private static final long MILLISECOND = 1_000_000;
+  private static final long SECOND = 1_000 * MILLISECOND;
+
+  private TimeLibrary() {}
+
+  static void addTo(Map<String, Implementation> functions) {
+    addPart(functions, "year", LocalDateTime::getYear);
+    addPart(functions, "month", time -> time.getMonthValue() - 1);
+    addPart(functions, "day_of_year", time -> time.getDayOfYear() - 1);
+    addPart(functions, "day_of_month", time -> time.getDayOfMonth() - 1);
+    addPart(functions, "day_of_month_1_based", LocalDateTime::getDayOfMonth);
+    addPart(functions, "day_of_week", time -> time.getDayOfWeek().getValue() % 7);
+    addPart(functions, "hours", LocalDateTime::getHour);
+    addPart(functions, "minutes", LocalDateTime::getMinute);
+    addPart(functions, "seconds", LocalDateTime::getSecond);
+    addPart(functions, "milliseconds", time -> time.get(ChronoField.MILLI_OF_SECOND));
+    addUnit(functions, "hours", 3_600 * SECOND);
+    addUnit(functions, "minutes", 60 * SECOND);
+    addUnit(functions, "seconds", SECOND);
+    addUnit(functions, "milliseconds", MILLISECOND);
+  }
+
+  private static void addPart(
+      Map<String, Implementation> functions, String name, ToIntFunction<LocalDateTime> part) {
+    functions.put(
+        "timestamp_to_" + name,
+        new Unary(value -> new CelInt(part.applyAsInt(((CelTimestamp) value).atOffset(0)))));
+    // cel-go names this overload differently for seconds.
+    functions.put(
+        "timestamp_to_" + name + (name.equals("seconds") ? "_tz" : "_with_tz"),
+        new Binary((value, zone) -> inZone((CelTimestamp) value, zone.toString(), part)));
+  }
+
+  private static void addUnit(Map<String, Implementation> functions, String name, long nanos) {
+    functions.put(
+        "duration_to_" + name,
+        new Unary(value -> new CelInt(((CelDuration) value).nanos() / nanos)));
+  }
+
+  /// Returns a part of a time in a time zone.
+  ///
+  /// @param zone the name of a time zone, or an offset such as `-05:30`
+  private static CelValue inZone(
+      CelTimestamp time, String zone, ToIntFunction<LocalDateTime> part) {
+    int colon = zone.indexOf(':');
+    if (colon < 0) {
+      try {
+        return new CelInt(part.applyAsInt(time.atOffset(offset(zone, time.seconds()))));
+      } catch (ZoneRulesException unknown) {
+        return new CelError("unknown time zone " + zone);
+      }
+    }
+    String hours = zone.substring(0, colon);
+    String minutes = zone.substring(colon + 1);
+    Optional<String> error = error(hours).or(() -> error(minutes));
+    if (error.isPresent()) {
+      return new CelError(error.get());
+    }
+    int sign = zone.startsWith("-") ? -1 : 1;
+    int offset = Integer.parseInt(hours) * 60 + sign * Integer.parseInt(minutes);
+    return new CelInt(part.applyAsInt(time.atOffset(offset * 60)));
+  }
+
+  private static int offset(String zone, long seconds) {
+    return zone.isEmpty() || zone.equals("UTC")
+        ? 0
+        : ZoneRulesProvider.getRules(zone, false)
+            .getOffset(Instant.ofEpochSecond(seconds))
+            .getTotalSeconds();
+  }
+
+  private static Optional<String> error(String number) {
+    return GoInteger.parse(number).filter(n -> n == n.intValue()).isPresent()
+        ? Optional.empty()
+        : Optional.of("strconv.Atoi: parsing " + FieldError.quote(number) + ": invalid syntax");
+  }
+}

@@ -1,0 +1,148 @@
+package io.binnacle.cel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.cel.step.Evaluation;
+import io.binnacle.cel.step.Evaluator;
+import io.binnacle.cel.value.CelError;
+import io.binnacle.cel.value.CelOptional;
+import io.binnacle.cel.value.CelValue;
+import io.binnacle.cel.value.JsonValues;
+import io.binnacle.cel.value.ValueSchema;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Evaluates the expressions of `expressions.txt` and compares results, errors and costs with those
+/// that cel-go gave in kube-apiserver's environment (see `recorder/main.go`).
+class ExpressionsTest {
+  private static final long LIMIT = 1_000_000;
+
+  private final ObjectValue data;
+  private final Map<String, CelValue> variables;
+  private final Environment environment;
+
+  ExpressionsTest() throws Exception {
+    data = (ObjectValue) YamlReader.parse(text("expressions.yaml")).value();
+    ObjectValue schema = data.object("schema").orElseThrow();
+    ValueSchema values = ValueSchema.of(schema, true);
+    CelValue old = values.toCelValue(value("oldSelf"));
+    variables =
+        Map.of(
+            "self",
+            values.toCelValue(value("self")),
+            "oldSelf",
+            old,
+            "maybe",
+            CelOptional.of(old),
+            "any",
+            JsonValues.of(value("any")));
+    DeclaredType self = SchemaTypes.of(schema, true).orElseThrow().withTypeNames("selfType0");
+    environment =
+        Environment.of(
+            Map.of(
+                "self",
+                self,
+                "oldSelf",
+                self,
+                "maybe",
+                new DeclaredType.OptionalType(self),
+                "any",
+                ScalarTypes.DYN),
+            Environment.Extra.NONE);
+  }
+
+  private Value value(String name) {
+    return data.get(name).orElseThrow();
+  }
+
+  static String text(String resource) throws IOException {
+    try (InputStream in = ExpressionsTest.class.getResourceAsStream(resource)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @TestFactory
+  List<DynamicTest> expressions() throws IOException {
+    List<DynamicTest> tests = new ArrayList<>();
+    String expression = "";
+    for (String line : text("expressions.txt").lines().toList()) {
+      if (line.startsWith(" ")) {
+        String tested = expression;
+        tests.add(
+            DynamicTest.dynamicTest(
+                tested, () -> assertEquals(line.strip(), answer(tested), tested)));
+      } else {
+        expression = line;
+      }
+    }
+    return tests;
+  }
+
+  /// As upstream, which looks once in a hundred turns whether the request is cancelled.
+  @Test
+  void loopsEndWhenNobodyWaitsForTheResult() {
+    Program program =
+        ((Compilation.Compiled) environment.compile("lists.range(1000).map(i, i).size()"))
+            .program();
+    Evaluator evaluator = ((Program.Instantiation.Ready) program.instantiate()).evaluator();
+    AtomicInteger questions = new AtomicInteger();
+    Evaluation evaluation =
+        evaluator.evaluate(_ -> Optional.empty(), LIMIT, () -> questions.incrementAndGet() == 3);
+    assertEquals(new CelError("operation interrupted"), evaluation.value());
+    assertEquals(3, questions.get());
+  }
+
+  /// Upstream would make the text, however long it is.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      value = {"replace; t.replace('', t)", "join; t.split('').join(t)"})
+  void aTextOfTheSquareOfItsArgumentsIsRefused(String function, String call) {
+    assertThat(answer("['" + "a".repeat(60_000) + "'].map(t, " + call + ")"))
+        .endsWith("error: " + function + ": the result is longer than 16777216 characters");
+  }
+
+  private String answer(String line) {
+    long limit = LIMIT;
+    String text = line;
+    if (line.startsWith("limit ")) {
+      int colon = line.indexOf(": ");
+      limit = Long.parseLong(line.substring("limit ".length(), colon));
+      text = line.substring(colon + 2);
+    }
+    return switch (environment.compile(text)) {
+      case Compilation.Refused(String listing) ->
+          listing.lines().findFirst().orElseThrow().replace("ERROR: <input>:", "refused ");
+      case Compilation.Compiled(Program program) ->
+          switch (program.instantiate()) {
+            case Program.Instantiation.Failed(String error) -> "no program: " + error;
+            case Program.Instantiation.Ready(Evaluator evaluator) ->
+                shown(evaluator.evaluate(name -> Optional.ofNullable(variables.get(name)), limit));
+          };
+    };
+  }
+
+  private static String shown(Evaluation evaluation) {
+    return evaluation.cost()
+        + " "
+        + (evaluation.value() instanceof CelError(String message)
+            ? "error: " + message.replace("\n", "\\n")
+            : Literals.of(evaluation.value()));
+  }
+}

@@ -1,0 +1,76 @@
+package io.binnacle.files;
+
+import io.binnacle.spi.FileLoader;
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// Loads values from files, and loads them again when the files change. If a changed file cannot be
+/// used, the earlier value remains in force. Thread-safe.
+///
+/// The files are read every second. Notifications of the operating system would miss changes on
+/// network file systems, and behind the symbolic links by which Kubernetes updates mounted
+/// ConfigMaps and Secrets.
+public final class FileWatcher {
+  private static final long PERIOD_SECONDS = 1;
+
+  private final Meters meters;
+  private final List<WatchedFiles<?>> watched = new CopyOnWriteArrayList<>();
+
+  /// @param meters for the metrics of reloads and of files that cannot be used
+  public FileWatcher(Meters meters) {
+    this.meters = meters;
+  }
+
+  /// Loads a value and keeps it up to date from now on.
+  ///
+  /// @param files the files whose changes lead to a reload. A pipe is never read again
+  /// @return the source of the newest valid value
+  /// @throws SpiException when the value cannot be loaded now
+  public <T> Supplier<T> watch(List<Path> files, FileLoader<T> loader) throws SpiException {
+    WatchedFiles<T> added = new WatchedFiles<>(files, loader, meters);
+    Path name = files.getFirst();
+    // Several values may come from one file, which has one gauge.
+    boolean hasGauge = watched.stream().anyMatch(entry -> entry.firstFile().equals(name));
+    watched.add(added);
+    if (!hasGauge) {
+      meters.gauge("broken", () -> isBroken(name) ? 1 : 0, "file", name.toString());
+    }
+    return added;
+  }
+
+  private boolean isBroken(Path firstFile) {
+    return watched.stream()
+        .anyMatch(entry -> entry.firstFile().equals(firstFile) && entry.isBroken());
+  }
+
+  /// Returns whether every value that comes from one of these files has their current content.
+  ///
+  /// @throws SpiException with the reason, if that content cannot be used
+  public synchronized boolean hasLoaded(List<Path> files) throws SpiException {
+    for (WatchedFiles<?> entry : watched) {
+      if (entry.dependsOnAny(files) && !entry.isCurrent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Checks the files every second, and reloads those that have changed, until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      TimeUnit.SECONDS.sleep(PERIOD_SECONDS);
+      reloadChanged();
+    }
+  }
+
+  /// Reloads the files that have changed, but not since the last call, so that no half-written file
+  /// is read.
+  public synchronized void reloadChanged() {
+    watched.forEach(WatchedFiles::reloadIfChanged);
+  }
+}

@@ -1,0 +1,57 @@
+package io.binnacle.structural;
+
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.JsonTypeName;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+
+/// Decodes `metadata` as Go's `metav1.ObjectMeta`. Pure.
+final class ObjectMeta {
+  /// Loaded on first use.
+  private static final class Holder {
+    private static final StructSchema SCHEMA =
+        BuiltInSchemas.all().get("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
+  }
+
+  private ObjectMeta() {}
+
+  static StructSchema schema() {
+    return Holder.SCHEMA;
+  }
+
+  /// @throws IllTypedException with the message of Go's decoder
+  static NormalizedObject decode(Value metadata) throws IllTypedException {
+    return switch (metadata) {
+      case ObjectValue object -> ObjectNormalizer.normalize(object, schema());
+      case NullValue _ -> ObjectNormalizer.normalize(ObjectValue.empty(), schema());
+      default ->
+          throw new IllTypedException(
+              "json: cannot unmarshal "
+                  + JsonTypeName.of(metadata)
+                  + " into Go value of type v1.ObjectMeta");
+    };
+  }
+
+  /// Decodes the fields that have the right types, and drops the others.
+  static ObjectValue decodeWellTyped(Value metadata) {
+    try {
+      return decode(metadata).object();
+    } catch (IllTypedException _) {
+      ObjectValue kept = metadata instanceof ObjectValue object ? object : ObjectValue.empty();
+      for (String name : kept.names()) {
+        ObjectValue field = ObjectValue.of(name, kept.get(name).orElse(NullValue.NULL));
+        try {
+          ObjectNormalizer.normalize(field, schema());
+        } catch (IllTypedException _) {
+          kept = kept.without(name);
+        }
+      }
+      return decodeWellTyped(kept);
+    }
+  }
+}

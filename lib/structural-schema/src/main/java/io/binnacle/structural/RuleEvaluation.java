@@ -1,0 +1,338 @@
+package io.binnacle.structural;
+
+import io.binnacle.apimachinery.codec.GoStrings;
+import io.binnacle.apimachinery.codec.GoValues;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.cel.step.Evaluation;
+import io.binnacle.cel.step.Evaluator;
+import io.binnacle.cel.step.Variables;
+import io.binnacle.cel.value.CelBool;
+import io.binnacle.cel.value.CelError;
+import io.binnacle.cel.value.CelOptional;
+import io.binnacle.cel.value.CelString;
+import io.binnacle.cel.value.CelValue;
+import io.binnacle.cel.value.ValueSchema;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Evaluates the rules in `x-kubernetes-validations` for one object, in upstream's order and with
+/// its messages. Confined to one thread.
+final class RuleEvaluation {
+  /// The highest cost of a rule for one value (`PerCallLimit` upstream).
+  private static final long RULE_COST_LIMIT = 1_000_000;
+
+  /// The highest cost of all rules for one object (`RuntimeCELCostBudget` upstream).
+  static final long OBJECT_COST_LIMIT = 10_000_000;
+
+  private static final int MAX_MESSAGE_BYTES = 5 * 1024;
+
+  /// How CEL's error begins when an expression exceeds its cost limit.
+  private static final String COST_LIMIT_EXCEEDED =
+      "operation cancelled: actual cost limit exceeded";
+
+  /// The path from a value to itself.
+  private static final String VALUE_ITSELF = "";
+
+  private final List<FieldError> errors = new ArrayList<>();
+  private final Consumer<String> warnings;
+  private final ValuePath path = new ValuePath();
+
+  /// The CEL cost that rules may still use.
+  private long budget;
+
+  /// The errors of a default, and what is left of the budget.
+  ///
+  /// @param budget the CEL cost that the rules for other defaults may still use; negative if no
+  ///   more rules may be evaluated
+  record DefaultResult(List<FieldError> errors, long budget) {}
+
+  /// The value that rules are evaluated for.
+  ///
+  /// @param value the value, which is not null
+  /// @param old the old value; null if there is none
+  private record Subject(RuleNode node, Value value, @Nullable Value old, Ratcheting ratcheting) {
+    Variables variables(boolean hasOptionalOldSelf) {
+      ValueSchema schema = node.valueSchema().orElseThrow();
+      return name -> {
+        if (name.equals("self")) {
+          return Optional.of(schema.toCelValue(value));
+        }
+        Optional<CelValue> oldSelf =
+            Optional.ofNullable(old).filter(_ -> node.usesOldSelf()).map(schema::toCelValue);
+        return hasOptionalOldSelf
+            ? Optional.of(oldSelf.<CelValue>map(CelOptional::of).orElse(CelOptional.NONE))
+            : oldSelf;
+      };
+    }
+  }
+
+  private RuleEvaluation(long budget, Consumer<String> warnings) {
+    this.budget = budget;
+    this.warnings = warnings;
+  }
+
+  /// Returns the errors of an object.
+  ///
+  /// @param old the object before an update; null for a new one
+  /// @param warnings receives the violations in unchanged values, which are no errors
+  static List<FieldError> errors(
+      RuleNode rules, ObjectValue object, @Nullable ObjectValue old, Consumer<String> warnings) {
+    RuleEvaluation evaluation = new RuleEvaluation(OBJECT_COST_LIMIT, warnings);
+    evaluation.check(
+        rules,
+        object,
+        old,
+        old == null ? Ratcheting.NONE : Ratcheting.of(object, old, rules.schema()));
+    return evaluation.errors;
+  }
+
+  /// Evaluates the rules for a default twice, since it must be valid both as an unchanged value in
+  /// an update and as a new value.
+  ///
+  /// @param budget the CEL cost that the rules may use
+  static DefaultResult defaultErrors(RuleNode rules, Value value, long budget) {
+    DefaultResult unchanged =
+        new RuleEvaluation(budget, _ -> {}).defaultErrors(rules, value, value);
+    if (!unchanged.errors().isEmpty()) {
+      return unchanged;
+    }
+    DefaultResult added = new RuleEvaluation(budget, _ -> {}).defaultErrors(rules, value, null);
+    return new DefaultResult(added.errors(), Math.min(unchanged.budget(), added.budget()));
+  }
+
+  private DefaultResult defaultErrors(RuleNode rules, Value value, @Nullable Value old) {
+    boolean isWithinLimits = check(rules, value, old, Ratcheting.NONE);
+    return new DefaultResult(errors, isWithinLimits ? budget : -1);
+  }
+
+  /// Evaluates the rules for a value and for all values within it.
+  ///
+  /// @return false if a cost limit was exceeded, so that no more rules may be evaluated
+  private boolean check(RuleNode node, Value value, @Nullable Value old, Ratcheting ratcheting) {
+    if (value == NullValue.NULL) {
+      return true;
+    }
+    Value before = old == NullValue.NULL ? null : old;
+    if (!node.rules().isEmpty() && !checkRules(new Subject(node, value, before, ratcheting))) {
+      return false;
+    }
+    for (RuleNode inner : node.allOf()) {
+      if (!check(inner, value, before, ratcheting.allOf())) {
+        return false;
+      }
+    }
+    return switch (value) {
+      case ListValue list -> checkItems(node, list, before, ratcheting);
+      case ObjectValue object -> checkMembers(node, object, before, ratcheting);
+      default -> true;
+    };
+  }
+
+  private boolean checkItems(
+      RuleNode node, ListValue list, @Nullable Value old, Ratcheting ratcheting) {
+    RuleNode items = node.items();
+    if (items == null) {
+      return true;
+    }
+    Correlation.OldItems oldItems = Correlation.oldItems(node.schema(), old);
+    boolean isWithinLimits = true;
+    for (int i = 0; isWithinLimits && i < list.size(); i++) {
+      Value item = list.get(i);
+      Value oldItem = oldItems.matching(item);
+      path.enterItem(i);
+      isWithinLimits = check(items, item, oldItem, ratcheting.item(item, oldItem, items.schema()));
+      path.leave();
+    }
+    return isWithinLimits;
+  }
+
+  private boolean checkMembers(
+      RuleNode node, ObjectValue object, @Nullable Value old, Ratcheting ratcheting) {
+    boolean isWithinLimits = true;
+    for (int i = 0; isWithinLimits && i < object.size(); i++) {
+      String name = object.nameAt(i);
+      RuleNode additional = node.additional();
+      RuleNode inner = additional == null ? node.properties().get(name) : additional;
+      if (inner != null) {
+        Value member = object.valueAt(i);
+        Value oldMember = Correlation.oldMember(old, name, inner.schema());
+        if (additional == null) {
+          path.enterProperty(name);
+        } else {
+          path.enterEntry(name);
+        }
+        isWithinLimits =
+            check(inner, member, oldMember, ratcheting.member(name, member, inner.schema()));
+        path.leave();
+      }
+    }
+    return isWithinLimits;
+  }
+
+  private boolean checkRules(Subject subject) {
+    if (budget <= 0) {
+      addOutOfBudget(subject);
+      return false;
+    }
+    for (ValidationRule rule : subject.node().rules()) {
+      boolean isWithinLimits =
+          switch (rule.compileResult()) {
+            case ValidationRule.CompileResult.Failure(String error) -> {
+              addEvaluationError(subject, error);
+              yield true;
+            }
+            case ValidationRule.CompileResult.Success(Evaluator evaluator) ->
+                // A rule that compares with the old value is skipped if there is none.
+                (rule.usesOldSelf() && subject.old() == null && !rule.hasOptionalOldSelf())
+                    || checkRule(subject, rule, evaluator);
+          };
+      if (!isWithinLimits) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean checkRule(Subject subject, ValidationRule rule, Evaluator evaluator) {
+    Evaluation evaluation =
+        evaluator.evaluate(subject.variables(rule.hasOptionalOldSelf()), RULE_COST_LIMIT);
+    if (evaluation.cost() > budget) {
+      addOutOfBudget(subject);
+      return false;
+    }
+    budget -= evaluation.cost();
+    if (evaluation.value() instanceof CelError(String error)) {
+      if (error.startsWith("no such overload")) {
+        addEvaluationError(
+            subject,
+            "'"
+                + error
+                + "': call arguments did not match a supported operator, function or macro"
+                + " signature for rule: "
+                + rule.text());
+      } else if (error.startsWith(COST_LIMIT_EXCEEDED)) {
+        addEvaluationError(
+            subject,
+            "'"
+                + error
+                + "': no further validation rules will be run due to call cost exceeds limit for"
+                + " rule: "
+                + rule.text());
+        return false;
+      } else {
+        addEvaluationError(subject, error + " evaluating rule: " + rule.text());
+      }
+      return true;
+    }
+    return evaluation.value() == CelBool.TRUE || addViolation(subject, rule);
+  }
+
+  private void addOutOfBudget(Subject subject) {
+    addEvaluationError(
+        subject,
+        "validation failed due to running out of cost budget, no further validation rules will be"
+            + " run");
+  }
+
+  private void addEvaluationError(Subject subject, String detail) {
+    errors.add(
+        FieldError.invalid(path(VALUE_ITSELF), FieldError.quote(subject.node().type()), detail));
+  }
+
+  /// Returns the path of a field for error messages.
+  ///
+  /// @param inner the path from the current value to the field, or [#VALUE_ITSELF]
+  private String path(String inner) {
+    String text = path.text(ValuePath.Notation.FIELD_PATH);
+    if (text.isEmpty()) {
+      return inner.isEmpty() ? ValueValidator.NO_PATH : inner;
+    }
+    return inner.isEmpty() ? text : text + "." + inner;
+  }
+
+  /// Reports that a value violates a rule.
+  ///
+  /// @return false if a cost limit was exceeded
+  private boolean addViolation(Subject subject, ValidationRule rule) {
+    boolean isKept = !rule.usesOldSelf() && subject.ratcheting().isUnchanged();
+    String message = rule.message();
+    if (rule.messageExpression().isPresent()) {
+      // Here `oldSelf` is never an optional value, whatever the rule says.
+      Evaluation evaluation =
+          rule.messageExpression()
+              .get()
+              .evaluate(subject.variables(/* hasOptionalOldSelf= */ false), RULE_COST_LIMIT);
+      Optional<String> exceeded = exceededLimit(evaluation, rule);
+      if (exceeded.isPresent()) {
+        report(
+            FieldError.invalid(
+                path(rule.fieldPath()), FieldError.quote(subject.node().type()), exceeded.get()),
+            isKept);
+        return false;
+      }
+      budget -= evaluation.cost();
+      message = message(evaluation.value()).orElse(message);
+    }
+    report(violation(subject, rule, message), isKept);
+    return true;
+  }
+
+  /// @param isKept whether the value may violate the rule because it did so before
+  private void report(FieldError error, boolean isKept) {
+    if (isKept) {
+      warnings.accept(error.toString());
+    } else {
+      errors.add(error);
+    }
+  }
+
+  private Optional<String> exceededLimit(Evaluation message, ValidationRule rule) {
+    if (message.cost() > budget) {
+      return Optional.of(
+          "messageExpression evaluation failed due to running out of cost budget, no further"
+              + " validation rules will be run");
+    }
+    return message.value() instanceof CelError(String error)
+            && error.startsWith(COST_LIMIT_EXCEEDED)
+        ? Optional.of(
+            "no further validation rules will be run due to call cost exceeds limit for"
+                + " messageExpression: "
+                + FieldError.quote(rule.messageExpressionText()))
+        : Optional.empty();
+  }
+
+  /// Returns the message that a `messageExpression` returned; empty if it is not usable.
+  private static Optional<String> message(CelValue value) {
+    return Optional.of(value)
+        .filter(CelString.class::isInstance)
+        .map(text -> GoStrings.trimSpace(text.toString()))
+        .filter(text -> !text.isEmpty() && text.indexOf('\n') < 0)
+        .filter(text -> NameRules.bytes(text) <= MAX_MESSAGE_BYTES);
+  }
+
+  private FieldError violation(Subject subject, ValidationRule rule, String message) {
+    String at = path(rule.fieldPath());
+    String type = subject.node().type();
+    boolean omitsValue = type.equals("object") || type.equals("array");
+    return switch (rule.reason()) {
+      case "FieldValueForbidden" -> FieldError.forbidden(at, message);
+      case "FieldValueRequired" -> FieldError.required(at, message);
+      case "FieldValueDuplicate" ->
+          omitsValue
+              ? FieldError.withoutValue(FieldError.Type.DUPLICATE, at, "")
+              : FieldError.duplicate(at, GoValues.errorText(subject.value()));
+      default ->
+          omitsValue
+              ? FieldError.withoutValue(FieldError.Type.INVALID, at, message)
+              : FieldError.invalid(at, GoValues.errorText(subject.value()), message);
+    };
+  }
+}

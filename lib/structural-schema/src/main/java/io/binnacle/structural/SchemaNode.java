@@ -1,0 +1,239 @@
+package io.binnacle.structural;
+
+import io.binnacle.spi.value.Value;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A schema in compact form: what decoding and validation need, without descriptions. Equal schemas
+/// of a kind are one instance, so that inner schemas are compared by identity. Immutable and
+/// thread-safe.
+final class SchemaNode {
+  // Flags for keywords of the schema, and for what it and the schemas within it contain.
+
+  static final int NULLABLE = 1;
+
+  static final int PRESERVES_UNKNOWN_FIELDS = 1 << 1;
+  static final int EMBEDDED_RESOURCE = 1 << 2;
+
+  /// `x-kubernetes-int-or-string`: values are integers or strings, whatever `type` is.
+  static final int INT_OR_STRING = 1 << 3;
+
+  /// `x-kubernetes-map-type: atomic`.
+  static final int ATOMIC_MAP = 1 << 4;
+
+  /// `x-kubernetes-list-type: set`.
+  static final int SET = 1 << 5;
+
+  /// `x-kubernetes-list-type: map`.
+  static final int LIST_MAP = 1 << 6;
+
+  /// `additionalProperties` is `true`.
+  static final int ANY_ADDITIONAL = 1 << 7;
+
+  /// `additionalProperties` is `false`.
+  static final int NO_ADDITIONAL = 1 << 8;
+
+  /// The schema, or one within it, has a default.
+  static final int HAS_DEFAULTS = 1 << 9;
+
+  /// The schema, or one within it, is an embedded resource.
+  static final int HAS_EMBEDDED_RESOURCES = 1 << 10;
+
+  /// The schema, or one within it, is a set or a list with keys.
+  static final int HAS_UNIQUE_ITEMS = 1 << 11;
+
+  /// The schema, or one within it, has `x-kubernetes-validations`. Rules in `allOf` do not count:
+  /// upstream evaluates them only if there are others.
+  static final int HAS_RULES = 1 << 12;
+
+  /// The schema has a `format` other than `byte`, even one that validation ignores. Server-side
+  /// apply then accepts any scalar.
+  static final int FORMATTED = 1 << 13;
+
+  /// The flags that a schema also gets from the schemas within it.
+  static final int FROM_INNER =
+      HAS_DEFAULTS | HAS_EMBEDDED_RESOURCES | HAS_UNIQUE_ITEMS | HAS_RULES;
+
+  static final String[] NO_NAMES = {};
+  static final SchemaNode[] NO_PROPERTIES = {};
+  static final Constraint[] UNCONSTRAINED = {};
+
+  private final int flags;
+  private final String type;
+  private final String format;
+  private final String[] names;
+  private final SchemaNode[] properties;
+  private final @Nullable SchemaNode items;
+  private final @Nullable SchemaNode additional;
+  private final Constraint[] constraints;
+  private final List<String> mapKeys;
+  private final @Nullable Value defaultValue;
+
+  /// @param flags the flags above, combined
+  /// @param type the JSON type of the values; empty for any
+  /// @param format the format of the values; empty for any
+  /// @param names the names of the properties, sorted
+  /// @param properties their schemas, in the same order
+  /// @param items the schema of a list's items; null if there is none
+  /// @param additional the schema in `additionalProperties`; null if there is none
+  /// @param constraints the other constraints, in the order of [Constraint#order]
+  /// @param mapKeys `x-kubernetes-list-map-keys`
+  /// @param defaultValue the default, in which its own defaults are set; null if there is none
+  SchemaNode(
+      int flags,
+      String type,
+      String format,
+      String[] names,
+      SchemaNode[] properties,
+      @Nullable SchemaNode items,
+      @Nullable SchemaNode additional,
+      Constraint[] constraints,
+      List<String> mapKeys,
+      @Nullable Value defaultValue) {
+    this.flags = flags;
+    this.type = type;
+    this.format = format;
+    this.names = names;
+    this.properties = properties;
+    this.items = items;
+    this.additional = additional;
+    this.constraints = constraints;
+    this.mapKeys = mapKeys;
+    this.defaultValue = defaultValue;
+  }
+
+  /// Returns the same schema with a default.
+  SchemaNode withDefault(Value value) {
+    return new SchemaNode(
+        flags | HAS_DEFAULTS,
+        type,
+        format,
+        names,
+        properties,
+        items,
+        additional,
+        constraints,
+        mapKeys,
+        value);
+  }
+
+  /// Returns whether the schema has at least one of some flags.
+  boolean has(int some) {
+    return (flags & some) != 0;
+  }
+
+  int flags() {
+    return flags;
+  }
+
+  String type() {
+    return type;
+  }
+
+  String format() {
+    return format;
+  }
+
+  int propertyCount() {
+    return names.length;
+  }
+
+  String nameAt(int index) {
+    return names[index];
+  }
+
+  SchemaNode propertyAt(int index) {
+    return properties[index];
+  }
+
+  /// Returns the schema of a property; null if the schema does not specify it by name.
+  @Nullable SchemaNode property(String name) {
+    int index = names.length == 0 ? -1 : Arrays.binarySearch(names, name);
+    return index < 0 ? null : properties[index];
+  }
+
+  @Nullable SchemaNode items() {
+    return items;
+  }
+
+  /// Returns the schema in `additionalProperties`; null if there is none, or a boolean.
+  @Nullable SchemaNode additional() {
+    return additional;
+  }
+
+  /// Returns whether there is `additionalProperties`, be it a schema or a boolean.
+  boolean specifiesAdditional() {
+    return additional != null || has(ANY_ADDITIONAL | NO_ADDITIONAL);
+  }
+
+  Constraint[] constraints() {
+    return constraints;
+  }
+
+  List<String> mapKeys() {
+    return mapKeys;
+  }
+
+  Optional<Value> defaultValue() {
+    return Optional.ofNullable(defaultValue);
+  }
+
+  /// Returns the default that replaces a null value. Returns null if the schema is nullable, so
+  /// that the value stays, or if it has no default.
+  @Nullable Value replacementOfNull() {
+    return has(NULLABLE) ? null : defaultValue;
+  }
+
+  /// Ignores the default: no comparison depends on it, and it may be much larger than the schema,
+  /// since inner defaults are set in it.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof SchemaNode that
+        && flags == that.flags
+        && type.equals(that.type)
+        && format.equals(that.format)
+        && Arrays.equals(names, that.names)
+        && sameInstances(properties, that.properties)
+        && items == that.items
+        && additional == that.additional
+        && Arrays.equals(constraints, that.constraints)
+        && mapKeys.equals(that.mapKeys);
+  }
+
+  /// Compares by identity, which suffices: equal inner schemas are the same instance.
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean sameInstances(SchemaNode[] one, SchemaNode[] other) {
+    boolean same = one.length == other.length;
+    for (int i = 0; same && i < one.length; i++) {
+      same = one[i] == other[i];
+    }
+    return same;
+  }
+
+  /// Leaves out the inner schemas, since the names of the properties distinguish most schemas.
+  @Override
+  public int hashCode() {
+    int hash = 31 * flags + type.hashCode();
+    hash = 31 * hash + format.hashCode();
+    hash = 31 * hash + Arrays.hashCode(names);
+    return 31 * hash + constraintsHash();
+  }
+
+  private int constraintsHash() {
+    int hash = 0;
+    for (Constraint constraint : constraints) {
+      hash =
+          31 * hash
+              + switch (constraint) {
+                case Constraint.AnyOf(List<SchemaNode> schemas) -> schemas.size();
+                case Constraint.OneOf(List<SchemaNode> schemas) -> schemas.size();
+                case Constraint.AllOf(List<SchemaNode> schemas) -> schemas.size();
+                case Constraint.Not _ -> 1;
+                default -> constraint.hashCode();
+              };
+    }
+    return hash;
+  }
+}

@@ -1,0 +1,218 @@
+package io.binnacle.structural;
+
+import io.binnacle.apimachinery.apply.TypeDefs;
+import io.binnacle.apimachinery.apply.VersionConverter;
+import io.binnacle.apimachinery.codec.LargeStackThread;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.structural.ObjectCoercer.Step;
+import io.binnacle.structural.SchemaCompiler.Purpose;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The schema of a custom resource in one version. Decodes objects, sets their defaults and
+/// validates them, as the packages below `apiextensions-apiserver/pkg/apiserver/schema` do, with
+/// their error messages.
+///
+/// A request body passes through [#decode] and [#withDefaults], and after admission through
+/// [#withDefaults] again. Then [CustomResourceStrategy] validates it, by this schema and by the
+/// rules that do not depend on a schema. An object from the store passes through [#decodeStored],
+/// the result of a conversion through [#decode].
+///
+/// Making an instance compiles the schema, which takes long: make it on first use and keep it.
+/// Immutable and thread-safe.
+public final class StructuralSchema {
+  private final SchemaNode root;
+
+  /// The steps of decoding, except for the one that decodes metadata.
+  private final Set<Step> steps;
+
+  private final Optional<ValidationRules> rules;
+
+  private StructuralSchema(SchemaNode root, Set<Step> steps, ObjectValue openApiSchema) {
+    this.root = root;
+    this.steps = steps;
+    rules =
+        root.has(SchemaNode.HAS_RULES)
+            ? Optional.of(new ValidationRules(openApiSchema, root))
+            : Optional.empty();
+  }
+
+  /// Compiles a schema.
+  ///
+  /// @param openApiSchema `openAPIV3Schema` of the version, which must be structural; empty if the
+  ///   version has none
+  /// @param preserveUnknownFields `spec.preserveUnknownFields` of the definition
+  public static StructuralSchema of(ObjectValue openApiSchema, boolean preserveUnknownFields) {
+    // Schemas may be nested as deeply as request bodies, which is too deep for the caller's stack.
+    return LargeStackThread.run(() -> compile(openApiSchema, preserveUnknownFields));
+  }
+
+  private static StructuralSchema compile(ObjectValue openApiSchema, boolean preserves) {
+    SchemaNode root = new SchemaCompiler(Purpose.RESOURCES).compile(openApiSchema);
+    if (preserves) {
+      return new StructuralSchema(root, Set.of(), openApiSchema);
+    }
+    ObjectValue pruned = DefaultsPruner.prune(openApiSchema, root);
+    return new StructuralSchema(
+        pruned.equals(openApiSchema) ? root : new SchemaCompiler(Purpose.RESOURCES).compile(pruned),
+        Set.of(Step.PRUNE, Step.DROP_NULLS),
+        openApiSchema);
+  }
+
+  /// Decodes an object that a client or a conversion webhook sent. Decodes `metadata` as Go's
+  /// `ObjectMeta`. Drops and reports unknown fields, unless the schema preserves them.
+  ///
+  /// @param document an object of the kind
+  /// @throws IllTypedException if the metadata of the object, or of one embedded in it, has the
+  ///   wrong type
+  public NormalizedObject decode(ObjectValue document) throws IllTypedException {
+    try {
+      return coerce(document, Step.DECODE_METADATA);
+    } catch (MalformedMetadataException malformed) {
+      throw new IllTypedException(String.valueOf(malformed.getMessage()));
+    }
+  }
+
+  /// Decodes an object from the store and sets its defaults. The object may have been written when
+  /// the definition had another schema.
+  public ObjectValue decodeStored(ObjectValue stored) {
+    try {
+      ObjectValue object = coerce(stored, Step.DROP_MALFORMED_METADATA).object();
+      return withDefaults(
+          object.integer("metadata", "generation").orElse(0L) == 0
+              ? object.withAt(NumberValue.of(1), "metadata", "generation")
+              : object);
+    } catch (IllTypedException | MalformedMetadataException malformed) {
+      throw new IllegalStateException("malformed metadata was not dropped", malformed);
+    }
+  }
+
+  private NormalizedObject coerce(ObjectValue object, Step metadata)
+      throws IllTypedException, MalformedMetadataException {
+    Set<Step> allSteps = EnumSet.of(metadata);
+    allSteps.addAll(steps);
+    Value normalized = NumberNormalizer.normalize(object);
+    return new ObjectCoercer(allSteps)
+        .decode(normalized instanceof ObjectValue result ? result : object, root);
+  }
+
+  /// Sets defaults for missing fields, and in place of nulls where the schema is not nullable.
+  /// Returns the same instance if nothing changes.
+  public ObjectValue withDefaults(ObjectValue object) {
+    return Defaults.set(object, root) instanceof ObjectValue result ? result : object;
+  }
+
+  /// Returns the type of the objects for server-side apply.
+  ///
+  /// @param types derives the type of `ObjectMeta`
+  public VersionConverter.ObjectType objectType(TypeDefs types) {
+    return new VersionConverter.ObjectType(
+        new ApplyTypes(types).ofObject(root, !steps.contains(Step.PRUNE)));
+  }
+
+  /// Validates a new object by its schema.
+  public List<FieldError> validate(ObjectValue object) {
+    List<FieldError> errors = new ArrayList<>(valueErrors(object));
+    addStructureErrors(object, errors);
+    return errors;
+  }
+
+  /// Validates a changed object by its schema. Errors in unchanged parts are ignored.
+  ///
+  /// @param old the object before the update
+  /// @param warnings receives the violations of rules in unchanged parts
+  public List<FieldError> validateUpdate(
+      ObjectValue object, ObjectValue old, Consumer<String> warnings) {
+    List<FieldError> errors = new ArrayList<>(valueErrors(object, old));
+    addStructureErrors(object, old, errors, warnings);
+    return errors;
+  }
+
+  List<FieldError> valueErrors(ObjectValue object) {
+    return ValueValidator.errors("", object, root);
+  }
+
+  List<FieldError> valueErrors(ObjectValue object, ObjectValue old) {
+    return ValueValidator.errors("", object, old, root);
+  }
+
+  /// Returns the errors in the status alone.
+  List<FieldError> statusErrors(ObjectValue object, ObjectValue old) {
+    SchemaNode schema = root.property("status");
+    Value status = object.get("status").orElse(null);
+    return schema == null || status == null
+        ? List.of()
+        : ValueValidator.errors("status", status, old.get("status").orElse(null), schema);
+  }
+
+  /// Adds the errors of a new object that upstream looks for after [#valueErrors]: those of
+  /// embedded objects, duplicates in lists, and violated rules.
+  ///
+  /// @param errors the errors so far, those in metadata included
+  void addStructureErrors(ObjectValue object, List<FieldError> errors) {
+    errors.addAll(EmbeddedResources.errors(object, root));
+    errors.addAll(UniqueItems.errors(object, root));
+    addRuleErrors(object, null, errors, _ -> {});
+  }
+
+  /// Adds the errors of a changed object that upstream looks for after [#valueErrors].
+  void addStructureErrors(
+      ObjectValue object, ObjectValue old, List<FieldError> errors, Consumer<String> warnings) {
+    errors.addAll(EmbeddedResources.errors(object, root));
+    addDuplicatesAndRuleErrors(object, old, errors, warnings);
+  }
+
+  /// Adds the errors of a changed object that upstream looks for after [#statusErrors]: duplicates
+  /// in lists and violated rules, in the whole object.
+  void addDuplicatesAndRuleErrors(
+      ObjectValue object, ObjectValue old, List<FieldError> errors, Consumer<String> warnings) {
+    List<FieldError> duplicates = UniqueItems.errors(object, root);
+    // An object that had duplicates before may keep them.
+    if (!duplicates.isEmpty() && UniqueItems.errors(old, root).isEmpty()) {
+      errors.addAll(duplicates);
+    }
+    addRuleErrors(object, old, errors, warnings);
+  }
+
+  /// Adds the errors of rules. Rules expect values that fit the schema, so they are not evaluated
+  /// if there are errors such as a wrong type.
+  ///
+  /// @param old the object before an update; null for a new one
+  private void addRuleErrors(
+      ObjectValue object,
+      @Nullable ObjectValue old,
+      List<FieldError> errors,
+      Consumer<String> warnings) {
+    if (rules.isEmpty()) {
+      return;
+    }
+    if (errors.stream().anyMatch(StructuralSchema::blocksRules)) {
+      errors.add(
+          FieldError.invalid(
+              ValueValidator.NO_PATH,
+              "null",
+              "some validation rules were not checked because the object was invalid; correct the"
+                  + " existing errors to complete validation"));
+    } else {
+      errors.addAll(rules.get().errors(object, old, warnings));
+    }
+  }
+
+  private static boolean blocksRules(FieldError error) {
+    return switch (error.type()) {
+      case NOT_SUPPORTED, REQUIRED, TOO_LONG, TOO_MANY, TYPE_INVALID -> true;
+      case NOT_FOUND, DUPLICATE, INVALID, FORBIDDEN, INTERNAL -> false;
+    };
+  }
+}

@@ -1,0 +1,39 @@
+package io.binnacle.admissionpolicy;
+
+import io.binnacle.spi.Plugin;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.admission.AdmissionFactory;
+import io.binnacle.spi.admission.AdmissionPlugin;
+import java.util.List;
+import java.util.function.Function;
+
+/// Provides the admission plugins that evaluate MutatingAdmissionPolicies and
+/// ValidatingAdmissionPolicies.
+public final class AdmissionPolicyPlugin implements Plugin {
+  private static final int MUTATING_ORDER = 6_100;
+  private static final int VALIDATING_ORDER = 6_300;
+
+  /// An empty configuration.
+  public record NoConfiguration() {}
+
+  @Override
+  public List<AdmissionFactory<?>> admission() {
+    return List.of(
+        new Factory("mutating-admission-policy", MUTATING_ORDER, MutatingPolicies::new),
+        new Factory("validating-admission-policy", VALIDATING_ORDER, ValidatingPolicies::new));
+  }
+
+  private record Factory(
+      String name, int order, Function<PluginContext, AdmissionPlugin> constructor)
+      implements AdmissionFactory<NoConfiguration> {
+    @Override
+    public Class<NoConfiguration> configType() {
+      return NoConfiguration.class;
+    }
+
+    @Override
+    public AdmissionPlugin create(NoConfiguration none, PluginContext context) {
+      return constructor.apply(context);
+    }
+  }
+}

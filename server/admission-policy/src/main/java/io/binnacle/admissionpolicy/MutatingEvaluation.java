@@ -1,0 +1,232 @@
+package io.binnacle.admissionpolicy;
+
+import io.binnacle.admissionpolicy.MutatingExpressions.PolicyMutation;
+import io.binnacle.admissionpolicy.Reinvocations.Invocation;
+import io.binnacle.admissionpolicy.SelectedPolicy.Applicable;
+import io.binnacle.admissionpolicy.SelectedPolicy.Misconfigured;
+import io.binnacle.cel.value.CelValue;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.EquivalentResource;
+import io.binnacle.spi.admission.Mutation;
+import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Evaluates MutatingAdmissionPolicies for a request, with upstream's order and messages. Confined
+/// to the thread of the request.
+final class MutatingEvaluation {
+  private final PolicyRequest request;
+  private final Authorizer authorizer;
+  private final Reinvocations reinvocations;
+  private final ObjectPatcher patcher;
+  private final List<Refusal> refusals = new ArrayList<>();
+
+  /// The request as converted for each resource that policies match, with the changes so far. Like
+  /// upstream, a policy does not see the changes of policies that match another version of the
+  /// resource.
+  private final Map<EquivalentResource, AdmissionRequest> requestsByResource = new HashMap<>();
+
+  /// The request with the last change; null if there is none.
+  private @Nullable AdmissionRequest changed;
+
+  /// @param reason the reason in the response
+  private record Refusal(String message, String reason) {}
+
+  MutatingEvaluation(PolicyRequest request, Authorizer authorizer) {
+    this.request = request;
+    this.authorizer = authorizer;
+    this.reinvocations = request.context().state(Reinvocations.class, Reinvocations::new);
+    this.patcher = new ObjectPatcher(request.request().kind(), request.context());
+  }
+
+  Mutation mutate(List<SelectedPolicy<MutatingExpressions>> selected) throws SpiException {
+    Optional<ObjectValue> object = request.request().object();
+    if (request.context().isReinvocation() && reinvocations.isChangedSince(object)) {
+      reinvocations.requireRepetition();
+    }
+    // Like upstream, handles the misconfigured policies first: the response has the message of the
+    // first refusal.
+    for (SelectedPolicy<MutatingExpressions> candidate : selected) {
+      if (candidate instanceof Misconfigured<MutatingExpressions> misconfigured) {
+        refuse(
+            misconfigured.policy(), misconfigured.binding(), misconfigured.message(), "Forbidden");
+      }
+    }
+    for (SelectedPolicy<MutatingExpressions> candidate : selected) {
+      if (candidate instanceof Applicable<MutatingExpressions> applicable) {
+        evaluate(applicable);
+      }
+    }
+    if (!refusals.isEmpty()) {
+      return new Mutation.Denied(status());
+    }
+    AdmissionRequest last = changed;
+    if (last == null) {
+      reinvocations.setOutput(object);
+      return new Mutation.Unchanged();
+    }
+    requestReinvocation();
+    ObjectValue result =
+        request
+            .context()
+            .convert(
+                last,
+                new EquivalentResource(request.request().resource(), request.request().kind()))
+            .object()
+            .orElseThrow();
+    reinvocations.setOutput(Optional.of(result));
+    return new Mutation.Changed(result, List.of());
+  }
+
+  private void requestReinvocation() {
+    reinvocations.requireRepetition();
+    request.context().requestReinvocation();
+  }
+
+  private void evaluate(Applicable<MutatingExpressions> applicable) throws SpiException {
+    BoundPolicy<MutatingExpressions> policy = applicable.policy();
+    PolicyBinding binding = applicable.binding();
+    try {
+      if (!requestsByResource.containsKey(applicable.resource())) {
+        requestsByResource.put(applicable.resource(), request.convertTo(applicable.resource()));
+      }
+    } catch (SpiException failure) {
+      refuse(
+          policy,
+          Optional.empty(),
+          "failed to configure policy: " + failure.getMessage(),
+          "Forbidden");
+      return;
+    }
+    CelValue namespace = policy.expressions().shared().namespace(request);
+    boolean hidesKind = policy.parameterKind().filter(this::isBuiltIn).isPresent();
+    for (Optional<ObjectValue> parameter : applicable.parameters()) {
+      try {
+        evaluate(
+            applicable,
+            hidesKind ? parameter.map(MutatingEvaluation::withoutKind) : parameter,
+            namespace);
+      } catch (PolicyFailure failure) {
+        refuse(policy, Optional.of(binding), String.valueOf(failure.getMessage()), "Invalid");
+      }
+    }
+  }
+
+  private boolean isBuiltIn(GroupVersionKind kind) {
+    ResourceCatalog resources = request.context().resources();
+    return resources
+        .ofKind(kind)
+        .flatMap(resource -> resources.findServed(resource.address()))
+        .flatMap(ServedResource::goType)
+        .isPresent();
+  }
+
+  /// Returns a parameter as upstream shows it to mutations if its kind is built in.
+  private static ObjectValue withoutKind(ObjectValue parameter) {
+    return parameter.without("apiVersion").without("kind");
+  }
+
+  private void evaluate(
+      Applicable<MutatingExpressions> applicable,
+      Optional<ObjectValue> parameter,
+      CelValue namespace)
+      throws PolicyFailure {
+    BoundPolicy<MutatingExpressions> policy = applicable.policy();
+    MutatingExpressions expressions = policy.expressions();
+    AdmissionRequest before = currentRequest(applicable);
+    if (!expressions.shared().match(policy.name(), request, before, parameter, authorizer)) {
+      return;
+    }
+    Invocation invocation = Invocation.of(policy.name(), applicable.binding().name(), parameter);
+    if (request.context().isReinvocation() && !reinvocations.isPending(invocation)) {
+      return;
+    }
+    for (PolicyMutation mutation : expressions.mutations()) {
+      if (currentRequest(applicable).object().isPresent()) {
+        apply(mutation, applicable, parameter, namespace);
+      }
+    }
+    if (!before.object().equals(currentRequest(applicable).object())) {
+      requestReinvocation();
+    }
+    if (expressions.isReinvoked()) {
+      reinvocations.addEvaluated(invocation);
+    }
+  }
+
+  private AdmissionRequest currentRequest(Applicable<MutatingExpressions> applicable) {
+    return requestsByResource.getOrDefault(applicable.resource(), request.request());
+  }
+
+  /// Applies one mutation. If it fails, later ones are still applied.
+  private void apply(
+      PolicyMutation mutation,
+      Applicable<MutatingExpressions> applicable,
+      Optional<ObjectValue> parameter,
+      CelValue namespace) {
+    AdmissionRequest current = currentRequest(applicable);
+    ExpressionEvaluator.Inputs inputs =
+        new ExpressionEvaluator.Inputs(
+            new RequestValues(request.request(), current, applicable.resource().resource()),
+            namespace,
+            RequestValues.valueOf(parameter),
+            Optional.of(authorizer));
+    ExpressionEvaluator evaluator =
+        applicable
+            .policy()
+            .expressions()
+            .shared()
+            .evaluator(request, inputs, SharedExpressions.BUDGET);
+    PolicyMeter meter = PolicyMeter.of(request, applicable);
+    long start = System.nanoTime();
+    try {
+      AdmissionRequest patched = current.withObject(patcher.patch(current, mutation, evaluator));
+      requestsByResource.put(applicable.resource(), patched);
+      changed = patched;
+      meter.recordMutation(Duration.ofNanos(System.nanoTime() - start));
+    } catch (PolicyFailure failure) {
+      String message = String.valueOf(failure.getMessage());
+      refuse(applicable.policy(), Optional.of(applicable.binding()), message, "Invalid");
+      meter.recordFailedMutation(message, Duration.ofNanos(System.nanoTime() - start));
+    }
+  }
+
+  private void refuse(
+      BoundPolicy<?> policy, Optional<PolicyBinding> binding, String message, String reason) {
+    if (!policy.ignoresFailures()) {
+      String by =
+          binding
+              .map(
+                  policyBinding ->
+                      "'" + policy.name() + "' with binding '" + policyBinding.name() + "'")
+              .orElse("\"" + policy.name() + "\"");
+      refusals.add(new Refusal("policy " + by + " denied request: " + message, reason));
+    }
+  }
+
+  /// Returns the status for the refusals. As in kube-apiserver, it is that of a forbidden request,
+  /// with the message and the reason of the first refusal.
+  private Status status() {
+    Status forbidden = request.forbidden("");
+    Status.Details details = forbidden.details().orElseThrow();
+    for (Refusal refusal : refusals) {
+      details = PolicyAdmission.withCause(details, refusal.message());
+    }
+    return new Status(
+        forbidden.code(),
+        refusals.getFirst().reason(),
+        refusals.getFirst().message(),
+        Optional.of(details));
+  }
+}

@@ -1,0 +1,47 @@
+package io.binnacle.admissionpolicy;
+
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The compiled expressions of a MutatingAdmissionPolicy. Immutable and thread-safe.
+///
+/// @param isReinvoked whether the policy is evaluated again when the object is changed after it
+///   (`reinvocationPolicy: IfNeeded`)
+record MutatingExpressions(
+    SharedExpressions shared, List<PolicyMutation> mutations, boolean isReinvoked) {
+
+  /// A change of the object.
+  sealed interface PolicyMutation {
+    CompiledExpression expression();
+  }
+
+  /// @param expression makes a list of `JSONPatch`
+  record JsonPatchMutation(CompiledExpression expression) implements PolicyMutation {}
+
+  /// @param expression makes an `Object` with the fields to set
+  record ApplyMutation(CompiledExpression expression) implements PolicyMutation {}
+
+  /// @param spec the `spec` of the policy
+  static MutatingExpressions of(ObjectValue spec) {
+    ExpressionCompiler compiler = new ExpressionCompiler(spec);
+    List<PolicyMutation> mutations = new ArrayList<>();
+    for (Value item : spec.items("mutations")) {
+      if (item instanceof ObjectValue mutation) {
+        mutation
+            .object("jsonPatch")
+            .map(patch -> compiler.compilePatch(patch, "list(JSONPatch)"))
+            .ifPresent(expression -> mutations.add(new JsonPatchMutation(expression)));
+        mutation
+            .object("applyConfiguration")
+            .map(configuration -> compiler.compilePatch(configuration, "Object"))
+            .ifPresent(expression -> mutations.add(new ApplyMutation(expression)));
+      }
+    }
+    return new MutatingExpressions(
+        compiler.shared(),
+        List.copyOf(mutations),
+        spec.text("reinvocationPolicy").filter("IfNeeded"::equals).isPresent());
+  }
+}

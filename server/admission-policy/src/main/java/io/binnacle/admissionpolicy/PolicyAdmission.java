@@ -1,0 +1,111 @@
+package io.binnacle.admissionpolicy;
+
+import io.binnacle.kernel.admission.KernelAdmissionContext;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionContext;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The common part of the two admission plugins that evaluate policies. Thread-safe.
+///
+/// @param <E> the type of the policies' compiled expressions
+abstract sealed class PolicyAdmission<E> implements Lifecycle
+    permits ValidatingPolicies, MutatingPolicies {
+  /// How long a request waits for the policies after the start of the server.
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
+
+  /// The resources that no policy can match, so that a policy can always be changed and permissions
+  /// can always be checked.
+  private static final Map<String, Set<String>> EXEMPT_RESOURCES =
+      Map.of(
+          "admissionregistration.k8s.io",
+          Set.of(
+              "validatingadmissionpolicies",
+              "validatingadmissionpolicybindings",
+              "mutatingadmissionpolicies",
+              "mutatingadmissionpolicybindings"),
+          "authentication.k8s.io",
+          Set.of("selfsubjectreviews", "tokenreviews"),
+          "authorization.k8s.io",
+          Set.of(
+              "localsubjectaccessreviews",
+              "selfsubjectaccessreviews",
+              "selfsubjectrulesreviews",
+              "subjectaccessreviews"));
+
+  private final PluginContext context;
+  private final PolicySource<E> policies;
+
+  PolicyAdmission(PluginContext context, PolicySource<E> policies) {
+    this.context = context;
+    this.policies = policies;
+  }
+
+  @Override
+  public void start() throws SpiException {
+    policies.start(context.objects());
+  }
+
+  @Override
+  public void close() {
+    policies.close();
+  }
+
+  static boolean isSubjectToPolicies(GroupVersionResource resource) {
+    return !EXEMPT_RESOURCES.getOrDefault(resource.group(), Set.of()).contains(resource.resource());
+  }
+
+  static PolicyRequest request(AdmissionRequest request, AdmissionContext context)
+      throws SpiException {
+    if (context instanceof KernelAdmissionContext kernelContext) {
+      return new PolicyRequest(request, kernelContext);
+    }
+    throw new SpiException(
+        ErrorKind.INTERNAL, "FOREIGN_CONTEXT", "admission policies need the kernel's own context");
+  }
+
+  /// Waits until the policies are loaded. Returns the refusal of the request if that takes too
+  /// long; empty if they are loaded.
+  Optional<Status> refusalIfNotReady(PolicyRequest request) {
+    try {
+      return policies.awaitPolicies(START_TIMEOUT)
+          ? Optional.empty()
+          : Optional.of(request.forbidden("not yet ready to handle request"));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of(request.forbidden("not yet ready to handle request"));
+    }
+  }
+
+  /// Returns the policies that apply to a request.
+  List<SelectedPolicy<E>> select(PolicyRequest request) throws SpiException {
+    return SelectedPolicy.select(policies.index(), request, context.objects());
+  }
+
+  Authorizer cachingAuthorizer() {
+    return new CachingAuthorizer(context.authorizer());
+  }
+
+  static Status.Details withCause(Status.Details details, String message) {
+    List<Status.Cause> causes = new ArrayList<>(details.causes());
+    causes.add(new Status.Cause("", message, ""));
+    return new Status.Details(
+        details.name(),
+        details.group(),
+        details.kind(),
+        details.uid(),
+        causes,
+        details.retryAfterSeconds());
+  }
+}

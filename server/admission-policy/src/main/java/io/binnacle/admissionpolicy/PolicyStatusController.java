@@ -1,0 +1,206 @@
+package io.binnacle.admissionpolicy;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.operation.Warnings;
+import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.WatchStart;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceSnapshot;
+import io.binnacle.kernel.registry.ResourceVersions;
+import io.binnacle.kernel.registry.Watcher;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes type errors in the expressions of ValidatingAdmissionPolicies into their status, as
+/// kube-controller-manager's validatingadmissionpolicy-status-controller does. Both can run at the
+/// same time, since they use the same field manager. Confined to the thread that runs it.
+public final class PolicyStatusController {
+  private static final Logger LOG = LoggerFactory.getLogger(PolicyStatusController.class);
+
+  /// How often to check whether this server is the leader.
+  private static final long POLL_SECONDS = 1;
+
+  private static final GroupVersionResource POLICIES =
+      new GroupVersionResource("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies");
+  private static final String FIELD_MANAGER = "validatingadmissionpolicy-status";
+  private static final UserInfo USER =
+      new UserInfo(
+          "system:serviceaccount:kube-system:validatingadmissionpolicy-status-controller",
+          "",
+          List.of(
+              "system:serviceaccounts",
+              "system:serviceaccounts:kube-system",
+              UserInfo.ALL_AUTHENTICATED),
+          Map.of());
+
+  private final ResourceDefinition policies;
+  private final Supplier<ResourceCatalog> resources;
+  private final ObjectStore store;
+  private final OperationDispatcher operations;
+  private final BooleanSupplier isLeader;
+  private final boolean reportsSuccess;
+
+  /// The generation of each policy that was found to have no errors, by the uid of the policy.
+  private Map<String, Long> errorFreeGenerations = new HashMap<>();
+
+  /// Why the status of a policy could not be written, by its name. Each reason is logged once.
+  private final Map<String, String> failures = new HashMap<>();
+
+  /// @param resources the current resources, with whose schemas expressions are checked
+  /// @param isLeader whether this server is the leader, which does the work
+  /// @param reportsSuccess whether policies without errors get a status too. Clients of an API
+  ///   server without controllers update a policy right after creating it, and expect no conflict
+  public PolicyStatusController(
+      Supplier<ResourceCatalog> resources,
+      ObjectStore store,
+      OperationDispatcher operations,
+      BooleanSupplier isLeader,
+      boolean reportsSuccess) {
+    this.policies = resources.get().find(POLICIES).orElseThrow();
+    this.resources = resources;
+    this.store = store;
+    this.operations = operations;
+    this.isLeader = isLeader;
+    this.reportsSuccess = reportsSuccess;
+  }
+
+  /// Runs until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      try (Watcher watcher =
+          store.watch(
+              policies,
+              "",
+              _ -> true,
+              new WatchStart.Now(new ListVersion.Any()),
+              Deadline.usual())) {
+        do {
+          if (isLeader.getAsBoolean()) {
+            checkChanged();
+          }
+        } while (!watcher.poll(POLL_SECONDS, TimeUnit.SECONDS).ended());
+      } catch (ApiException failed) {
+        LOG.atLevel(ShutdownLogging.failureLevel())
+            .addKeyValue("cause", failed.getMessage())
+            .log("cannot write the status of ValidatingAdmissionPolicies; trying again");
+        TimeUnit.SECONDS.sleep(POLL_SECONDS);
+      }
+    }
+  }
+
+  /// Checks the policies whose specification changed since the last check. If the check of a policy
+  /// fails, it is repeated the next time; the other policies are checked nevertheless.
+  private void checkChanged() {
+    ResourceSnapshot snapshot = store.snapshot(policies, new ListVersion.Any(), Deadline.usual());
+    Set<String> failed = new HashSet<>();
+    Map<String, Long> stillErrorFree = new HashMap<>();
+    for (ObjectVersion version : snapshot.in("")) {
+      ObjectValue policy = version.value();
+      long generation = policy.integer("metadata", "generation").orElse(0L);
+      String uid = policy.text("metadata", "uid").orElse("");
+      if (errorFreeGenerations.getOrDefault(uid, 0L) == generation) {
+        stillErrorFree.put(uid, generation);
+      } else if (generation > policy.integer("status", "observedGeneration").orElse(0L)) {
+        String name = version.key().name();
+        try {
+          List<Value> warnings =
+              new PolicyTypeChecker(resources.get())
+                  .warnings(policy.object("spec").orElse(ObjectValue.empty()));
+          if (!reportsSuccess
+              && warnings.isEmpty()
+              && policy.at("status", "observedGeneration").isEmpty()) {
+            stillErrorFree.put(uid, generation);
+          } else {
+            writeStatus(name, generation, warnings);
+          }
+        } catch (RuntimeException failure) {
+          failed.add(name);
+          logOnce(name, String.valueOf(failure.getMessage()));
+        }
+      }
+    }
+    failures.keySet().retainAll(failed);
+    errorFreeGenerations = stillErrorFree;
+  }
+
+  private void logOnce(String policy, String reason) {
+    if (!reason.equals(failures.put(policy, reason))) {
+      LOG.atLevel(ShutdownLogging.failureLevel())
+          .addKeyValue("policy", policy)
+          .addKeyValue("cause", reason)
+          .log("cannot write the status of a ValidatingAdmissionPolicy; trying again");
+    }
+  }
+
+  private void writeStatus(String name, long generation, List<Value> warnings) {
+    ObjectValue typeChecking =
+        warnings.isEmpty()
+            ? ObjectValue.empty()
+            : ObjectValue.of("expressionWarnings", new ListValue(warnings));
+    ObjectValue configuration =
+        ObjectValue.builder()
+            .put("apiVersion", POLICIES.apiVersion())
+            .put("kind", "ValidatingAdmissionPolicy")
+            .put("metadata", ObjectValue.of("name", Value.of(name)))
+            .put(
+                "status",
+                ObjectValue.builder()
+                    .put("observedGeneration", generation)
+                    .put("typeChecking", typeChecking)
+                    .build())
+            .build();
+    try {
+      operations.dispatch(
+          new OperationRequest(
+              Verb.PATCH,
+              POLICIES,
+              "status",
+              "",
+              "",
+              name,
+              USER,
+              new Query(Map.of("fieldManager", List.of(FIELD_MANAGER), "force", List.of("true"))),
+              new Headers(Map.of("content-type", List.of("application/apply-patch+yaml"))),
+              () -> JsonWriter.write(configuration),
+              Deadline.usual(),
+              new Warnings()));
+    } catch (ApiException refused) {
+      // If the policy was deleted meanwhile, the apply would create it, which is forbidden. It then
+      // needs no status.
+      if (exists(name)) {
+        throw refused;
+      }
+    }
+  }
+
+  private boolean exists(String name) {
+    return store
+        .get(policies, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
+        .isPresent();
+  }
+}

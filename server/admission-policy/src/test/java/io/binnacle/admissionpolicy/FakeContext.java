@@ -1,0 +1,128 @@
+package io.binnacle.admissionpolicy;
+
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/// Gives plugins objects from a map, and reports changes on the thread that makes them.
+final class FakeContext implements PluginContext, ObjectReader {
+  private final Map<GroupVersionResource, Map<ObjectKey, ObjectValue>> objects = new HashMap<>();
+  private final Map<GroupVersionResource, List<Observer>> observers = new HashMap<>();
+
+  void put(GroupVersionResource resource, ObjectValue object) {
+    ObjectKey key =
+        new ObjectKey(
+            object.text("metadata", "namespace").orElse(""),
+            object.text("metadata", "name").orElseThrow());
+    of(resource).put(key, object);
+    observers.getOrDefault(resource, List.of()).forEach(known -> known.changed(key, object));
+  }
+
+  void remove(GroupVersionResource resource, ObjectKey key) {
+    of(resource).remove(key);
+    observers.getOrDefault(resource, List.of()).forEach(known -> known.removed(key));
+  }
+
+  /// Reads all objects again, as after a lost connection to the store.
+  void restart(GroupVersionResource resource) {
+    for (Observer observer : observers.getOrDefault(resource, List.of())) {
+      observer.restarted();
+      of(resource).forEach(observer::changed);
+      observer.synced();
+    }
+  }
+
+  /// Forgets an object without telling observers, as if it was deleted while they were cut off.
+  void lose(GroupVersionResource resource, ObjectKey key) {
+    of(resource).remove(key);
+  }
+
+  private Map<ObjectKey, ObjectValue> of(GroupVersionResource resource) {
+    return objects.computeIfAbsent(resource, _ -> new TreeMap<>());
+  }
+
+  @Override
+  public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
+    return Optional.ofNullable(of(resource).get(key));
+  }
+
+  @Override
+  public List<ObjectValue> list(GroupVersionResource resource, String namespace) {
+    return of(resource).entrySet().stream()
+        .filter(entry -> namespace.isEmpty() || entry.getKey().namespace().equals(namespace))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  @Override
+  public Following follow(GroupVersionResource resource, Observer observer) {
+    observers.computeIfAbsent(resource, _ -> new ArrayList<>()).add(observer);
+    of(resource).forEach(observer::changed);
+    observer.synced();
+    return new Following() {
+      @Override
+      public boolean synced() {
+        return true;
+      }
+
+      @Override
+      public void close() {
+        observers.getOrDefault(resource, List.of()).remove(observer);
+      }
+    };
+  }
+
+  @Override
+  public ObjectReader objects() {
+    return this;
+  }
+
+  @Override
+  public Authorizer authorizer() {
+    return _ -> Decision.noOpinion();
+  }
+
+  @Override
+  public String instanceName() {
+    return "policies";
+  }
+
+  @Override
+  public Path dataDirectory() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Clock clock() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public RandomGenerator random() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Meters meters() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void fail(String reason, Throwable cause) {
+    throw new AssertionError(reason, cause);
+  }
+}

@@ -1,0 +1,121 @@
+package io.binnacle.aggregation;
+
+import io.binnacle.apis.core.namespace.RemoteObjectDeleter;
+import io.binnacle.discovery.RemoteApis;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.request.AggregatedApiFinder;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.outbound.CertificateObserver;
+import io.binnacle.transport.tls.FrontProxyTls;
+import io.binnacle.transport.webhook.ServiceResolver;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// Aggregates the APIs of other servers, as kube-aggregator does: finds the server for a request,
+/// and runs the controllers of APIServices. Each controller runs on the thread that calls its
+/// method, until interrupted. Thread-safe.
+public final class ApiAggregator implements AggregatedApiFinder {
+  private final Supplier<ResourceCatalog> catalog;
+  private final ControllerClient client;
+  private final TaskScope threads;
+  private final AggregationMetrics metrics;
+  private final ServerTime time;
+  private final ApiServiceInformer apiServices;
+  private final RemoteApiCatalog remoteApis;
+  private final ServerConnections connections;
+  private final AggregationProxy proxy;
+
+  /// Starts to watch the APIServices as soon as the store can be read.
+  ///
+  /// @param identity the certificate by which other servers recognize this one
+  /// @param services finds the addresses of other servers
+  /// @param certificates is told of defects of their certificates
+  public ApiAggregator(
+      Supplier<ResourceCatalog> catalog,
+      ControllerClient client,
+      FrontProxyTls identity,
+      ServiceResolver services,
+      CertificateObserver certificates,
+      TaskScope threads,
+      AggregationMetrics metrics,
+      ServerTime time)
+      throws SpiException {
+    this.catalog = catalog;
+    this.client = client;
+    this.threads = threads;
+    this.metrics = metrics;
+    this.time = time;
+    this.apiServices = new ApiServiceInformer(time);
+    this.remoteApis = new RemoteApiCatalog(apiServices);
+    this.connections = new ServerConnections(identity, services, certificates);
+    this.proxy =
+        new AggregationProxy(apiServices, connections, group -> catalog.get().isBuiltIn(group));
+    apiServices.onChange(() -> connections.retainOnly(apiServices.remote().values()));
+    metrics.registerAvailability(this::availability);
+    var _ = client.follow(ApiServiceInformer.RESOURCE, apiServices.observer());
+  }
+
+  private Map<String, Boolean> availability() {
+    Map<String, Boolean> available = new HashMap<>();
+    for (Map.Entry<String, ObjectValue> entry : apiServices.all().entrySet()) {
+      available.put(
+          entry.getKey(),
+          AvailableCondition.of(entry.getValue()).filter(AvailableCondition::isTrue).isPresent());
+    }
+    return available;
+  }
+
+  @Override
+  public Optional<ApiServer> find(String path) {
+    return proxy.find(path);
+  }
+
+  /// Returns the discovery and OpenAPI documents of the aggregated APIs.
+  public RemoteApis remoteApis() {
+    return remoteApis.get();
+  }
+
+  /// Returns the deleter for the objects that other servers have in namespaces.
+  public RemoteObjectDeleter remoteObjectDeleter() {
+    return new NamespaceCleaner(apiServices, remoteApis, connections);
+  }
+
+  /// Sets the condition `Available` of APIServices.
+  ///
+  /// @param isLeader whether this server is the leader, which does the work
+  public void checkAvailability(BooleanSupplier isLeader) throws InterruptedException {
+    new AvailabilityController(
+            new ApiServiceTasks(apiServices, threads),
+            apiServices,
+            new DiscoveryProbe(connections),
+            client,
+            isLeader,
+            metrics,
+            time.clock())
+        .run();
+  }
+
+  /// Fetches the discovery and OpenAPI documents of the aggregated APIs.
+  public void fetchDocuments() throws InterruptedException {
+    new ApiDocumentController(
+            new ApiServiceTasks(apiServices, threads),
+            connections,
+            catalog.get().schemas(),
+            remoteApis)
+        .run();
+  }
+
+  /// Keeps an APIService for each API that this server serves.
+  ///
+  /// @param isLeader whether this server is the leader, which does the work
+  public void registerLocalApis(BooleanSupplier isLeader) throws InterruptedException {
+    new LocalApiServiceController(apiServices, catalog, client, isLeader, time).run();
+  }
+}

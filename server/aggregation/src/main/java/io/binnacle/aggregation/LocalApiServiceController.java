@@ -1,0 +1,175 @@
+package io.binnacle.aggregation;
+
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps an APIService for each API that this server serves, as upstream's autoregistration does.
+/// Those of built-in resources are created and corrected once, when this server becomes the leader;
+/// those of custom resources follow the CustomResourceDefinitions. APIServices without the label
+/// `kube-aggregator.kubernetes.io/automanaged` are left alone, except that all without a Service
+/// are marked as available. Confined to the thread that runs it.
+final class LocalApiServiceController {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalApiServiceController.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final int NOT_FOUND = 404;
+  private static final int CONFLICT = 409;
+
+  private final ApiServiceInformer apiServices;
+  private final Supplier<ResourceCatalog> catalog;
+  private final ControllerClient client;
+  private final BooleanSupplier isLeader;
+  private final ServerTime time;
+
+  /// Whether the APIServices of built-in resources have been reconciled since this server became
+  /// the leader.
+  private boolean areBuiltInsReconciled;
+
+  /// The failures that were logged last, so that the same ones are not logged again.
+  private Set<String> loggedFailures = Set.of();
+
+  /// A change of one APIService.
+  @FunctionalInterface
+  private interface Change {
+    void make() throws ApiFailure;
+  }
+
+  LocalApiServiceController(
+      ApiServiceInformer apiServices,
+      Supplier<ResourceCatalog> catalog,
+      ControllerClient client,
+      BooleanSupplier isLeader,
+      ServerTime time) {
+    this.apiServices = apiServices;
+    this.catalog = catalog;
+    this.client = client;
+    this.isLeader = isLeader;
+    this.time = time;
+  }
+
+  /// Runs until interrupted.
+  void run() throws InterruptedException {
+    long settledGeneration = -1;
+    long settledChanges = -1;
+    while (true) {
+      long generation = catalog.get().generation();
+      long changes = apiServices.awaitChange(settledChanges, POLL_INTERVAL);
+      if (!isLeader.getAsBoolean()) {
+        areBuiltInsReconciled = false;
+        settledGeneration = -1;
+      } else if (apiServices.isComplete()
+          && (generation != settledGeneration || changes != settledChanges)) {
+        if (reconcile()) {
+          settledGeneration = generation;
+        } else {
+          settledGeneration = -1;
+          time.pause(POLL_INTERVAL);
+        }
+      }
+      settledChanges = changes;
+    }
+  }
+
+  /// Creates, corrects and deletes APIServices.
+  ///
+  /// @return whether no change failed
+  private boolean reconcile() throws InterruptedException {
+    Map<String, LocalApi> wanted = LocalApi.of(catalog.get());
+    Map<String, ObjectValue> existing = apiServices.all();
+    Set<String> failures = new TreeSet<>();
+    for (LocalApi api : wanted.values()) {
+      if (!areBuiltInsReconciled || api.management().equals(LocalApi.ALWAYS)) {
+        attempt(() -> reconcile(api, existing), failures);
+      }
+    }
+    for (ObjectValue apiService : existing.values()) {
+      boolean isOurs =
+          isManaged(apiService, LocalApi.ALWAYS)
+              || (!areBuiltInsReconciled && isManaged(apiService, LocalApi.AT_START));
+      if (isOurs && !wanted.containsKey(name(apiService))) {
+        attempt(() -> delete(apiService), failures);
+      } else if (lacksLocalCondition(apiService)) {
+        attempt(() -> markAsAvailable(apiService), failures);
+      }
+    }
+    if (!failures.isEmpty() && !failures.equals(loggedFailures)) {
+      LOG.atLevel(ShutdownLogging.failureLevel())
+          .addKeyValue("causes", failures)
+          .log("cannot create or update the APIServices of this server's own APIs; trying again");
+    }
+    loggedFailures = failures;
+    areBuiltInsReconciled |= failures.isEmpty();
+    return failures.isEmpty();
+  }
+
+  /// Makes a change. If it fails, for example because a webhook refuses it, the other changes are
+  /// still made.
+  private static void attempt(Change change, Set<String> failures) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    try {
+      change.make();
+    } catch (ApiFailure e) {
+      int code = e.status().code();
+      // After a conflict the APIService is reconciled again, as soon as its newest state is known.
+      if (code != CONFLICT && code != NOT_FOUND) {
+        failures.add(e.status().message());
+      }
+    }
+  }
+
+  private void reconcile(LocalApi api, Map<String, ObjectValue> existing) throws ApiFailure {
+    ObjectValue apiService = existing.get(api.name());
+    if (apiService == null) {
+      client.create(ApiServiceInformer.RESOURCE, "", api.apiService());
+    } else if (isManaged(apiService, api.management()) && !api.isRegisteredBy(apiService)) {
+      client.update(ApiServiceInformer.RESOURCE, "", apiService.with("spec", api.spec()));
+    }
+  }
+
+  /// Returns whether an APIService without a Service lacks the condition of local APIServices. One
+  /// that had a Service before still has the condition from that time.
+  private static boolean lacksLocalCondition(ObjectValue apiService) {
+    return apiService.at("spec", "service").isEmpty()
+        && !AvailableCondition.of(apiService).equals(Optional.of(AvailableCondition.LOCAL));
+  }
+
+  private void markAsAvailable(ObjectValue apiService) throws ApiFailure {
+    client.update(
+        ApiServiceInformer.RESOURCE,
+        "status",
+        AvailableCondition.LOCAL.setOn(apiService, time.clock().instant()));
+  }
+
+  private void delete(ObjectValue apiService) throws ApiFailure {
+    ObjectValue uid =
+        ObjectValue.of("uid", Value.of(apiService.text("metadata", "uid").orElse("")));
+    client.delete(
+        ApiServiceInformer.RESOURCE,
+        new ObjectKey("", name(apiService)),
+        ObjectValue.of("preconditions", uid));
+  }
+
+  private static boolean isManaged(ObjectValue apiService, String management) {
+    return apiService.text("metadata", "labels", LocalApi.LABEL).orElse("").equals(management);
+  }
+
+  private static String name(ObjectValue apiService) {
+    return apiService.text("metadata", "name").orElse("");
+  }
+}

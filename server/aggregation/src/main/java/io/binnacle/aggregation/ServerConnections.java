@@ -1,0 +1,101 @@
+package io.binnacle.aggregation;
+
+import io.binnacle.aggregation.RemoteApiService.ServicePort;
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.outbound.CertificateObserver;
+import io.binnacle.transport.outbound.PersistentProxy;
+import io.binnacle.transport.outbound.TlsParameters;
+import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.transport.tls.ClientTls.Credentials;
+import io.binnacle.transport.tls.FrontProxyTls;
+import io.binnacle.transport.webhook.ServiceResolver;
+import io.binnacle.transport.webhook.WebhookException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+
+/// The connections to the servers of aggregated APIs. Thread-safe.
+final class ServerConnections {
+  private final FrontProxyTls identity;
+  private final ServiceResolver services;
+  private final CertificateObserver certificates;
+  private final Map<String, Entry> byName = new ConcurrentHashMap<>();
+
+  /// @param credentials the certificate that the connections present
+  private record Entry(
+      RemoteApiService apiService, Credentials credentials, PersistentProxy connections) {
+    boolean isCurrent(RemoteApiService current, Credentials currentCredentials) {
+      return apiService.hasServerOf(current) && credentials.equals(currentCredentials);
+    }
+  }
+
+  /// @param identity the certificate by which servers recognize this one
+  /// @param services finds the address of a server
+  /// @param certificates is told of defects of the servers' certificates
+  ServerConnections(
+      FrontProxyTls identity, ServiceResolver services, CertificateObserver certificates) {
+    this.identity = identity;
+    this.services = services;
+    this.certificates = certificates;
+  }
+
+  /// Returns the connections to the server of an APIService.
+  ///
+  /// @throws SpiException if the CA certificates of the APIService cannot be used
+  PersistentProxy of(RemoteApiService apiService) throws SpiException {
+    Credentials credentials = identity.credentials();
+    Entry cached = byName.get(apiService.name());
+    if (cached != null && cached.isCurrent(apiService, credentials)) {
+      return cached.connections();
+    }
+    PersistentProxy connections =
+        new PersistentProxy(
+            new TlsParameters(
+                context(apiService, credentials).getSocketFactory(),
+                apiService.service().hostName(),
+                !apiService.skipsVerification(),
+                certificates));
+    byName.put(apiService.name(), new Entry(apiService, credentials, connections));
+    return connections;
+  }
+
+  private static SSLContext context(RemoteApiService apiService, Credentials credentials)
+      throws SpiException {
+    Optional<Credentials> presented = Optional.of(credentials);
+    if (apiService.skipsVerification()) {
+      return ClientTls.unverifiedContext(presented);
+    }
+    String bundle = apiService.caBundle();
+    if (bundle.isEmpty()) {
+      return ClientTls.context(Optional.empty(), presented);
+    }
+    Optional<String> error = CaBundleCheck.error(bundle);
+    if (error.isPresent()) {
+      throw SpiException.misconfigured(error.get());
+    }
+    return ClientTls.context(Optional.of(CaBundleCheck.parsableCertificates(bundle)), presented);
+  }
+
+  /// Returns an address of a server.
+  ///
+  /// @throws WebhookException if it has none at the moment
+  InetSocketAddress address(ServicePort service) throws WebhookException {
+    return services.resolve(service.namespace(), service.name(), service.port());
+  }
+
+  /// Forgets the servers of APIServices that no longer exist. Their idle connections are closed
+  /// after a while.
+  void retainOnly(Collection<RemoteApiService> apiServices) {
+    byName
+        .keySet()
+        .retainAll(
+            apiServices.stream()
+                .map(RemoteApiService::name)
+                .collect(Collectors.toUnmodifiableSet()));
+  }
+}

@@ -1,0 +1,315 @@
+package io.binnacle.apis.admissionregistration;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.ConditionRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.cel.value.EscapedName;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/// Validates admission policies, as `ValidateValidatingAdmissionPolicy` and
+/// `ValidateMutatingAdmissionPolicy` of Kubernetes 1.36 do.
+///
+/// @param mutating whether the rules are for MutatingAdmissionPolicies, not for
+///   ValidatingAdmissionPolicies
+record AdmissionPolicyRules(boolean mutating) implements KindRules {
+  public static final AdmissionPolicyRules VALIDATING =
+      new AdmissionPolicyRules(/* mutating= */ false);
+  public static final AdmissionPolicyRules MUTATING =
+      new AdmissionPolicyRules(/* mutating= */ true);
+
+  private static final Pattern IDENTIFIER = Pattern.compile("[_a-zA-Z][_a-zA-Z0-9]*");
+  private static final String AT_LEAST_ONE =
+      "validations or auditAnnotations must contain at least one item";
+  private static final List<String> MUTATING_OPERATIONS =
+      List.of("*", "CONNECT", "CREATE", "UPDATE");
+  private static final int MAX_ANNOTATIONS = 20;
+  private static final int MAX_ANNOTATION_BYTES = 5 * 1024;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    check(object, /* checkConditions= */ true);
+  }
+
+  /// Match conditions are validated again only if they or `paramKind` changed.
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField spec = object.field("spec");
+    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    check(
+        object,
+        !spec.field("paramKind").value().equals(before.field("paramKind").value())
+            || !spec.field("matchConditions")
+                .value()
+                .equals(before.field("matchConditions").value()));
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    if (mutating) {
+      return;
+    }
+    ValidatedField status = object.field("status");
+    for (ValidatedField warning : status.field("typeChecking", "expressionWarnings").items()) {
+      warning.field("warning").requireNonEmpty();
+      if (warning.field("fieldRef").text().isBlank()) {
+        warning.field("fieldRef").reportRequired();
+      }
+    }
+    ConditionRules.check(status.field("conditions"));
+  }
+
+  private void check(ValidatedField object, boolean checkConditions) {
+    ValidatedField spec = object.field("spec");
+    ValidatedField policy = spec.field("failurePolicy");
+    if (policy.isPresent()) {
+      policy.requireOneOf(List.of("Fail", "Ignore"));
+    } else {
+      policy.reportRequired();
+    }
+    checkParamKind(spec.field("paramKind"));
+    ValidatedField constraints = spec.field("matchConstraints");
+    if (constraints.isPresent()) {
+      checkMatchResources(constraints);
+      constraints.field("resourceRules").requireNonEmpty();
+      if (mutating) {
+        checkMutatingOperations(constraints);
+      }
+    } else {
+      constraints.reportRequired();
+    }
+    boolean params = spec.field("paramKind").isPresent();
+    if (checkConditions) {
+      AdmissionMatchRules.checkConditions(spec.field("matchConditions"), params);
+    }
+    PolicyExpressions expressions =
+        new PolicyExpressions(params, mutating || spec.field("variables").size() > 0);
+    spec.field("variables").items().forEach(variable -> checkVariable(variable, expressions));
+    if (mutating) {
+      checkMutations(spec, expressions);
+    } else {
+      checkValidations(spec, object.field("metadata", "name").text(), expressions);
+    }
+  }
+
+  private static void checkParamKind(ValidatedField kind) {
+    if (!kind.isPresent()) {
+      return;
+    }
+    ValidatedField version = kind.field("apiVersion");
+    if (version.requireNonEmpty()) {
+      checkVersion(version);
+    }
+    ValidatedField name = kind.field("kind");
+    if (name.requireNonEmpty()) {
+      List<String> errors = NameRules.dns1035Label(name.text().toLowerCase(Locale.ROOT));
+      if (!errors.isEmpty()) {
+        name.reportInvalid(
+            "may have mixed case, but should otherwise match: " + String.join(",", errors));
+      }
+    }
+  }
+
+  private static void checkVersion(ValidatedField version) {
+    String[] parts = version.text().split("/", -1);
+    if (parts.length > 2) {
+      version.reportInvalid("unexpected GroupVersion string: " + version.text());
+      return;
+    }
+    String group = parts.length == 2 ? parts[0] : "";
+    String name = parts[parts.length - 1];
+    if (!group.isEmpty()) {
+      reportJoined(version, group, NameRules.dnsSubdomain(group));
+    }
+    if (name.isEmpty()) {
+      version.reportInvalid("version must be specified");
+    } else {
+      reportJoined(version, name, NameRules.dns1035Label(name));
+    }
+  }
+
+  private static void reportJoined(ValidatedField part, String shown, List<String> errors) {
+    if (!errors.isEmpty()) {
+      part.reportInvalid(String.join(",", errors), FieldError.quote(shown));
+    }
+  }
+
+  /// Reports operations that a mutating policy cannot match, such as DELETE. As in upstream, the
+  /// path of the error has no index.
+  static void checkMutatingOperations(ValidatedField matches) {
+    ValidatedField rules = matches.field("resourceRules");
+    for (ValidatedField rule : rules.items()) {
+      for (ValidatedField operation : rule.field("operations").items()) {
+        operation.withPath(rules.path() + ".operations").requireOneOf(MUTATING_OPERATIONS);
+      }
+    }
+  }
+
+  /// Validates `matchConstraints` of a policy or `matchResources` of a binding.
+  static void checkMatchResources(ValidatedField matches) {
+    ValidatedField policy = matches.field("matchPolicy");
+    if (policy.isPresent()) {
+      policy.requireOneOf(List.of("Equivalent", "Exact"));
+    } else {
+      policy.reportRequired();
+    }
+    for (String member : List.of("namespaceSelector", "objectSelector")) {
+      if (matches.field(member).isPresent()) {
+        SelectorRules.check(matches.field(member));
+      } else {
+        matches.field(member).reportRequired();
+      }
+    }
+    for (String member : List.of("resourceRules", "excludeResourceRules")) {
+      for (ValidatedField rule : matches.field(member).items()) {
+        Set<String> names = new HashSet<>();
+        for (ValidatedField name : rule.field("resourceNames").items()) {
+          name.reportErrors(NameRules.pathSegment(name.text()));
+          if (!names.add(name.text())) {
+            name.reportDuplicate();
+          }
+        }
+        AdmissionMatchRules.checkRule(rule);
+      }
+    }
+  }
+
+  private static void checkVariable(ValidatedField variable, PolicyExpressions expressions) {
+    ValidatedField name = variable.field("name");
+    String text = name.text();
+    if (text.isBlank()) {
+      name.reportRequired("name is not specified");
+    } else if (!IDENTIFIER.matcher(text).matches() || EscapedName.isReserved(text)) {
+      name.reportInvalid("must be a valid CEL identifier");
+    }
+    ValidatedField expression = variable.field("expression");
+    if (expression.text().isBlank()) {
+      expression.reportRequired("expression is not specified");
+    } else {
+      expressions.compileVariable(text, expression);
+    }
+  }
+
+  private static void checkValidations(
+      ValidatedField spec, String policy, PolicyExpressions expressions) {
+    ValidatedField validations = spec.field("validations");
+    ValidatedField annotations = spec.field("auditAnnotations");
+    if (validations.size() == 0 && annotations.size() == 0) {
+      validations.reportRequired(AT_LEAST_ONE);
+      annotations.reportRequired(AT_LEAST_ONE);
+      return;
+    }
+    validations.items().forEach(validation -> checkValidation(validation, expressions));
+    if (annotations.size() > MAX_ANNOTATIONS) {
+      annotations.reportInvalid("must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
+    }
+    Set<String> keys = new HashSet<>();
+    for (ValidatedField annotation : annotations.items()) {
+      ValidatedField key = annotation.field("key");
+      String annotationName = policy + "/" + key.text();
+      NameRules.labelKey(annotationName)
+          .forEach(error -> key.reportInvalid(error, FieldError.quote(annotationName)));
+      ValidatedField value = annotation.field("valueExpression");
+      if (value.text().isBlank()) {
+        value.reportRequired("valueExpression is not specified");
+      } else if (NameRules.bytes(value.text().strip()) > MAX_ANNOTATION_BYTES) {
+        // Like upstream, reports a value that is too long as a required one.
+        value.reportRequired("must not exceed " + MAX_ANNOTATION_BYTES + " bytes in length");
+      } else {
+        expressions.compileAnnotation(value);
+      }
+      if (!keys.add(key.text())) {
+        key.reportDuplicate();
+      }
+    }
+  }
+
+  private static void checkValidation(ValidatedField validation, PolicyExpressions expressions) {
+    ValidatedField expression = validation.field("expression");
+    if (expression.text().isBlank()) {
+      expression.reportRequired("expression is not specified");
+    } else {
+      expressions.compileCondition(expression);
+    }
+    ValidatedField messageExpression = validation.field("messageExpression");
+    if (!messageExpression.isEmpty() && messageExpression.text().isBlank()) {
+      messageExpression.reportInvalid("must be non-empty if specified");
+    } else if (!messageExpression.isEmpty()) {
+      expressions.compileMessage(messageExpression);
+    }
+    ValidatedField message = validation.field("message");
+    if (!message.isEmpty() && message.text().isBlank()) {
+      message.reportInvalid("must be non-empty if specified");
+    } else if (message.text().strip().matches("(?s).*[\\n\\r].*")) {
+      message.reportInvalid("must not contain line breaks");
+    }
+    ValidatedField reason = validation.field("reason");
+    if (reason.isPresent()) {
+      reason.requireOneOf(List.of("Forbidden", "Invalid", "RequestEntityTooLarge"));
+    }
+  }
+
+  private static void checkMutations(ValidatedField spec, PolicyExpressions expressions) {
+    spec.field("mutations").requireNonEmpty("mutations must contain at least one item");
+    for (ValidatedField mutation : spec.field("mutations").items()) {
+      ValidatedField type = mutation.field("patchType");
+      if (type.requireNonEmpty()) {
+        type.requireOneOf(List.of("ApplyConfiguration", "JSONPatch"));
+        switch (type.text()) {
+          case "JSONPatch" -> checkJsonPatch(mutation, expressions);
+          case "ApplyConfiguration" -> checkApplyConfiguration(mutation, expressions);
+          default -> {}
+        }
+      }
+    }
+    ValidatedField policy = spec.field("reinvocationPolicy");
+    if (policy.requireNonEmpty()) {
+      policy.requireOneOf(List.of("IfNeeded", "Never"));
+    }
+  }
+
+  private static void checkJsonPatch(ValidatedField mutation, PolicyExpressions expressions) {
+    checkPatch(
+        mutation,
+        "jsonPatch",
+        "applyConfiguration",
+        expression -> expressions.compilePatch(expression, "list(JSONPatch)"));
+  }
+
+  private static void checkApplyConfiguration(
+      ValidatedField mutation, PolicyExpressions expressions) {
+    checkPatch(
+        mutation,
+        "applyConfiguration",
+        "jsonPatch",
+        expression -> expressions.compilePatch(expression, "Object"));
+  }
+
+  private static void checkPatch(
+      ValidatedField mutation, String member, String other, Consumer<ValidatedField> compiler) {
+    String type = mutation.field("patchType").text();
+    ValidatedField patch = mutation.field(member);
+    ValidatedField expression = patch.field("expression");
+    if (!patch.isPresent()) {
+      patch.reportRequired("must be specified when patchType is " + type);
+    } else if (expression.text().isBlank()) {
+      expression.reportRequired();
+    } else {
+      compiler.accept(expression);
+    }
+    if (mutation.field(other).isPresent()) {
+      // Upstream prints the name of the field in braces as the invalid value.
+      mutation
+          .field(other)
+          .reportInvalid("must not be specified when patchType is " + type, "\"{" + other + "}\"");
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.binnacle.apis.admissionregistration;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Validates bindings of admission policies, as `ValidateValidatingAdmissionPolicyBinding` and
+/// `ValidateMutatingAdmissionPolicyBinding` of Kubernetes 1.36 do.
+///
+/// @param mutating whether the rules are for MutatingAdmissionPolicyBindings, not for
+///   ValidatingAdmissionPolicyBindings
+record PolicyBindingRules(boolean mutating) implements KindRules {
+  static final PolicyBindingRules VALIDATING = new PolicyBindingRules(/* mutating= */ false);
+  static final PolicyBindingRules MUTATING = new PolicyBindingRules(/* mutating= */ true);
+
+  private static final String MUTUALLY_EXCLUSIVE = "name and selector are mutually exclusive";
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField spec = object.field("spec");
+    ValidatedField name = spec.field("policyName");
+    if (name.requireNonEmpty()) {
+      name.reportErrors(NameRules.dnsSubdomain(name.text()));
+    }
+    if (spec.field("paramRef").isPresent()) {
+      checkParamRef(spec.field("paramRef"));
+    }
+    if (spec.field("matchResources").isPresent()) {
+      AdmissionPolicyRules.checkMatchResources(spec.field("matchResources"));
+      if (mutating) {
+        AdmissionPolicyRules.checkMutatingOperations(spec.field("matchResources"));
+      }
+    }
+    if (!mutating) {
+      checkActions(spec.field("validationActions"));
+    }
+  }
+
+  private static void checkParamRef(ValidatedField parameter) {
+    ValidatedField name = parameter.field("name");
+    ValidatedField selector = parameter.field("selector");
+    if (!name.isEmpty()) {
+      name.reportErrors(NameRules.pathSegment(name.text()));
+      if (selector.isPresent()) {
+        name.reportForbidden(MUTUALLY_EXCLUSIVE);
+      }
+    }
+    if (selector.isPresent()) {
+      SelectorRules.check(selector);
+      if (!name.isEmpty()) {
+        selector.reportForbidden(MUTUALLY_EXCLUSIVE);
+      }
+    }
+    if (name.isEmpty() && !selector.isPresent()) {
+      parameter.reportRequired("one of name or selector must be specified");
+    }
+    ValidatedField action = parameter.field("parameterNotFoundAction");
+    if (action.requireNonEmpty()) {
+      action.requireOneOf(List.of("Deny", "Allow"));
+    }
+  }
+
+  private static void checkActions(ValidatedField actions) {
+    Set<String> seen = new TreeSet<>();
+    for (ValidatedField action : actions.items()) {
+      action.requireOneOf(List.of("Audit", "Deny", "Warn"));
+      if (!seen.add(action.text())) {
+        action.report(FieldError.duplicate(action.path(), action.jsonText()));
+      }
+    }
+    if (seen.containsAll(List.of("Deny", "Warn"))) {
+      actions.reportInvalid(
+          "must not contain both Deny and Warn (repeating the same validation failure information"
+              + " in the API response and headers serves no purpose)");
+    }
+    actions.requireNonEmpty("at least one validation action is required");
+  }
+}

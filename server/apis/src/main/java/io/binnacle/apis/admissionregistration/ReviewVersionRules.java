@@ -1,0 +1,51 @@
+package io.binnacle.apis.admissionregistration;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Validates the versions of `AdmissionReview` or `ConversionReview` that a webhook accepts.
+public final class ReviewVersionRules {
+  private static final List<String> KNOWN = List.of("v1", "v1beta1");
+
+  private ReviewVersionRules() {}
+
+  /// Whether the server supports at least one of these versions.
+  public static boolean hasSupportedVersion(ValidatedField versions) {
+    return versions.items().stream().anyMatch(version -> KNOWN.contains(version.text()));
+  }
+
+  /// Returns the versions that the server supports, separated by commas.
+  public static String supportedVersions() {
+    return String.join(", ", KNOWN);
+  }
+
+  /// Validates the versions. The error for an empty list has no explanation.
+  ///
+  /// @param allowUnsupported whether a list without any supported version is accepted
+  public static void check(ValidatedField versions, boolean allowUnsupported) {
+    check(versions, "", allowUnsupported);
+  }
+
+  /// @param missing the message for an empty list
+  /// @param allowUnsupported whether a list without any supported version is accepted
+  public static void check(ValidatedField versions, String missing, boolean allowUnsupported) {
+    if (!versions.requireNonEmpty(missing)) {
+      return;
+    }
+    Set<String> seen = new HashSet<>();
+    for (ValidatedField version : versions.items()) {
+      if (seen.add(version.text())) {
+        version.reportErrors(NameRules.dns1035Label(version.text()));
+      } else {
+        version.reportInvalid("duplicate version", FieldError.quote(version.text()));
+      }
+    }
+    if (!allowUnsupported && !hasSupportedVersion(versions)) {
+      versions.reportInvalid("must include at least one of " + supportedVersions());
+    }
+  }
+}

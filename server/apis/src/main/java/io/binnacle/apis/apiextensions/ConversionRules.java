@@ -1,0 +1,86 @@
+package io.binnacle.apis.apiextensions;
+
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
+import io.binnacle.apis.admissionregistration.ReviewVersionRules;
+import io.binnacle.apis.admissionregistration.WebhookClientRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Optional;
+
+/// Validates `spec.conversion` of a CustomResourceDefinition.
+///
+/// @param allowUnsupportedReviews whether `conversionReviewVersions` may contain no version that
+///   the server supports
+/// @param allowInvalidBundle whether an invalid `caBundle` is accepted: always until the definition
+///   is established, then only if the stored one is invalid too
+record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBundle) {
+
+  /// The rules for a new definition.
+  static ConversionRules forCreate() {
+    return new ConversionRules(
+        /* allowUnsupportedReviews= */ false, /* allowInvalidBundle= */ true);
+  }
+
+  /// The rules for a changed definition, without those that the stored definition already breaks.
+  ///
+  /// @param old the stored definition in the internal version
+  static ConversionRules forUpdate(ObjectValue old) {
+    ValidatedField conversion = ValidatedField.ignoringErrors(old).field("spec", "conversion");
+    ValidatedField reviews = conversion.field("conversionReviewVersions");
+    boolean allowUnsupportedReviews =
+        reviews.size() > 0 && !ReviewVersionRules.hasSupportedVersion(reviews);
+    boolean allowInvalidBundle =
+        !InternalDefinition.conditionIsTrue(old, "Established")
+            || bundleError(conversion.field("webhookClientConfig", "caBundle")).isPresent();
+    return new ConversionRules(allowUnsupportedReviews, allowInvalidBundle);
+  }
+
+  private static Optional<String> bundleError(ValidatedField bundle) {
+    return bundle.isEmpty() ? Optional.empty() : CaBundleCheck.error(bundle.text());
+  }
+
+  void check(ValidatedField conversion) {
+    if (!conversion.isPresent()) {
+      return;
+    }
+    ValidatedField strategy = conversion.field("strategy");
+    if (strategy.requireNonEmpty()) {
+      strategy.requireOneOfStrings(List.of("None", "Webhook"));
+    }
+    ValidatedField client = conversion.field("webhookClientConfig");
+    ValidatedField reviews = conversion.field("conversionReviewVersions");
+    if (!strategy.is("Webhook")) {
+      String error = "should not be set when strategy is not set to Webhook";
+      if (client.isPresent()) {
+        client.reportForbidden(error);
+      }
+      if (reviews.size() > 0) {
+        reviews.reportForbidden(error);
+      }
+      return;
+    }
+    if (client.isPresent()) {
+      checkClient(client);
+    } else {
+      client.reportRequired("required when strategy is set to Webhook");
+    }
+    ReviewVersionRules.check(reviews, allowUnsupportedReviews);
+  }
+
+  private void checkClient(ValidatedField client) {
+    ValidatedField url = client.field("url");
+    ValidatedField service = client.field("service");
+    if (url.isPresent() == service.isPresent()) {
+      client.reportRequired("exactly one of url or service is required");
+    } else if (url.isPresent()) {
+      WebhookClientRules.checkUrl(url);
+    } else {
+      WebhookClientRules.checkServiceReference(service);
+    }
+    ValidatedField bundle = client.field("caBundle");
+    if (!allowInvalidBundle) {
+      bundleError(bundle).ifPresent(bundle::reportInvalid);
+    }
+  }
+}

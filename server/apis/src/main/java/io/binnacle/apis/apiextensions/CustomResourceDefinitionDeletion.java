@@ -1,0 +1,53 @@
+package io.binnacle.apis.apiextensions;
+
+import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.Deletion;
+import io.binnacle.kernel.operation.DeletionPlan;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.PreconditionErrors;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Decides what the first deletion of a CustomResourceDefinition does: the definition becomes
+/// Terminating and gets a finalizer, so that it stays until its objects are deleted. Pure.
+final class CustomResourceDefinitionDeletion implements Deletion {
+  private static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
+
+  @Override
+  public DeletionPlan plan(
+      RequestTarget target, ObjectValue definition, DeleteOptions options, Instant now) {
+    if (Metadata.isBeingDeleted(definition)) {
+      return Deletion.super.plan(target, definition, options, now);
+    }
+    PreconditionErrors.throwIfUnmet(definition, target.definition().address(), options);
+    List<String> finalizers = new ArrayList<>(Metadata.finalizers(definition));
+    if (!finalizers.contains(FINALIZER)) {
+      finalizers.add(FINALIZER);
+    }
+    List<Value> conditions = new ArrayList<>(definition.items("status", "conditions"));
+    conditions.removeIf(
+        value ->
+            value instanceof ObjectValue condition
+                && condition.text("type").orElse("").equals("Terminating"));
+    conditions.add(
+        ObjectValue.builder()
+            .put("type", "Terminating")
+            .put("status", "True")
+            .put("lastTransitionTime", now.toString())
+            .put("reason", "InstanceDeletionPending")
+            .put(
+                "message",
+                "CustomResourceDefinition marked for deletion; CustomResource deletion will begin"
+                    + " soon")
+            .build());
+    return new DeletionPlan.Mark(
+        Metadata.withFinalizers(definition, finalizers)
+            .withAt(Value.of(now.toString()), "metadata", "deletionTimestamp")
+            .withAt(new ListValue(conditions), "status", "conditions"));
+  }
+}

@@ -1,0 +1,85 @@
+package io.binnacle.apis.apiextensions;
+
+import static io.binnacle.apis.defaults.MissingFields.isZero;
+import static io.binnacle.apis.defaults.TypeDefault.computed;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+
+import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// The kind CustomResourceDefinition of `apiextensions.k8s.io/v1`.
+public final class CustomResourceDefinitionKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped(
+              "apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions")
+          .shortNames("crd", "crds")
+          .categories("api-extensions")
+          .statusSubresource()
+          .storagePath("apiextensions.k8s.io/customresourcedefinitions")
+          .deletion(new CustomResourceDefinitionDeletion())
+          .traits(
+              KindTraits.plain()
+                  .withStatus()
+                  .withGeneration("spec")
+                  .withResourceVersionRequired()
+                  .withDeletedObjectReturned())
+          .strategy(CustomResourceDefinitionStrategy::new)
+          .defaults(
+              constant("apiextensions.v1.ServiceReference", "port", 443),
+              computed(
+                  "apiextensions.v1.CustomResourceDefinition",
+                  CustomResourceDefinitionKind::withStoredVersions),
+              computed(
+                  "apiextensions.v1.CustomResourceDefinitionSpec",
+                  CustomResourceDefinitionKind::withSpecDefaults))
+          .allowUnqualifiedFinalizers()
+          .rules(new CustomResourceDefinitionRules())
+          .warnings(new SchemaFormatWarnings())
+          .resetFields("status", ResetFields.only("spec"))
+          .build();
+
+  private CustomResourceDefinitionKind() {}
+
+  /// Sets an empty `status.storedVersions` to the storage version.
+  private static ObjectValue withStoredVersions(ObjectValue definition) {
+    if (!definition.items("status", "storedVersions").isEmpty()) {
+      return definition;
+    }
+    Optional<String> stored =
+        definition.items("spec", "versions").stream()
+            .filter(version -> version instanceof ObjectValue v && v.flag("storage"))
+            .findFirst()
+            .flatMap(version -> ((ObjectValue) version).text("name"));
+    return stored.isPresent()
+        ? definition.withAt(ListValue.of(Value.of(stored.get())), "status", "storedVersions")
+        : definition;
+  }
+
+  /// Derives missing names from `kind` and sets the default conversion.
+  private static ObjectValue withSpecDefaults(ObjectValue spec) {
+    ObjectValue names = spec.object("names").orElse(ObjectValue.empty());
+    String kind = names.text("kind").orElse("");
+    if (!kind.isEmpty()) {
+      for (Map.Entry<String, String> name :
+          List.of(
+              Map.entry("singular", kind.toLowerCase(Locale.ROOT)),
+              Map.entry("listKind", kind + "List"))) {
+        if (isZero(names, name.getKey())) {
+          names = names.with(name.getKey(), Value.of(name.getValue()));
+        }
+      }
+    }
+    ObjectValue result = names.isEmpty() ? spec : spec.with("names", names);
+    return result.has("conversion")
+        ? result
+        : result.with("conversion", ObjectValue.of("strategy", Value.of("None")));
+  }
+}

@@ -1,0 +1,42 @@
+package io.binnacle.apis.apiextensions;
+
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The strategy for CustomResourceDefinitions: `status.storedVersions` lists every version that was
+/// ever the storage version.
+record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
+
+  @Override
+  public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
+    return withStoredVersion(traits.beginGeneration(traits.dropStatus(object)));
+  }
+
+  @Override
+  public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
+    return withStoredVersion(traits.raiseGeneration(traits.keepStatus(object, old), old));
+  }
+
+  private static ObjectValue withStoredVersion(ObjectValue object) {
+    Optional<Value> stored =
+        object.items("spec", "versions").stream()
+            .map(version -> version instanceof ObjectValue o ? o : ObjectValue.empty())
+            .filter(v -> v.get("storage").equals(Optional.of(BoolValue.TRUE)))
+            .findFirst()
+            .flatMap(version -> version.get("name"));
+    List<Value> versions = new ArrayList<>(object.items("status", "storedVersions"));
+    if (stored.isEmpty() || versions.contains(stored.get())) {
+      return object;
+    }
+    versions.add(stored.get());
+    return object.withAt(new ListValue(versions), "status", "storedVersions");
+  }
+}

@@ -1,0 +1,324 @@
+package io.binnacle.apis.apiextensions;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.structural.DefaultsValidator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/// Validates the OpenAPI schemas of CustomResourceDefinitions, as
+/// `validateCustomResourceDefinitionValidation` and `ValidateCustomResourceDefinitionOpenAPISchema`
+/// of Kubernetes 1.36 do.
+final class SchemaRules {
+  private static final Set<String> META_FIELDS = Set.of("metadata", "kind", "apiVersion");
+  private static final List<String> KNOWN_TYPES =
+      SchemaValidationOptions.TYPES.stream().sorted().toList();
+
+  /// The common keywords. A schema that has no others is validated by fewer rules.
+  private static final Set<String> COMMON_KEYWORDS =
+      Set.of(
+          "additionalProperties",
+          "default",
+          "description",
+          "enum",
+          "format",
+          "items",
+          "maxItems",
+          "maxLength",
+          "maximum",
+          "minItems",
+          "minLength",
+          "minimum",
+          "nullable",
+          "pattern",
+          "properties",
+          "required",
+          "type");
+
+  private static final List<String> UNSUPPORTED_KEYWORDS =
+      List.of("additionalItems", "patternProperties", "definitions", "dependencies", "$ref");
+  private static final List<String> ROOT_FIELDS_WITH_STATUS =
+      List.of(
+          "Description",
+          "Type",
+          "Format",
+          "Title",
+          "Maximum",
+          "ExclusiveMaximum",
+          "Minimum",
+          "ExclusiveMinimum",
+          "MaxLength",
+          "MinLength",
+          "Pattern",
+          "MaxItems",
+          "MinItems",
+          "UniqueItems",
+          "MultipleOf",
+          "Required",
+          "Items",
+          "Properties",
+          "ExternalDocs",
+          "Example",
+          "XPreserveUnknownFields",
+          "XValidations");
+
+  /// Where a schema is within the schema of the resource, and what follows from that.
+  ///
+  /// @param whyNoDefault why a default is forbidden here; empty when it is allowed
+  /// @param insideMeta whether the schema is that of `metadata`, `kind` or `apiVersion` of an
+  ///   object
+  /// @param celContext compiles CEL rules; empty where they are not compiled
+  private record Position(
+      String whyNoDefault, boolean insideMeta, Optional<CelSchemaContext> celContext) {
+    Position withoutDefault(String reason) {
+      return new Position("must not be set " + reason, insideMeta, celContext);
+    }
+
+    Position inMeta() {
+      return new Position(whyNoDefault, /* insideMeta= */ true, celContext);
+    }
+
+    Position within(UnaryOperator<CelSchemaContext> step) {
+      return new Position(whyNoDefault, insideMeta, celContext.map(step));
+    }
+
+    /// Returns the position of a schema that specifies no fields, such as one in `allOf`: its CEL
+    /// rules are not compiled.
+    Position withoutCel() {
+      return new Position(whyNoDefault, insideMeta, Optional.empty());
+    }
+  }
+
+  private final SchemaValidationOptions options;
+  private final RuleCompilations compilations = new RuleCompilations();
+
+  SchemaRules(SchemaValidationOptions options) {
+    this.options = options;
+  }
+
+  /// Validates the schema of one version, or the one that all versions have in common.
+  ///
+  /// @param validation the field that holds the schema
+  /// @param hasStatus whether the subresource `status` is enabled
+  /// @param unchanged whether the stored definition has the same schema
+  void check(ValidatedField validation, boolean hasStatus, boolean unchanged) {
+    ValidatedField schema = validation.field("openAPIV3Schema");
+    if (!schema.isPresent()) {
+      return;
+    }
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField root = schema.collectingErrorsIn(errors);
+    if (hasStatus) {
+      checkRootWithStatus(root);
+    }
+    if (root.field("nullable").isTrue()) {
+      root.field("nullable").reportForbidden("nullable cannot be true at the root");
+    }
+    Optional<String> conversionError = Optional.empty();
+    Optional<CelSchemaContext> celContext = Optional.empty();
+    if (options.requireStructural()) {
+      conversionError = StructuralRules.conversionError(root);
+      int before = errors.size();
+      if (conversionError.isEmpty()) {
+        StructuralRules.check(root);
+        if (errors.size() == before) {
+          DefaultsValidator.errors(root.path(), root.object(), options.requirePrunedDefaults())
+              .forEach(root::report);
+        }
+        if (errors.size() == before) {
+          celContext = Optional.of(CelSchemaContext.of(schema.object(), compilations, !unchanged));
+        }
+      }
+    }
+    checkSchema(root, /* root= */ true, new Position("", /* insideMeta= */ false, celContext));
+    celContext.ifPresent(context -> context.errors(root.path()).forEach(root::report));
+    if (errors.isEmpty()) {
+      conversionError.ifPresent(error -> root.reportInvalid(error, ValidatedField.NO_VALUE));
+    }
+    errors.forEach(validation::report);
+  }
+
+  private static void checkRootWithStatus(ValidatedField schema) {
+    for (String member : GoDefinitionStructs.presentFields(schema.object())) {
+      if (member.equals("Type")) {
+        if (!schema.field("type").is("object")) {
+          schema
+              .field("type")
+              .reportInvalid(
+                  "only \"object\" is allowed as the type at the root of the schema if the status"
+                      + " subresource is enabled");
+          return;
+        }
+      } else if (!ROOT_FIELDS_WITH_STATUS.contains(member)) {
+        schema
+            .withValue(GoDefinitionStructs.schema(schema.object()))
+            .reportInvalid(
+                "only ["
+                    + String.join(" ", ROOT_FIELDS_WITH_STATUS)
+                    + "] fields are allowed at the root of the schema if the status subresource is"
+                    + " enabled");
+        return;
+      }
+    }
+  }
+
+  private void checkSchema(ValidatedField schema, boolean root, Position position) {
+    List<FieldError> errors = new ArrayList<>();
+    checkKeywords(schema.collectingErrorsIn(errors), root, position);
+    errors.forEach(schema::report);
+    if (errors.isEmpty()) {
+      position.celContext().ifPresent(context -> context.check(schema.path()));
+    }
+  }
+
+  private void checkKeywords(ValidatedField schema, boolean root, Position position) {
+    boolean onlyCommon = hasOnlyCommonKeywords(schema);
+    if (onlyCommon) {
+      checkTypeAndDefault(schema, position);
+    } else {
+      forbidUnsupported(schema, position);
+      forbidUniqueItems(schema);
+    }
+    checkAdditionalProperties(schema, position);
+    checkProperties(schema, root, position);
+    if (!onlyCommon) {
+      checkClauses(schema, position.withoutCel());
+    }
+    checkSchemaIfPresent(
+        schema.field("items"), position.within(context -> context.items(schema.path())));
+    if (!onlyCommon) {
+      checkOtherKeywords(schema, position.withoutCel());
+    }
+  }
+
+  private static void forbidUniqueItems(ValidatedField schema) {
+    if (schema.field("uniqueItems").isTrue()) {
+      schema
+          .field("uniqueItems")
+          .reportForbidden(
+              "uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
+    }
+  }
+
+  private static boolean hasOnlyCommonKeywords(ValidatedField schema) {
+    ObjectValue keywords = schema.object();
+    boolean onlyCommon = !schema.field("type").is("null") && !SubSchemas.hasPositionalItems(schema);
+    for (int i = 0; onlyCommon && i < keywords.size(); i++) {
+      onlyCommon = COMMON_KEYWORDS.contains(keywords.nameAt(i));
+    }
+    return onlyCommon;
+  }
+
+  private void checkClauses(ValidatedField schema, Position withoutCel) {
+    checkSchemaIfPresent(schema.field("not"), withoutCel);
+    for (String keyword : List.of("allOf", "oneOf", "anyOf")) {
+      schema
+          .field(keyword)
+          .items()
+          .forEach(clause -> checkSchema(clause, /* root= */ false, withoutCel));
+    }
+    SubSchemas.entries(schema.field("definitions"))
+        .forEach(d -> checkSchema(d, /* root= */ false, withoutCel));
+  }
+
+  private void checkOtherKeywords(ValidatedField schema, Position withoutCel) {
+    schema.field("items").items().forEach(item -> checkSchema(item, /* root= */ false, withoutCel));
+    SubSchemas.entries(schema.field("dependencies"))
+        .forEach(d -> checkSchemaIfPresent(d, withoutCel));
+    ValidatedField preserve = schema.field("x-kubernetes-preserve-unknown-fields");
+    if (preserve.isPresent() && !preserve.isTrue()) {
+      preserve.reportInvalid("must be true or undefined");
+    }
+    ListTypeRules.check(schema, options);
+    ExpressionRules.check(schema);
+  }
+
+  private void checkSchemaIfPresent(ValidatedField schema, Position position) {
+    if (SubSchemas.isSchema(schema)) {
+      checkSchema(schema, /* root= */ false, position);
+    }
+  }
+
+  private void checkTypeAndDefault(ValidatedField schema, Position position) {
+    ValidatedField type = schema.field("type");
+    if (options.requireValidType() && !type.isEmpty()) {
+      type.requireOneOfStrings(KNOWN_TYPES);
+    }
+    if (schema.field("default").isPresent() && !position.whyNoDefault().isEmpty()) {
+      schema.field("default").reportForbidden(position.whyNoDefault());
+    }
+  }
+
+  /// Reports keywords and values that are not supported, or not at this position.
+  private void forbidUnsupported(ValidatedField schema, Position position) {
+    checkTypeAndDefault(schema, position);
+    if (!schema.field("id").isEmpty()) {
+      schema.field("id").reportForbidden("id is not supported");
+    }
+    for (String member : UNSUPPORTED_KEYWORDS) {
+      ValidatedField part = schema.field(member);
+      boolean map = member.equals("patternProperties") || member.equals("definitions");
+      if (map ? part.size() > 0 : part.isPresent()) {
+        part.reportForbidden(member + " is not supported");
+      }
+    }
+    ValidatedField type = schema.field("type");
+    if (type.is("null")) {
+      type.reportForbidden("type cannot be set to null, use nullable as an alternative");
+    }
+    if (SubSchemas.hasPositionalItems(schema)) {
+      schema.field("items").reportForbidden("items must be a schema object and not an array");
+    }
+    if (position.insideMeta() && schema.field("x-kubernetes-embedded-resource").isTrue()) {
+      schema
+          .field("x-kubernetes-embedded-resource")
+          .reportForbidden("must not be used inside of resource meta");
+    }
+  }
+
+  private void checkAdditionalProperties(ValidatedField schema, Position position) {
+    ValidatedField additional = schema.field("additionalProperties");
+    if (!additional.isPresent()) {
+      return;
+    }
+    if (schema.field("properties").size() > 0 && !additional.isTrue()) {
+      additional.reportForbidden("additionalProperties and properties are mutual exclusive");
+    }
+    Position inner = position.within(CelSchemaContext::values);
+    checkSchemaIfPresent(
+        additional,
+        position.insideMeta()
+            ? inner.withoutDefault("inside additionalProperties applying to object metadata")
+            : inner);
+  }
+
+  private void checkProperties(ValidatedField schema, boolean root, Position position) {
+    boolean resource = root || schema.field("x-kubernetes-embedded-resource").isTrue();
+    ValidatedField properties = schema.field("properties");
+    for (String name : new TreeSet<>(properties.keys())) {
+      Position inner = position.within(context -> context.property(name));
+      if (resource && META_FIELDS.contains(name)) {
+        inner = root ? inner.inMeta().withoutDefault("in top-level " + name) : inner.inMeta();
+      }
+      checkSchema(properties.entry(name), /* root= */ false, inner);
+    }
+  }
+
+  /// Whether a schema uses extensions that only structural schemas may use.
+  static boolean usesStructuralExtensions(ObjectValue schema) {
+    return SubSchemas.anyMatch(
+        schema,
+        s ->
+            s.field("x-kubernetes-embedded-resource").isTrue()
+                || s.field("x-kubernetes-preserve-unknown-fields").isPresent()
+                || s.field("x-kubernetes-int-or-string").isTrue()
+                || s.field("x-kubernetes-list-map-keys").size() > 0
+                || s.field("x-kubernetes-list-type").isPresent()
+                || s.field("x-kubernetes-validations").size() > 0);
+  }
+}

@@ -1,0 +1,90 @@
+package io.binnacle.apis.apps;
+
+import io.binnacle.apis.core.podspec.ReplicaCountRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
+
+/// Validates Deployments, as `ValidateDeployment`, `ValidateDeploymentUpdate` and
+/// `ValidateDeploymentStatusUpdate` do. Pure.
+final class DeploymentRules implements KindRules {
+  @Override
+  public void validateCreate(ValidatedField object) {
+    checkSpec(object.field("spec"), Optional.empty());
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    checkSpec(object.field("spec"), Optional.of(old));
+    object
+        .field("spec", "selector")
+        .requireUnchanged(ValidatedField.ignoringErrors(old).field("spec", "selector"));
+  }
+
+  private static void checkSpec(ValidatedField spec, Optional<ObjectValue> old) {
+    spec.field("replicas").requireNotNegative();
+    ControllerTemplateRules.checkSelector(spec.field("selector"), "deployment");
+    ControllerTemplateRules.checkMatchingTemplate(spec, old);
+    checkStrategy(spec.field("strategy"));
+    spec.field("minReadySeconds").requireNotNegative();
+    spec.field("revisionHistoryLimit").requireNotNegative();
+    ValidatedField deadline = spec.field("progressDeadlineSeconds");
+    deadline.requireNotNegative();
+    if (deadline.isPresent()
+        && deadline.integer().orElse(0) <= spec.field("minReadySeconds").integer().orElse(0)) {
+      deadline.reportInvalid("must be greater than minReadySeconds");
+    }
+  }
+
+  private static void checkStrategy(ValidatedField strategy) {
+    ValidatedField rolling = strategy.field("rollingUpdate");
+    switch (strategy.field("type").text()) {
+      case "Recreate" -> {
+        if (rolling.isPresent()) {
+          rolling.reportForbidden("may not be specified when strategy `type` is 'Recreate'");
+        }
+      }
+      case "RollingUpdate" -> {
+        if (rolling.isPresent()) {
+          checkRollingUpdate(rolling.field("maxUnavailable"), rolling.field("maxSurge"));
+        } else {
+          rolling.reportRequired("this should be defaulted and never be nil");
+        }
+      }
+      default ->
+          RollingUpdateRules.reportUnknownType(
+              strategy,
+              RollingUpdateRules.goStrategyText(
+                  strategy, "maxUnavailable", "MaxUnavailable", "maxSurge", "MaxSurge"),
+              "Recreate",
+              "RollingUpdate");
+    }
+  }
+
+  private static void checkRollingUpdate(ValidatedField unavailable, ValidatedField surge) {
+    RollingUpdateRules.checkCount(unavailable);
+    RollingUpdateRules.checkCount(surge);
+    if (RollingUpdateRules.number(unavailable) == 0 && RollingUpdateRules.number(surge) == 0) {
+      unavailable.reportInvalid("may not be 0 when `maxSurge` is 0");
+    }
+    RollingUpdateRules.checkAtMost100Percent(unavailable);
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField status = object.field("status");
+    ReplicaCountRules.checkNotNegative(
+        status,
+        "observedGeneration",
+        "replicas",
+        "updatedReplicas",
+        "readyReplicas",
+        "availableReplicas",
+        "unavailableReplicas",
+        "terminatingReplicas",
+        "collisionCount");
+    ReplicaCountRules.checkCounts(status, "updatedReplicas");
+    RollingUpdateRules.checkCollisionCount(status, old);
+  }
+}

@@ -1,0 +1,46 @@
+package io.binnacle.apis.apps;
+
+import io.binnacle.apis.core.podspec.ReplicaCountRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
+
+/// Validates ReplicaSets, as `ValidateReplicaSet`, `ValidateReplicaSetUpdate` and
+/// `ValidateReplicaSetStatusUpdate` do. Pure.
+final class ReplicaSetRules implements KindRules {
+  @Override
+  public void validateCreate(ValidatedField object) {
+    checkSpec(object.field("spec"), Optional.empty());
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    checkSpec(object.field("spec"), Optional.of(old));
+    object
+        .field("spec", "selector")
+        .requireUnchanged(ValidatedField.ignoringErrors(old).field("spec", "selector"));
+  }
+
+  private static void checkSpec(ValidatedField spec, Optional<ObjectValue> old) {
+    spec.field("replicas").requireNotNegative();
+    spec.field("minReadySeconds").requireNotNegative();
+    // Upstream's message says deployment here too.
+    ControllerTemplateRules.checkSelector(spec.field("selector"), "deployment");
+    ControllerTemplateRules.checkMatchingTemplate(spec, old);
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField status = object.field("status");
+    ReplicaCountRules.checkNotNegative(
+        status,
+        "replicas",
+        "fullyLabeledReplicas",
+        "readyReplicas",
+        "availableReplicas",
+        "observedGeneration",
+        "terminatingReplicas");
+    ReplicaCountRules.checkCounts(status, "fullyLabeledReplicas");
+  }
+}

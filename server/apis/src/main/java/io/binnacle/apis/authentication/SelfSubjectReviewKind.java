@@ -1,0 +1,18 @@
+package io.binnacle.apis.authentication;
+
+import static io.binnacle.kernel.operation.Verb.CREATE;
+
+import io.binnacle.apis.kind.KindDefinition;
+
+/// The kind SelfSubjectReview of `authentication.k8s.io/v1`.
+public final class SelfSubjectReviewKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped(
+              "authentication.k8s.io/v1", "SelfSubjectReview", "selfsubjectreviews")
+          .verbs(CREATE)
+          .review(
+              (reviews, request, review) -> reviews.answerSelfSubjectReview(request.user(), review))
+          .build();
+
+  private SelfSubjectReviewKind() {}
+}

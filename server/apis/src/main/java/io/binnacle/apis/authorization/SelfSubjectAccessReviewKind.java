@@ -1,0 +1,19 @@
+package io.binnacle.apis.authorization;
+
+import static io.binnacle.kernel.operation.Verb.CREATE;
+
+import io.binnacle.apis.kind.KindDefinition;
+
+/// The kind SelfSubjectAccessReview of `authorization.k8s.io/v1`.
+public final class SelfSubjectAccessReviewKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped(
+              "authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
+          .verbs(CREATE)
+          .review(
+              (reviews, request, review) ->
+                  reviews.answerSelfSubjectAccessReview(request.user(), review))
+          .build();
+
+  private SelfSubjectAccessReviewKind() {}
+}

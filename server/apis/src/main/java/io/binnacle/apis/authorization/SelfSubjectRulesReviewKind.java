@@ -1,0 +1,19 @@
+package io.binnacle.apis.authorization;
+
+import static io.binnacle.kernel.operation.Verb.CREATE;
+
+import io.binnacle.apis.kind.KindDefinition;
+
+/// The kind SelfSubjectRulesReview of `authorization.k8s.io/v1`.
+public final class SelfSubjectRulesReviewKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped(
+              "authorization.k8s.io/v1", "SelfSubjectRulesReview", "selfsubjectrulesreviews")
+          .verbs(CREATE)
+          .review(
+              (reviews, request, review) ->
+                  reviews.answerSelfSubjectRulesReview(request.user(), review))
+          .build();
+
+  private SelfSubjectRulesReviewKind() {}
+}

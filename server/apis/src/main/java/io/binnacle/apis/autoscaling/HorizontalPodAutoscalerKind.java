@@ -1,0 +1,132 @@
+package io.binnacle.apis.autoscaling;
+
+import static io.binnacle.apis.defaults.MissingFields.isZero;
+import static io.binnacle.apis.defaults.TypeDefault.computed;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apis.kind.KindBuilder;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/// The kind HorizontalPodAutoscaler of `autoscaling/v2` and `autoscaling/v1`.
+public final class HorizontalPodAutoscalerKind {
+  private static final String CPU_TARGET = "targetCPUUtilizationPercentage";
+
+  private static final long DEFAULT_CPU_TARGET = 80;
+
+  public static final KindDefinition V2 =
+      inVersion("autoscaling/v2")
+          .defaults(
+              constant("autoscaling.v2.HorizontalPodAutoscalerSpec", "minReplicas", 1),
+              computed(
+                  "autoscaling.v2.HorizontalPodAutoscalerSpec",
+                  HorizontalPodAutoscalerKind::withCpuMetric),
+              computed(
+                  "autoscaling.v2.HorizontalPodAutoscalerBehavior",
+                  HorizontalPodAutoscalerKind::withScalingRules))
+          .build();
+
+  public static final KindDefinition V1 =
+      inVersion("autoscaling/v1")
+          .conversion(new AutoscalerConversion())
+          .defaults(
+              constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
+              computed(
+                  "autoscaling.v1.HorizontalPodAutoscaler",
+                  HorizontalPodAutoscalerKind::withCpuTarget))
+          .build();
+
+  private HorizontalPodAutoscalerKind() {}
+
+  private static KindBuilder inVersion(String apiVersion) {
+    return KindDefinition.namespaced(
+            apiVersion, "HorizontalPodAutoscaler", "horizontalpodautoscalers")
+        .shortNames("hpa")
+        .categories("all")
+        .statusSubresource()
+        .traits(KindTraits.plain().withStatus())
+        .rules(new AutoscalerRules())
+        .table(HorizontalPodAutoscalerKind.class, AutoscalerCells::cells);
+  }
+
+  /// Sets the CPU target of an `autoscaling/v1` autoscaler unless its annotation has other metrics.
+  private static ObjectValue withCpuTarget(ObjectValue autoscaler) {
+    boolean hasMetrics =
+        autoscaler.at("spec", CPU_TARGET).isPresent() || !annotatedMetrics(autoscaler).isEmpty();
+    return hasMetrics
+        ? autoscaler
+        : autoscaler.withAt(Value.of(DEFAULT_CPU_TARGET), "spec", CPU_TARGET);
+  }
+
+  private static List<Value> annotatedMetrics(ObjectValue autoscaler) {
+    Optional<String> annotation =
+        autoscaler.text("metadata", "annotations", "autoscaling.alpha.kubernetes.io/metrics");
+    try {
+      return annotation.isPresent()
+              && JsonReader.read(annotation.get().getBytes(StandardCharsets.UTF_8))
+                  instanceof ListValue metrics
+          ? metrics.items()
+          : List.of();
+    } catch (MalformedException nonsense) {
+      return List.of();
+    }
+  }
+
+  /// Sets the CPU target of an `autoscaling/v2` autoscaler without metrics.
+  private static ObjectValue withCpuMetric(ObjectValue spec) {
+    if (!isZero(spec, "metrics")) {
+      return spec;
+    }
+    ObjectValue target =
+        ObjectValue.builder()
+            .put("type", "Utilization")
+            .put("averageUtilization", DEFAULT_CPU_TARGET)
+            .build();
+    ObjectValue cpu =
+        ObjectValue.builder()
+            .put("type", "Resource")
+            .put("resource", ObjectValue.builder().put("name", "cpu").put("target", target).build())
+            .build();
+    return spec.with("metrics", ListValue.of(cpu));
+  }
+
+  /// Completes `behavior` with the default scaling rules.
+  private static ObjectValue withScalingRules(ObjectValue behaviour) {
+    ObjectValue up =
+        withScalingRuleDefaults(
+            behaviour.object("scaleUp").orElse(ObjectValue.empty()),
+            ListValue.of(scalingPolicy("Pods", 4), scalingPolicy("Percent", 100)));
+    if (!up.has("stabilizationWindowSeconds")) {
+      up = up.with("stabilizationWindowSeconds", Value.of(0));
+    }
+    ObjectValue down =
+        withScalingRuleDefaults(
+            behaviour.object("scaleDown").orElse(ObjectValue.empty()),
+            ListValue.of(scalingPolicy("Percent", 100)));
+    return behaviour.with("scaleUp", up).with("scaleDown", down);
+  }
+
+  private static ObjectValue withScalingRuleDefaults(ObjectValue rules, ListValue policies) {
+    ObjectValue result = rules;
+    if (!result.has("selectPolicy")) {
+      result = result.with("selectPolicy", Value.of("Max"));
+    }
+    return result.has("policies") ? result : result.with("policies", policies);
+  }
+
+  private static ObjectValue scalingPolicy(String type, long value) {
+    return ObjectValue.builder()
+        .put("type", type)
+        .put("value", value)
+        .put("periodSeconds", 15)
+        .build();
+  }
+}

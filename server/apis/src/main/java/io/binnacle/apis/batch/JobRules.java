@@ -1,0 +1,170 @@
+package io.binnacle.apis.batch;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.podspec.GoPodStructs;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.Optional;
+
+/// Validates Jobs, as `ValidateJob` and `ValidateJobUpdate` do.
+final class JobRules implements KindRules {
+  private static final String PREFIX = "batch.kubernetes.io/";
+  private static final String[] GENERATED_LABELS = {
+    "controller-uid", "job-name", PREFIX + "controller-uid", PREFIX + "job-name"
+  };
+
+  @Override
+  public void validateCreate(ValidatedField job) {
+    checkJob(job, Optional.empty(), /* requirePrefixedLabels= */ true);
+  }
+
+  private static void checkJob(
+      ValidatedField job, Optional<ObjectValue> old, boolean requirePrefixedLabels) {
+    checkGeneratedSelector(job, requirePrefixedLabels);
+    checkSpec(job, old);
+    ValidatedField completions = job.field("spec", "completions");
+    if (job.field("spec", "completionMode").is("Indexed") && completions.integer().orElse(0) > 0) {
+      ValidatedField name = job.field("metadata", "name");
+      String last = name.text() + "-" + (completions.integer().orElse(0) - 1);
+      if (!NameRules.dnsLabel(last).isEmpty()) {
+        name.reportInvalid("will not able to create pod with invalid DNS label: " + last);
+      }
+    }
+  }
+
+  /// Checks that labels and selector are those that the server generated, unless `manualSelector`
+  /// is set.
+  ///
+  /// @param requirePrefixedLabels whether the labels with the prefix `batch.kubernetes.io/` are
+  ///   required too; Jobs of old versions of Kubernetes lack them
+  private static void checkGeneratedSelector(ValidatedField job, boolean requirePrefixedLabels) {
+    ValidatedField selector = job.field("spec", "selector");
+    if (job.field("spec", "manualSelector").isTrue() || !selector.isPresent()) {
+      return;
+    }
+    TextValue uid = Value.of(job.field("metadata", "uid").text());
+    TextValue name = Value.of(job.field("metadata", "name").text());
+    if (uid.text().isEmpty()) {
+      job.field("metadata", "uid").reportRequired();
+    }
+    ValidatedField labels = job.field("spec", "template", "metadata", "labels");
+    ObjectValue.Builder expected = ObjectValue.builder();
+    for (String key : GENERATED_LABELS) {
+      if (key.startsWith(PREFIX) && !requirePrefixedLabels) {
+        continue;
+      }
+      TextValue value = key.endsWith("uid") ? uid : name;
+      expected.put(key, value);
+      ValidatedField label = labels.entry(key);
+      if (!label.isPresent()) {
+        label.reportRequired("must be '" + value.text() + "'");
+      } else if (!label.is(value.text())) {
+        label.reportInvalid("must be '" + value.text() + "'", labels.goText());
+      }
+    }
+    ValidatedField all =
+        ValidatedField.ignoringErrors(ObjectValue.of("labels", expected.build())).field("labels");
+    if (SelectorRules.isValid(selector) && !SelectorRules.selects(selector, all)) {
+      selector.reportInvalid("`selector` not auto-generated");
+    }
+  }
+
+  private static void checkSpec(ValidatedField job, Optional<ObjectValue> old) {
+    ValidatedField spec = job.field("spec");
+    JobSpecRules.check(spec, old.flatMap(o -> o.object("spec", "template")));
+    ValidatedField selector = spec.field("selector");
+    if (selector.isPresent()) {
+      SelectorRules.check(selector);
+    } else {
+      selector.reportRequired();
+    }
+    ValidatedField labels = spec.field("template", "metadata", "labels");
+    if (SelectorRules.isValid(selector) && !SelectorRules.selects(selector, labels)) {
+      labels.reportInvalid("`selector` does not match template `labels`");
+    }
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField job, ObjectValue old) {
+    ValidatedField oldJob = ValidatedField.ignoringErrors(old);
+    ValidatedField oldSpec = oldJob.field("spec");
+    boolean requirePrefixedLabels =
+        oldSpec.field("template", "metadata", "labels").keys().stream()
+            .anyMatch(label -> label.startsWith(PREFIX));
+    // Upstream validates the changed Job as a new one and then the change, which repeats errors.
+    checkJob(job, Optional.of(old), requirePrefixedLabels);
+    checkSpec(job, Optional.of(old));
+    ValidatedField spec = job.field("spec");
+    checkCompletions(spec, oldSpec);
+    spec.field("selector").requireUnchanged(oldSpec.field("selector"));
+    checkTemplate(spec, oldSpec, oldJob);
+    spec.field("completionMode").requireUnchangedEnum(oldSpec.field("completionMode"));
+    requireUnchanged(spec, oldSpec, "podFailurePolicy");
+    spec.field("backoffLimitPerIndex").requireUnchanged(oldSpec.field("backoffLimitPerIndex"));
+    spec.field("managedBy").requireUnchanged(oldSpec.field("managedBy"));
+    requireUnchanged(spec, oldSpec, "successPolicy");
+  }
+
+  private static void requireUnchanged(ValidatedField spec, ValidatedField oldSpec, String name) {
+    ValidatedField now = spec.field(name);
+    if (!now.value().equals(oldSpec.field(name).value())) {
+      String shown =
+          !now.isPresent()
+              ? "null"
+              : name.equals("successPolicy")
+                  ? SuccessPolicyRules.goText(now)
+                  : JsonWriter.text(GoPodFailurePolicy.of(now.object()));
+      now.reportInvalid("field is immutable", shown);
+    }
+  }
+
+  private static void checkCompletions(ValidatedField spec, ValidatedField oldSpec) {
+    ValidatedField completions = spec.field("completions");
+    if (!spec.field("completionMode").is("Indexed")) {
+      completions.requireUnchanged(oldSpec.field("completions"));
+    } else if (completions.isPresent()
+        && !completions.value().equals(oldSpec.field("completions").value())
+        && completions.integer().orElse(0) != spec.field("parallelism").integer().orElse(0)) {
+      completions.reportInvalid("can only be modified in tandem with spec.parallelism");
+    }
+  }
+
+  /// Checks that the pod template is unchanged, except for the scheduling directives and resources
+  /// that may change while the Job is suspended.
+  private static void checkTemplate(
+      ValidatedField spec, ValidatedField oldSpec, ValidatedField oldJob) {
+    boolean suspended = oldSpec.field("suspend").isTrue();
+    boolean mayReschedule = suspended && !oldJob.field("status", "startTime").isPresent();
+    ObjectValue newTemplate = spec.field("template").object();
+    ObjectValue oldTemplate = oldSpec.field("template").object();
+    if (mayReschedule) {
+      oldTemplate = SuspendedJobTemplate.withSchedulingOf(oldTemplate, newTemplate);
+    }
+    if (suspended) {
+      ObjectValue pod = newTemplate.object("spec").orElse(ObjectValue.empty());
+      ObjectValue oldPod =
+          SuspendedJobTemplate.withResourcesOf(
+              oldTemplate.object("spec").orElse(ObjectValue.empty()), pod);
+      if (!GoPodStructs.of("PodSpec", pod).equals(GoPodStructs.of("PodSpec", oldPod))) {
+        reportImmutable(spec.field("template", "spec"), "PodSpec");
+      }
+    } else if (!GoPodStructs.of("PodTemplateSpec", newTemplate)
+        .equals(GoPodStructs.of("PodTemplateSpec", oldTemplate))) {
+      reportImmutable(spec.field("template"), "PodTemplateSpec");
+    }
+  }
+
+  private static void reportImmutable(ValidatedField field, String type) {
+    field.reportInvalid("field is immutable", GoPodStructs.toJson(type, field));
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField job, ObjectValue old) {
+    JobStatusRules.check(job, ValidatedField.ignoringErrors(old));
+  }
+}

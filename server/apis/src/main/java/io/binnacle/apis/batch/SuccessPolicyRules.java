@@ -1,0 +1,87 @@
+package io.binnacle.apis.batch;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+
+/// Validates the success policy of an indexed Job, by which it can succeed before all its pods do,
+/// as `validateSuccessPolicy` does.
+final class SuccessPolicyRules {
+  private static final int MAX_RULES = 20;
+  private static final int LONGEST_INDEXES = 64 * 1024;
+
+  private SuccessPolicyRules() {}
+
+  static void check(ValidatedField policy, long completions) {
+    ValidatedField rules = policy.field("rules");
+    rules.requireNonEmpty(
+        "at least one rules must be specified when the successPolicy is specified");
+    if (rules.size() > MAX_RULES) {
+      rules.reportTooMany(MAX_RULES);
+    }
+    for (ValidatedField rule : rules.items()) {
+      checkRule(rule, completions);
+    }
+  }
+
+  private static void checkRule(ValidatedField rule, long completions) {
+    ValidatedField indexes = rule.field("succeededIndexes");
+    ValidatedField count = rule.field("succeededCount");
+    if (!count.isPresent() && !indexes.isPresent()) {
+      rule.reportRequired("at least one of succeededCount or succeededIndexes must be specified");
+    }
+    long total = 0;
+    if (indexes.isPresent()) {
+      if (indexes.text().length() > LONGEST_INDEXES) {
+        indexes.reportTooLong(LONGEST_INDEXES);
+      }
+      try {
+        total = CompletionIndexes.parse(indexes.text(), completions).total();
+      } catch (CompletionIndexes.Malformed malformed) {
+        indexes.reportInvalid("error parsing succeededIndexes: " + malformed.message());
+      }
+    }
+    if (count.isPresent()) {
+      long wanted = count.integer().orElse(0);
+      count.requireNotNegative();
+      if (wanted > completions) {
+        count.reportInvalid(
+            "must be less than or equal to "
+                + completions
+                + " (the number of specified completions)");
+      }
+      if (indexes.isPresent() && wanted > total) {
+        count.reportInvalid(
+            "must be less than or equal to "
+                + total
+                + " (the number of indexes in the specified succeededIndexes field)");
+      }
+    }
+  }
+
+  /// Prints a policy with the Go names of its fields.
+  static String goText(ValidatedField policy) {
+    Value rules = NullValue.NULL;
+    if (policy.field("rules").isPresent()) {
+      rules =
+          new ListValue(
+              policy.field("rules").items().stream()
+                  .map(
+                      rule ->
+                          (Value)
+                              ObjectValue.builder()
+                                  .put(
+                                      "SucceededIndexes",
+                                      rule.field("succeededIndexes").value().orElse(NullValue.NULL))
+                                  .put(
+                                      "SucceededCount",
+                                      rule.field("succeededCount").value().orElse(NullValue.NULL))
+                                  .build())
+                  .toList());
+    }
+    return JsonWriter.text(ObjectValue.of("Rules", rules));
+  }
+}

@@ -1,0 +1,78 @@
+package io.binnacle.apis.bootstrap;
+
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates the system namespaces and the Service `kubernetes` again after they were deleted, as by
+/// `kubectl delete --all`. Confined to the thread that runs it.
+///
+/// @param isLeader whether this server is the leader, which does the work
+public record SystemObjectUpkeep(
+    SystemObjects wanted,
+    ObjectReconciler reconciler,
+    ObjectReader objects,
+    BooleanSupplier isLeader,
+    ServerTime time) {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemObjectUpkeep.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  /// The kinds and their resources.
+  private static final Map<String, String> RESOURCES =
+      Map.of("Namespace", "namespaces", "Service", "services");
+
+  /// Runs until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      time.pause(INTERVAL);
+      if (isLeader.getAsBoolean()) {
+        restore();
+      }
+    }
+  }
+
+  private void restore() {
+    try {
+      List<ObjectValue> missing = missing();
+      reconciler.tryReconcile(() -> missing).ifPresent(SystemObjectUpkeep::warn);
+    } catch (SpiException failed) {
+      warn(String.valueOf(failed.getMessage()));
+    }
+  }
+
+  /// Asks the watch cache, so that an idle server sends itself no requests.
+  private List<ObjectValue> missing() throws SpiException {
+    List<ObjectValue> missing = new ArrayList<>();
+    for (ObjectValue object : wanted.bootstrapObjects()) {
+      String resource = RESOURCES.get(object.text("kind").orElse(""));
+      if (resource != null
+          && objects.get(GroupVersionResource.core(resource), keyOf(object)).isEmpty()) {
+        missing.add(object);
+      }
+    }
+    return missing;
+  }
+
+  private static ObjectKey keyOf(ObjectValue object) {
+    return new ObjectKey(
+        object.text("metadata", "namespace").orElse(""),
+        object.text("metadata", "name").orElse(""));
+  }
+
+  private static void warn(String cause) {
+    LOG.atWarn()
+        .addKeyValue("cause", cause)
+        .log(
+            "cannot restore the system namespaces and the Service kubernetes; trying again; if it goes on failing, look for a webhook or policy that refuses them");
+  }
+}

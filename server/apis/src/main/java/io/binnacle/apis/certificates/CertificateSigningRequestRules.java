@@ -1,0 +1,148 @@
+package io.binnacle.apis.certificates;
+
+import io.binnacle.apimachinery.crypto.CertificateRequest;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.certificates.CertificateSigningRequestStatusRules.Subresource;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.security.cert.CertificateParsingException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Validates CertificateSigningRequests and their updates, as
+/// `ValidateCertificateSigningRequestCreate` and its counterparts for updates in Kubernetes 1.36
+/// do.
+final class CertificateSigningRequestRules implements KindRules {
+  private static final int MIN_EXPIRATION_SECONDS = 600;
+  private static final List<String> USAGES =
+      List.of(
+          "any",
+          "cert sign",
+          "client auth",
+          "code signing",
+          "content commitment",
+          "crl sign",
+          "data encipherment",
+          "decipher only",
+          "digital signature",
+          "email protection",
+          "encipher only",
+          "ipsec end system",
+          "ipsec tunnel",
+          "ipsec user",
+          "key agreement",
+          "key encipherment",
+          "microsoft sgc",
+          "netscape sgc",
+          "ocsp signing",
+          "s/mime",
+          "server auth",
+          "signing",
+          "timestamping");
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField spec = object.field("spec");
+    ValidatedField request = spec.field("request");
+    requestError(object.object())
+        .ifPresent(
+            error ->
+                request.reportInvalid(
+                    error, request.isPresent() ? FieldError.quote(request.text()) : "null"));
+    checkUsages(spec.field("usages"));
+    checkSigner(spec.field("signerName"));
+    ValidatedField seconds = spec.field("expirationSeconds");
+    if (seconds.integer().orElse(MIN_EXPIRATION_SECONDS) < MIN_EXPIRATION_SECONDS) {
+      seconds.reportInvalid("may not specify a duration less than 600 seconds (10 minutes)");
+    }
+    new CertificateSigningRequestStatusRules(ValidatedField.ignoringErrors(ObjectValue.empty()))
+        .check(object);
+  }
+
+  /// The specification is immutable, so it is not validated again.
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    checkChanges(object, old, Subresource.NONE);
+  }
+
+  @Override
+  public void validateSubresourceUpdate(
+      String subresource, ValidatedField object, ObjectValue old) {
+    checkChanges(
+        object, old, subresource.equals("approval") ? Subresource.APPROVAL : Subresource.STATUS);
+  }
+
+  private static void checkChanges(
+      ValidatedField object, ObjectValue old, Subresource subresource) {
+    CertificateSigningRequestStatusRules rules =
+        new CertificateSigningRequestStatusRules(ValidatedField.ignoringErrors(old));
+    rules.check(object);
+    rules.checkChanges(object, subresource);
+  }
+
+  private static Optional<String> requestError(ObjectValue signingRequest) {
+    try {
+      return CertificateRequest.of(signingRequest).signatureError();
+    } catch (CertificateParsingException malformed) {
+      return Optional.of(String.valueOf(malformed.getMessage()));
+    }
+  }
+
+  private static void checkUsages(ValidatedField usages) {
+    usages.requireNonEmpty();
+    usages.items().forEach(usage -> usage.requireOneOf(USAGES));
+    Set<String> seen = new HashSet<>();
+    for (ValidatedField usage : usages.items()) {
+      if (!seen.add(usage.text())) {
+        usage.reportDuplicate();
+      }
+    }
+  }
+
+  private static void checkSigner(ValidatedField signer) {
+    if (signer.is("kubernetes.io/legacy-unknown")) {
+      signer.reportInvalid("the legacy signerName is not allowed via this API version");
+      return;
+    }
+    if (!signer.requireNonEmpty()) {
+      return;
+    }
+    String[] parts = signer.text().split("/", -1);
+    if (parts.length != 2) {
+      signer.reportInvalid(
+          "must be a fully qualified domain and path of the form 'example.com/signer-name'");
+      return;
+    }
+    String[] labels = parts[0].split("\\.", -1);
+    for (String label : labels) {
+      if (reportLabelErrors(signer, parts[0], label, NameRules.dnsLabel(label))) {
+        break;
+      }
+    }
+    if (labels.length < 2) {
+      signer.reportInvalid(
+          "should be a domain with at least two segments separated by dots",
+          FieldError.quote(parts[0]));
+    }
+    for (String label : parts[1].split("\\.", -1)) {
+      if (reportLabelErrors(signer, parts[1], label, NameRules.dnsSubdomain(label))) {
+        break;
+      }
+    }
+  }
+
+  /// @param part the part of the signer's name that contains the label
+  /// @return whether there are any errors
+  private static boolean reportLabelErrors(
+      ValidatedField signer, String part, String label, List<String> errors) {
+    for (String error : errors) {
+      signer.reportInvalid(
+          "validating label " + FieldError.quote(label) + ": " + error, FieldError.quote(part));
+    }
+    return !errors.isEmpty();
+  }
+}

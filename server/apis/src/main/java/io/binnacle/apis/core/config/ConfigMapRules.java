@@ -1,0 +1,71 @@
+package io.binnacle.apis.core.config;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.Formats;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/// Validates ConfigMaps, as `ValidateConfigMap` of Kubernetes 1.36 does.
+final class ConfigMapRules implements KindRules {
+  static final int MAX_BYTES = 1024 * 1024;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField data = object.field("data");
+    ValidatedField binary = object.field("binaryData");
+    long size = 0;
+    for (String key : data.keys()) {
+      checkKey(data, key);
+      if (binary.entry(key).isPresent()) {
+        data.entry(key)
+            .reportInvalid("duplicate of key present in binaryData", FieldError.quote(key));
+      }
+      size += data.entry(key).text().getBytes(StandardCharsets.UTF_8).length;
+    }
+    for (String key : binary.keys()) {
+      checkKey(binary, key);
+      size += decodedSize(binary.entry(key).text());
+    }
+    if (size > MAX_BYTES) {
+      object.reportTooLong(MAX_BYTES);
+    }
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    checkImmutable(object, old, List.of("data", "binaryData"));
+    validateCreate(object);
+  }
+
+  static void checkKey(ValidatedField data, String key) {
+    for (String error : Formats.configKey(key)) {
+      data.entry(key).reportInvalid(error, FieldError.quote(key));
+    }
+  }
+
+  /// Returns the length in bytes that base64 text has when decoded.
+  static long decodedSize(String base64) {
+    long digits = base64.chars().filter(c -> c != '=' && !Character.isWhitespace(c)).count();
+    return digits * 3 / 4;
+  }
+
+  /// Reports changed fields of an immutable object.
+  static void checkImmutable(ValidatedField object, ObjectValue old, List<String> members) {
+    ValidatedField before = ValidatedField.ignoringErrors(old);
+    if (!before.field("immutable").isTrue()) {
+      return;
+    }
+    String detail = "field is immutable when `immutable` is set";
+    if (!object.field("immutable").isTrue()) {
+      object.field("immutable").reportForbidden(detail);
+    }
+    for (String member : members) {
+      if (!object.field(member).object().equals(before.field(member).object())) {
+        object.field(member).reportForbidden(detail);
+      }
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/// ConfigMaps and Secrets.
+@NullMarked
+package io.binnacle.apis.core.config;
+
+import org.jspecify.annotations.NullMarked;

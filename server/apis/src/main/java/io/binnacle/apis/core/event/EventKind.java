@@ -1,0 +1,138 @@
+package io.binnacle.apis.core.event;
+
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
+import io.binnacle.spi.value.Value;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/// The kind Event of `v1` and `events.k8s.io/v1`.
+public final class EventKind {
+  private static final StorageTraits STORAGE = StorageTraits.expiringAfter(Duration.ofHours(1));
+
+  public static final KindDefinition CORE_V1 =
+      KindDefinition.namespaced("v1", "Event", "events")
+          .shortNames("ev")
+          .storage(STORAGE)
+          .traits(
+              KindTraits.plain()
+                  .withCreateOnUpdate()
+                  .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
+          .strategy(EventStrategy::new)
+          .nameRule(ObjectNameRule.CHECKED_LAST)
+          .allowUnqualifiedFinalizers()
+          .metadataChecks("")
+          .rules(EventRules.OF_CORE_GROUP)
+          .fieldLabels(
+              FieldLabels.of(
+                  "involvedObject.kind",
+                  "involvedObject.namespace",
+                  "involvedObject.name",
+                  "involvedObject.uid",
+                  "involvedObject.apiVersion",
+                  "involvedObject.resourceVersion",
+                  "involvedObject.fieldPath",
+                  "reason",
+                  "reportingComponent",
+                  "source",
+                  "type",
+                  "metadata.namespace",
+                  "metadata.name"))
+          .table(EventKind.class, EventKind::event)
+          .build();
+
+  public static final KindDefinition EVENTS_V1 =
+      KindDefinition.namespaced("events.k8s.io/v1", "Event", "events")
+          .shortNames("ev")
+          .storage(STORAGE)
+          .conversion(new EventConversion())
+          .traits(
+              KindTraits.plain()
+                  .withCreateOnUpdate()
+                  .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
+          .strategy(EventStrategy::new)
+          .rules(EventRules.OF_EVENTS_GROUP)
+          .fieldLabels(
+              FieldLabels.of(
+                  "regarding.kind",
+                  "regarding.namespace",
+                  "regarding.name",
+                  "regarding.uid",
+                  "regarding.apiVersion",
+                  "regarding.resourceVersion",
+                  "regarding.fieldPath",
+                  "reason",
+                  "reportingController",
+                  "type",
+                  "metadata.namespace",
+                  "metadata.name"))
+          .table(EventKind.class, EventKind::eventOfEventsGroup)
+          .build();
+
+  private EventKind() {}
+
+  private static List<Value> event(PrintedObject o) {
+    return event(
+        o,
+        "involvedObject",
+        "firstTimestamp",
+        "lastTimestamp",
+        "count",
+        "source",
+        "reportingComponent",
+        "message");
+  }
+
+  private static List<Value> eventOfEventsGroup(PrintedObject o) {
+    return event(
+        o,
+        "regarding",
+        "deprecatedFirstTimestamp",
+        "deprecatedLastTimestamp",
+        "deprecatedCount",
+        "deprecatedSource",
+        "reportingController",
+        "note");
+  }
+
+  private static List<Value> event(
+      PrintedObject o,
+      String target,
+      String firstField,
+      String lastField,
+      String countField,
+      String source,
+      String controller,
+      String message) {
+    String first = o.has(firstField) ? o.since(firstField) : o.since("eventTime");
+    String last = o.has(lastField) ? o.since(lastField) : first;
+    long count = Math.max(1, o.number(countField));
+    if (o.has("series")) {
+      last = o.since("series", "lastObservedTime");
+      count = o.number("series", "count");
+    }
+    String kind = o.text(target, "kind").toLowerCase(Locale.ROOT);
+    String name = o.text(target, "name");
+    String component = o.textOr(o.text(controller), source, "component");
+    String instance = o.textOr(o.text("reportingInstance"), source, "host");
+    return row(
+        last,
+        o.text("type"),
+        o.text("reason"),
+        name.isEmpty() ? kind : kind + "/" + name,
+        o.text(target, "fieldPath"),
+        instance.isEmpty() ? component : component + ", " + instance,
+        o.text(message).strip(),
+        first,
+        count,
+        o.name());
+  }
+}

@@ -1,0 +1,48 @@
+package io.binnacle.apis.core.namespace;
+
+import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.Deletion;
+import io.binnacle.kernel.operation.DeletionPlan;
+import io.binnacle.kernel.operation.GarbageCollectionFinalizers;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.PreconditionErrors;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Instant;
+
+/// Decides what the deletion of a Namespace does: the Namespace becomes Terminating and stays until
+/// the namespace controller has deleted its objects. Pure.
+final class NamespaceDeletion implements Deletion {
+
+  @Override
+  public DeletionPlan plan(
+      RequestTarget target, ObjectValue namespace, DeleteOptions options, Instant now) {
+    PreconditionErrors.throwIfUnmet(namespace, target.definition().address(), options);
+    if (Metadata.isBeingDeleted(namespace)) {
+      boolean hasFinalizers =
+          hasOwnFinalizers(namespace) || !Metadata.finalizers(namespace).isEmpty();
+      return hasFinalizers ? new DeletionPlan.Mark(namespace) : new DeletionPlan.Remove(namespace);
+    }
+    ObjectValue terminating =
+        namespace
+            .withAt(Value.of(now.toString()), "metadata", "deletionTimestamp")
+            .withAt(Value.of("Terminating"), "status", "phase");
+    return new DeletionPlan.Mark(
+        GarbageCollectionFinalizers.finalizers(terminating, options, DefaultPropagation.BACKGROUND)
+            .map(f -> Metadata.withFinalizers(terminating, f))
+            .orElse(terminating));
+  }
+
+  @Override
+  public boolean hasOwnFinalizers(ObjectValue namespace) {
+    return !namespace.items("spec", "finalizers").isEmpty();
+  }
+
+  /// As upstream, the options always have the UID as a precondition.
+  @Override
+  public DeleteOptions optionsForAdmission(ObjectValue namespace, DeleteOptions options) {
+    return options.uid().isEmpty() ? options.withUid(Metadata.uid(namespace)) : options;
+  }
+}

@@ -1,0 +1,62 @@
+package io.binnacle.apis.core.node;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.Formats;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// Validates the kubelet configuration sources in the specification and status of a Node. These
+/// fields are no longer used, but upstream still validates them when a Node changes.
+final class NodeConfigRules {
+  private static final String CONFIG_MAP_FIELDS =
+      "namespace,name,uid=UID,resourceVersion,kubeletConfigKey";
+
+  private NodeConfigRules() {}
+
+  static void check(ValidatedField node) {
+    checkSource(node.field("spec", "configSource"), /* inStatus= */ false);
+    ValidatedField config = node.field("status", "config");
+    for (String member : List.of("assigned", "active", "lastKnownGood")) {
+      checkSource(config.field(member), /* inStatus= */ true);
+    }
+  }
+
+  /// @param inStatus whether the source is in the status, where it must contain the uid and
+  ///   resourceVersion of the ConfigMap
+  private static void checkSource(ValidatedField source, boolean inStatus) {
+    if (!source.isPresent()) {
+      return;
+    }
+    ValidatedField configMap = source.field("configMap");
+    if (!configMap.isPresent()) {
+      ObjectValue shown =
+          ObjectValue.of(
+              "ConfigMap", GoStruct.structOrNull(source.object(), "configMap", CONFIG_MAP_FIELDS));
+      source.withValue(shown).reportInvalid("exactly one reference subfield must be non-nil");
+      return;
+    }
+    for (String member : List.of("uid", "resourceVersion")) {
+      ValidatedField version = configMap.field(member);
+      if (inStatus) {
+        version.requireNonEmpty();
+      } else if (!version.isEmpty()) {
+        version.reportForbidden(member + " must not be set in spec");
+      }
+    }
+    checkName(configMap.field("namespace"), /* dnsLabel= */ true);
+    checkName(configMap.field("name"), /* dnsLabel= */ false);
+    ValidatedField key = configMap.field("kubeletConfigKey");
+    if (key.requireNonEmpty()) {
+      key.reportErrors(Formats.configKey(key.text()));
+    }
+  }
+
+  private static void checkName(ValidatedField name, boolean dnsLabel) {
+    if (name.requireNonEmpty()) {
+      name.reportErrors(
+          dnsLabel ? NameRules.dnsLabel(name.text()) : NameRules.dnsSubdomain(name.text()));
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package io.binnacle.apis.core.node;
+
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Validates Nodes, as `ValidateNode` and `ValidateNodeUpdate` of Kubernetes 1.36 do.
+final class NodeRules implements KindRules {
+  private static final Pattern FEATURE =
+      Pattern.compile("[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*+");
+  private static final int LONGEST = 253;
+  private static final List<String> EFFECTS =
+      List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    checkTaints(object);
+    checkResources(object);
+    checkFeatures(object.field("status", "declaredFeatures"));
+    checkSwap(object.field("status", "nodeInfo", "swap", "capacity"));
+    checkPodRanges(podCidrs(object));
+  }
+
+  /// Validates the swap capacity. Upstream reports its error on a path that does not exist in the
+  /// object.
+  private static void checkSwap(ValidatedField capacity) {
+    if (capacity.isPresent() && capacity.integer().orElse(0) <= 0) {
+      capacity
+          .withPath("metadata.nodeSwapStatus.capacity")
+          .reportInvalid("must be greater than zero");
+    }
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object); // Like upstream, checkChange reports some of its errors again.
+    checkChange(object, old);
+  }
+
+  private static void checkChange(ValidatedField object, ObjectValue old) {
+    ValidatedField before = ValidatedField.ignoringErrors(old);
+    checkResources(object);
+    checkFeatures(object.field("status", "declaredFeatures"));
+    Set<String> addresses = new HashSet<>();
+    for (ValidatedField address : object.field("status", "addresses").items()) {
+      if (!addresses.add(address.goText())) {
+        String shown = JsonWriter.text(GoStruct.of(address.object(), "type,address"));
+        address.report(FieldError.duplicate(address.path(), shown));
+      }
+    }
+    checkPodRangesUnchanged(podCidrs(object), podCidrs(before));
+    ValidatedField provider = object.field("spec", "providerID");
+    String oldProvider = before.field("spec", "providerID").text();
+    if (!oldProvider.isEmpty() && !provider.is(oldProvider)) {
+      provider.reportForbidden("node updates may not change providerID except from \"\" to valid");
+    }
+    NodeConfigRules.check(object);
+    checkTaints(object);
+    ValidatedField external = object.field("spec", "externalID");
+    if (!external.is(before.field("spec", "externalID").text())) {
+      external.reportForbidden("may not be updated");
+    }
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    checkChange(object, old);
+  }
+
+  /// Returns the field `podCIDRs`; if it is empty, with the value of the older field `podCIDR`.
+  private static ValidatedField podCidrs(ValidatedField object) {
+    ValidatedField all = object.field("spec", "podCIDRs");
+    Optional<Value> single = object.field("spec").object().get("podCIDR");
+    if (all.size() > 0 || single.isEmpty() || single.get().equals(Value.of(""))) {
+      return all;
+    }
+    return object
+        .field("spec")
+        .withValue(object.field("spec").object().with("podCIDRs", ListValue.of(single.get())))
+        .field("podCIDRs");
+  }
+
+  private static void checkPodRanges(ValidatedField ranges) {
+    List<ValidatedField> all = ranges.items();
+    all.forEach(range -> AddressRules.checkLegacyCidr(range, range.text(), List.of()));
+    if (all.size() < 2) {
+      return;
+    }
+    for (ValidatedField range : all) {
+      if (Cidr.parse(range.text()).isEmpty()) {
+        ranges.report(
+            new FieldError(
+                FieldError.Type.INTERNAL,
+                ranges.path(),
+                "Internal error: invalid PodCIDRs. failed to check with dual stack with"
+                    + " error:invalid CIDR["
+                    + all.indexOf(range)
+                    + "]: <nil> (invalid CIDR address: "
+                    + range.text()
+                    + ")"));
+        break;
+      }
+    }
+    long ipv6Count =
+        all.stream()
+            .filter(
+                range -> Cidr.parse(range.text()).filter(c -> !c.address().isIpv4()).isPresent())
+            .count();
+    if (all.size() > 2 || ipv6Count != 1) {
+      ranges.reportInvalid("may specify no more than one CIDR for each IP family");
+    }
+  }
+
+  private static void checkPodRangesUnchanged(ValidatedField now, ValidatedField before) {
+    List<ValidatedField> newRanges = now.items();
+    List<ValidatedField> oldRanges = before.items();
+    String detail = "node updates may not change podCIDR except from \"\" to valid";
+    if (oldRanges.isEmpty()) {
+      return;
+    }
+    if (oldRanges.size() != newRanges.size()) {
+      now.reportForbidden(detail);
+      return;
+    }
+    for (int i = 0; i < oldRanges.size(); i++) {
+      if (!oldRanges.get(i).is(newRanges.get(i).text())) {
+        now.reportForbidden(detail);
+      }
+    }
+  }
+
+  private static void checkTaints(ValidatedField object) {
+    // Upstream reports errors of taints as if they were in the metadata.
+    ValidatedField taints = object.field("spec", "taints").withPath("metadata.taints");
+    Set<String> seen = new HashSet<>();
+    for (ValidatedField taint : taints.items()) {
+      SelectorRules.checkKey(taint.field("key"));
+      ValidatedField value = taint.field("value");
+      List<String> errors = NameRules.labelValue(value.text());
+      if (!errors.isEmpty()) {
+        value.reportInvalid(String.join(";", errors));
+      }
+      ValidatedField effect = taint.field("effect");
+      if (effect.requireNonEmpty()) {
+        effect.requireOneOf(EFFECTS);
+      }
+      if (!seen.add(taint.field("key").text() + " " + effect.text())) {
+        taint.report(
+            new FieldError(
+                FieldError.Type.DUPLICATE,
+                taint.path(),
+                "Duplicate value: "
+                    + JsonWriter.text(GoStruct.of(taint.object(), "key,value,effect,timeAdded?"))
+                    + ": taints must be unique by key and effect pair"));
+      }
+    }
+  }
+
+  private static void checkResources(ValidatedField object) {
+    for (String member : List.of("capacity", "allocatable")) {
+      ValidatedField amounts = object.field("status", member);
+      for (String key : amounts.keys()) {
+        // Upstream's path has no brackets here.
+        ResourceRules.checkAmount(amounts.entry(key).withPath(amounts.path() + "." + key), key);
+      }
+    }
+  }
+
+  private static void checkFeatures(ValidatedField features) {
+    List<ValidatedField> all = features.items();
+    for (int i = 0; i < all.size(); i++) {
+      checkFeature(all.get(i));
+      if (i + 1 < all.size()) {
+        int order = all.get(i).text().compareTo(all.get(i + 1).text());
+        if (order == 0) {
+          all.get(i + 1).reportDuplicate();
+        } else if (order > 0) {
+          all.get(i + 1).reportInvalid("list must be sorted alphabetically");
+        }
+      }
+    }
+  }
+
+  private static void checkFeature(ValidatedField feature) {
+    String prefix = "invalid feature name " + feature.goText() + ": must ";
+    if (feature.text().length() > LONGEST) {
+      feature.reportInvalid(prefix + "be no more than " + LONGEST + " characters");
+    } else if (!FEATURE.matcher(feature.text()).matches()) {
+      feature.reportInvalid(
+          prefix
+              + "start with an UpperCamelCase segment, with subsequent segments separated by '/'"
+              + " (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric"
+              + " characters and slashes");
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/// Nodes.
+@NullMarked
+package io.binnacle.apis.core.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,151 @@
+package io.binnacle.apis.core.pod;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.Negotiation;
+import io.binnacle.kernel.negotiation.OutputFormat;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.PreconditionErrors;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.rendering.Rendering;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.write.CreateRequest;
+import io.binnacle.kernel.write.ObjectDecoder;
+import io.binnacle.kernel.write.WriteOptions;
+import io.binnacle.kernel.write.WriteSteps;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// POST of a Binding: assigns a pod to a node.
+final class BindingOperation implements Operation {
+  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+  private static final GroupVersionResource BINDINGS = GroupVersionResource.core("pods/binding");
+
+  private final Supplier<ResourceCatalog> catalog;
+  private final ObjectDecoder decoder;
+  private final ObjectStore store;
+  private final WriteSteps steps;
+  private final Rendering rendering;
+
+  BindingOperation(
+      Supplier<ResourceCatalog> catalog,
+      ObjectDecoder decoder,
+      ObjectStore store,
+      WriteSteps steps,
+      Rendering rendering) {
+    this.catalog = catalog;
+    this.decoder = decoder;
+    this.store = store;
+    this.steps = steps;
+    this.rendering = rendering;
+  }
+
+  @Override
+  public Response execute(RequestTarget target) {
+    OutputFormat format = Negotiation.outputOfWrite(target);
+    CreateRequest create = CreateRequest.read(target, decoder);
+    WriteOptions options = create.options();
+    ObjectValue submitted = create.objectInNamespace(target);
+    String name = target.key().name().isEmpty() ? Metadata.name(submitted) : target.key().name();
+    ObjectValue binding = steps.mutateUnstored(target.withName(name), options, submitted);
+    if (!name.equals(Metadata.name(binding))) {
+      throw ApiErrors.badRequest("name in URL does not match name in Binding object");
+    }
+    validate(binding);
+    steps.validateUnstored(target.withName(name), options, binding);
+    ResourceDefinition pods = catalog.get().find(PODS).orElseThrow(ApiErrors::resourceNotServed);
+    store.update(
+        pods,
+        new ObjectKey(target.key().namespace(), name),
+        current -> assign(pods, current, name, binding, options.dryRun()),
+        target.request().deadline());
+    return rendering.creationStatus(format);
+  }
+
+  private static void validate(ObjectValue binding) {
+    String kind = binding.text("target", "kind").orElse("");
+    List<FieldError> errors = new ArrayList<>();
+    if (!kind.isEmpty() && !kind.equals("Node")) {
+      errors.add(
+          FieldError.notSupported(
+              "target.kind", FieldError.quote(kind), List.of("Node", "<empty>")));
+    }
+    if (binding.text("target", "name").orElse("").isEmpty()) {
+      errors.add(FieldError.required("target.name", ""));
+    }
+    if (!errors.isEmpty()) {
+      // Upstream returns these errors with status 500, not 422.
+      String message = errors.size() == 1 ? errors.getFirst().toString() : errors.toString();
+      throw ApiErrors.withoutReason(message);
+    }
+  }
+
+  private UpdateAction assign(
+      ResourceDefinition pods,
+      Optional<ObjectVersion> current,
+      String name,
+      ObjectValue binding,
+      boolean dryRun) {
+    ObjectValue pod =
+        current.map(ObjectVersion::value).orElseThrow(() -> ApiErrors.notFound(PODS, name));
+    checkIdentity(pods, pod, binding);
+    String node = pod.text("spec", "nodeName").orElse("");
+    if (Metadata.isBeingDeleted(pod)) {
+      throw conflict(name, "pod " + name + " is being deleted, cannot be assigned to a host");
+    }
+    if (!node.isEmpty()) {
+      throw conflict(
+          name, "pod " + name + " is already assigned to node " + FieldError.quote(node));
+    }
+    if (!pod.items("spec", "schedulingGates").isEmpty()) {
+      throw conflict(name, "pod " + name + " has non-empty .spec.schedulingGates");
+    }
+    ObjectValue bound =
+        pod.withAt(binding.at("target", "name").orElseThrow(), "spec", "nodeName")
+            .withoutAt("status", "nominatedNodeName");
+    bound = mergeMetadata(mergeMetadata(bound, binding, "annotations"), binding, "labels");
+    return dryRun ? new UpdateAction.None() : new UpdateAction.Put(withScheduledCondition(bound));
+  }
+
+  private static void checkIdentity(ResourceDefinition pods, ObjectValue pod, ObjectValue binding) {
+    ObjectKey key = new ObjectKey(Metadata.text(pod, "namespace"), Metadata.name(pod));
+    for (String field : List.of("uid", "resourceVersion")) {
+      String expected = Metadata.text(binding, field);
+      String actual = Metadata.text(pod, field);
+      if (!expected.isEmpty() && !expected.equals(actual)) {
+        String what = field.equals("uid") ? "UID" : "ResourceVersion";
+        throw PreconditionErrors.failed(pods, key, what, expected, actual);
+      }
+    }
+  }
+
+  private static ApiException conflict(String name, String why) {
+    return ApiErrors.conflict(BINDINGS, name, why);
+  }
+
+  private static ObjectValue mergeMetadata(ObjectValue pod, ObjectValue binding, String field) {
+    ObjectValue added = binding.object("metadata", field).orElse(ObjectValue.empty());
+    if (added.isEmpty()) {
+      return pod;
+    }
+    ObjectValue existing = pod.object("metadata", field).orElse(ObjectValue.empty());
+    ObjectValue merged = ObjectValue.builder().putAll(existing).putAll(added).build();
+    return pod.withAt(merged, "metadata", field);
+  }
+
+  private ObjectValue withScheduledCondition(ObjectValue pod) {
+    return PodConditions.withTrue(pod, "PodScheduled", ObjectValue.empty(), steps.now());
+  }
+}

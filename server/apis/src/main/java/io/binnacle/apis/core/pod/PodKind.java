@@ -1,0 +1,149 @@
+package io.binnacle.apis.core.pod;
+
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
+import static io.binnacle.kernel.operation.Verb.CREATE;
+import static io.binnacle.kernel.operation.Verb.DELETE;
+import static io.binnacle.kernel.operation.Verb.GET;
+import static io.binnacle.kernel.operation.Verb.PATCH;
+import static io.binnacle.kernel.operation.Verb.UPDATE;
+
+import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apis.core.podspec.DisabledPodFeatures;
+import io.binnacle.apis.core.podspec.PodDefaults;
+import io.binnacle.apis.kind.ApiDependencies;
+import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.proxy.ProxyOperation;
+import io.binnacle.kernel.engine.ResourceEngine;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
+import io.binnacle.kernel.strategy.KindTraits.StatusRule;
+import io.binnacle.spi.model.GroupVersionKind;
+
+/// The kind Pod of `v1`.
+public final class PodKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.namespaced("v1", "Pod", "pods")
+          .shortNames("po")
+          .categories("all")
+          .subresource(
+              "attach",
+              new GroupVersionKind("", "v1", "PodAttachOptions"),
+              server -> stream(server, "attach"),
+              CREATE,
+              GET)
+          .subresource(
+              "binding", new GroupVersionKind("", "v1", "Binding"), BindingKind::operation, CREATE)
+          .subresource("ephemeralcontainers", GET, PATCH, UPDATE)
+          .subresource(
+              "eviction",
+              new GroupVersionKind("policy", "v1", "Eviction"),
+              PodKind::eviction,
+              CREATE)
+          .subresource(
+              "exec",
+              new GroupVersionKind("", "v1", "PodExecOptions"),
+              server -> stream(server, "exec"),
+              CREATE,
+              GET)
+          .subresource(
+              "log",
+              new GroupVersionKind("", "v1", "Pod"),
+              server ->
+                  new PodLogOperation(server.connectSteps(), server.kubelets(), server.proxy()),
+              GET)
+          .subresource(
+              "portforward",
+              new GroupVersionKind("", "v1", "PodPortForwardOptions"),
+              server -> stream(server, "portForward"),
+              CREATE,
+              GET)
+          .subresource(
+              "proxy",
+              new GroupVersionKind("", "v1", "PodProxyOptions"),
+              server ->
+                  new ProxyOperation(
+                      server.connectSteps(), server.proxy(), server.proxyBackends()::pod),
+              CREATE,
+              DELETE,
+              GET,
+              PATCH,
+              UPDATE)
+          .subresource("resize", GET, PATCH, UPDATE)
+          .statusSubresource()
+          .traits(
+              KindTraits.plain()
+                  .withStatus(StatusRule.SEPARATE, StatusMetadata.ALL_BUT_OWNERS)
+                  .withGeneration("spec")
+                  .withDeletedObjectReturned())
+          .strategy(PodStrategy::new)
+          .defaults(PodDefaults.all())
+          .disabledFeatures(DisabledPodFeatures.at("spec"))
+          .disabledFeatures(
+              DisabledFeature.of(
+                  "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"))
+          .metadataChecks("", AS_CHANGED, AS_NEW)
+          .metadataChecks("ephemeralcontainers", AS_NEW)
+          .metadataChecks("resize", AS_NEW)
+          .rules(new PodRules())
+          .warnings(new PodKindWarnings())
+          .resetFields(
+              "status",
+              ResetFields.only("spec", "metadata.deletionTimestamp", "metadata.ownerReferences"))
+          .resetFields(
+              "ephemeralcontainers",
+              new ResetFields.ResetAllExcept(
+                  ResetFields.SetMatcher.prefix("spec", "ephemeralContainers")))
+          .resetFields(
+              "resize",
+              new ResetFields.ResetAllExcept(
+                  containerField("containers", "resources")
+                      .merge(containerField("containers", "resizePolicy"))
+                      .merge(containerField("initContainers", "resources"))
+                      .merge(containerField("initContainers", "resizePolicy"))))
+          .fieldLabels(
+              FieldLabels.of(
+                      "metadata.name",
+                      "metadata.namespace",
+                      "spec.nodeName",
+                      "spec.restartPolicy",
+                      "spec.schedulerName",
+                      "spec.serviceAccountName",
+                      "spec.hostNetwork",
+                      "status.phase",
+                      "status.podIP",
+                      "status.podIPs",
+                      "status.nominatedNodeName")
+                  .withAlias("spec.host", "spec.nodeName"))
+          .table(PodKind.class, PodCells::cells)
+          .build();
+
+  private PodKind() {}
+
+  private static ResetFields.SetMatcher containerField(String list, String member) {
+    return ResetFields.SetMatcher.prefix("spec", list, "*", member);
+  }
+
+  private static Operation stream(ApiDependencies server, String kubeletPath) {
+    return new PodStreamOperation(
+        server.connectSteps(),
+        server.kubelets(),
+        server.proxy(),
+        server.connections().authorizer(),
+        kubeletPath);
+  }
+
+  private static Operation eviction(ApiDependencies server) {
+    ResourceEngine engine = server.engine();
+    return new EvictionOperation(
+        engine.decoder(),
+        engine.store(),
+        new DisruptionBudgets(engine.catalog(), engine.store(), engine.steps()),
+        engine.deleter(),
+        engine.steps(),
+        engine.rendering());
+  }
+}

@@ -1,0 +1,179 @@
+package io.binnacle.apis.core.pod;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.core.podspec.AnnotationRules;
+import io.binnacle.apis.core.podspec.DeferredErrors;
+import io.binnacle.apis.core.podspec.PodValidationOptions;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// Validates the resize of a pod, which may only change CPU and memory, as upstream's
+/// `ValidatePodResize` does.
+final class PodResizeRules {
+  private static final List<String> CONTAINER_LISTS = List.of("containers", "initContainers");
+
+  private PodResizeRules() {}
+
+  static void check(ValidatedField pod, ValidatedField old, PodValidationOptions options) {
+    if (AnnotationRules.isMirrorPod(old.field("metadata"))) {
+      pod.reportForbidden("static pods cannot be resized");
+      return;
+    }
+    if (old.field("spec", "os", "name").is("windows")) {
+      pod.reportForbidden("windows pods cannot be resized");
+      return;
+    }
+    DeferredErrors errors = new DeferredErrors(pod);
+    ValidatedField spec = errors.field().field("spec");
+    ValidatedField oldSpec = old.field("spec");
+    PodRules.checkMetadataAndSpec(errors.field(), options);
+    checkChanges(pod, old, spec, oldSpec);
+    if (errors.isEmpty() && !withoutResizable(spec).equals(withoutResizable(oldSpec))) {
+      spec.reportForbidden("only cpu and memory resources are mutable");
+    }
+    errors.reportOn(pod);
+  }
+
+  private static void checkChanges(
+      ValidatedField pod, ValidatedField old, ValidatedField spec, ValidatedField oldSpec) {
+    String qosClass = QualityOfService.of(pod.object());
+    String oldQosClass = old.field("status", "qosClass").text();
+    if (!qosClass.equals(oldQosClass.isEmpty() ? QualityOfService.of(old.object()) : oldQosClass)) {
+      spec.reportInvalid(
+          "Pod QOS Class may not change as a result of resizing",
+          FieldError.quote(pod.field("status", "qosClass").text()));
+    }
+    if (!supportsResize(old)) {
+      spec.reportForbidden("Pod running on node without support for resize");
+    }
+    checkPodLevelResources(spec, oldSpec);
+    if (!checkSameContainers(spec, oldSpec)) {
+      return;
+    }
+    for (String list : List.of("initContainers", "containers")) {
+      for (int i = 0; i < oldSpec.field(list).size(); i++) {
+        checkNoneRemoved(
+            spec.field(list).items().get(i).field("resources"),
+            oldSpec.field(list).items().get(i).field("resources"),
+            "resource requests cannot be removed",
+            "resource limits cannot be removed");
+      }
+    }
+    checkOnlyCpuAndMemoryChanged(spec, oldSpec);
+  }
+
+  private static boolean supportsResize(ValidatedField pod) {
+    for (ValidatedField status : pod.field("status", "containerStatuses").items()) {
+      if (status.field("state", "running").isPresent()) {
+        return status.field("resources").isPresent();
+      }
+    }
+    return true;
+  }
+
+  private static void checkPodLevelResources(ValidatedField spec, ValidatedField oldSpec) {
+    ValidatedField now = spec.field("resources");
+    ValidatedField old = oldSpec.field("resources");
+    if (old.isPresent() && !now.isPresent()) {
+      if (old.field("requests").size() + old.field("limits").size() > 0) {
+        now.reportForbidden("pod-level resources cannot be removed");
+      }
+      return;
+    }
+    checkNoneRemoved(
+        now,
+        old,
+        "pod-level resource requests cannot be removed",
+        "pod-level resource limits cannot be removed");
+    if (!withoutCpuAndMemory(now.object()).equals(withoutCpuAndMemory(old.object()))) {
+      spec.reportForbidden("only cpu and memory resources are mutable at pod-level");
+    }
+  }
+
+  private static void checkNoneRemoved(
+      ValidatedField now, ValidatedField old, String requestsMessage, String limitsMessage) {
+    if (!now.field("requests").keys().containsAll(old.field("requests").keys())) {
+      now.field("requests").reportForbidden(requestsMessage);
+    }
+    if (!now.field("limits").keys().containsAll(old.field("limits").keys())) {
+      now.field("limits").reportForbidden(limitsMessage);
+    }
+  }
+
+  private static boolean checkSameContainers(ValidatedField spec, ValidatedField oldSpec) {
+    boolean same = true;
+    for (String list : CONTAINER_LISTS) {
+      List<ValidatedField> now = spec.field(list).items();
+      List<ValidatedField> old = oldSpec.field(list).items();
+      if (now.size() != old.size()) {
+        spec.field(list).reportForbidden(list + " may not be added or removed on resize");
+        same = false;
+        continue;
+      }
+      for (int i = 0; i < old.size(); i++) {
+        if (!now.get(i).field("name").is(old.get(i).field("name").text())) {
+          now.get(i)
+              .field("name")
+              .reportForbidden(list + " may not be renamed or reordered on resize");
+          same = false;
+        }
+      }
+    }
+    return same;
+  }
+
+  private static void checkOnlyCpuAndMemoryChanged(ValidatedField spec, ValidatedField oldSpec) {
+    List<ValidatedField> containers = spec.field("containers").items();
+    for (int i = 0; i < containers.size(); i++) {
+      if (!equalExceptCpuAndMemory(containers.get(i), oldSpec.field("containers").items().get(i))) {
+        spec.reportForbidden("only cpu and memory resources are mutable");
+      }
+    }
+    List<ValidatedField> inits = spec.field("initContainers").items();
+    for (int i = 0; i < inits.size(); i++) {
+      ValidatedField now = inits.get(i);
+      ValidatedField old = oldSpec.field("initContainers").items().get(i);
+      if (!equalExceptCpuAndMemory(now, old)) {
+        now.reportForbidden(
+            "only cpu and memory resources for init or sidecar containers are mutable");
+      }
+      if (!now.field("restartPolicy").is("Always") && !now.object().equals(old.object())) {
+        for (ValidatedField policy : now.field("resizePolicy").items()) {
+          if (policy.field("restartPolicy").is("RestartContainer")) {
+            now.reportForbidden(
+                "non-sidecar init containers with a resize policy of RestartContainer cannot be"
+                    + " resized");
+          }
+        }
+      }
+    }
+  }
+
+  /// Returns whether two containers differ only in their CPU and memory. Like upstream, ignores
+  /// `claims` only in the new container, so a container that has claims cannot be resized.
+  private static boolean equalExceptCpuAndMemory(ValidatedField now, ValidatedField old) {
+    return withoutCpuAndMemory(now.field("resources").object().without("claims"))
+            .equals(withoutCpuAndMemory(old.field("resources").object()))
+        && now.object().without("resources").equals(old.object().without("resources"));
+  }
+
+  private static ObjectValue withoutCpuAndMemory(ObjectValue resources) {
+    ObjectValue kept = resources;
+    for (String kind : List.of("requests", "limits")) {
+      ObjectValue amounts =
+          resources.object(kind).orElse(ObjectValue.empty()).without("cpu").without("memory");
+      kept = amounts.isEmpty() ? kept.without(kind) : kept.with(kind, amounts);
+    }
+    return kept;
+  }
+
+  /// Returns the parts of the specification that a resize may not change at all.
+  private static ObjectValue withoutResizable(ValidatedField spec) {
+    ObjectValue kept = spec.object().without("resources");
+    for (String list : CONTAINER_LISTS) {
+      kept = kept.without(list);
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,92 @@
+package io.binnacle.apis.core.pod;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Validates the status of a pod's resource claims, as `validatePodResourceClaimStatuses` and
+/// `validatePodExtendedResourceClaimStatus` of Kubernetes 1.36 do.
+final class PodResourceClaimStatusRules {
+  private PodResourceClaimStatusRules() {}
+
+  /// @param spec the pod's specification
+  static void check(ValidatedField status, ValidatedField spec) {
+    checkClaims(status.field("resourceClaimStatuses"), spec);
+    ValidatedField extended = status.field("extendedResourceClaimStatus");
+    if (extended.isPresent()) {
+      checkMappings(extended, spec);
+      ValidatedField claim = extended.field("resourceClaimName");
+      if (claim.requireNonEmpty()) {
+        claim.reportErrors(NameRules.dnsSubdomain(claim.text()));
+      }
+    }
+  }
+
+  private static void checkClaims(ValidatedField statuses, ValidatedField spec) {
+    Set<String> known = new HashSet<>();
+    spec.field("resourceClaims").items().forEach(claim -> known.add(claim.field("name").text()));
+    Set<String> seen = new HashSet<>();
+    for (ValidatedField status : statuses.items()) {
+      ValidatedField name = status.field("name");
+      if (!known.contains(name.text())) {
+        name.reportInvalid(
+            "must match the name of an entry in `spec.resourceClaims`",
+            FieldError.quote(name.text()));
+      }
+      if (!seen.add(name.text())) {
+        name.reportDuplicate();
+      }
+      ValidatedField claim = status.field("resourceClaimName");
+      if (claim.isPresent()) {
+        claim.reportErrors(NameRules.dnsSubdomain(claim.text()));
+      }
+    }
+  }
+
+  private static void checkMappings(ValidatedField extended, ValidatedField spec) {
+    Map<String, ObjectValue> requests = new HashMap<>();
+    for (String list : List.of("initContainers", "containers")) {
+      for (ValidatedField container : spec.field(list).items()) {
+        requests.put(
+            container.field("name").text(), container.field("resources", "requests").object());
+      }
+    }
+    ValidatedField mappings = extended.field("requestMappings");
+    if (mappings.size() == 0) {
+      mappings.reportRequired("at least one request mapping is required");
+    }
+    Set<List<String>> seen = new HashSet<>();
+    for (ValidatedField mapping : mappings.items()) {
+      ValidatedField container = mapping.field("containerName");
+      ValidatedField resource = mapping.field("resourceName");
+      ValidatedField request = mapping.field("requestName");
+      if (!requests.containsKey(container.text())) {
+        container.reportInvalid(
+            "must match the name of an entry in spec.initContainers.name or spec.containers.name",
+            FieldError.quote(container.text()));
+      } else if (!requests
+          .getOrDefault(container.text(), ObjectValue.empty())
+          .has(resource.text())) {
+        resource.reportInvalid(
+            "must match the extended resource name of an entry in"
+                + " spec.initContainers.resources.requests or spec.containers.resources.requests",
+            FieldError.quote(resource.text()));
+      }
+      // Upstream's path has no index here.
+      ValidatedField reported = request.withPath(extended.path() + ".requestName");
+      NameRules.dnsLabel(request.text())
+          .forEach(error -> reported.reportInvalid(error, FieldError.quote(request.text())));
+      if (!seen.add(List.of(container.text(), resource.text(), request.text()))) {
+        container.reportDuplicate();
+        resource.reportDuplicate();
+        request.reportDuplicate();
+      }
+    }
+  }
+}

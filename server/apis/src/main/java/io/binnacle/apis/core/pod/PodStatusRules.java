@@ -1,0 +1,162 @@
+package io.binnacle.apis.core.pod;
+
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.podspec.Containers;
+import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Validates the status that a kubelet reports, as upstream's `ValidatePodStatusUpdate` does.
+final class PodStatusRules {
+  private static final List<String> SYSTEM_CONDITIONS =
+      List.of("PodScheduled", "Ready", "Initialized");
+
+  private PodStatusRules() {}
+
+  static void check(ValidatedField pod, ValidatedField old) {
+    ValidatedField status = pod.field("status");
+    for (ValidatedField condition : status.field("conditions").items()) {
+      ValidatedField type = condition.field("type");
+      checkGeneration(condition.field("observedGeneration"));
+      if (!SYSTEM_CONDITIONS.contains(type.text())) {
+        for (String error : NameRules.labelKey(type.text())) {
+          // Upstream's path has the Go name of the field.
+          type.withPath(condition.path() + ".Type")
+              .reportInvalid(error, FieldError.quote(type.text()));
+        }
+      }
+    }
+    checkNominatedNode(status, old);
+    checkGeneration(status.field("observedGeneration"));
+    ValidatedField qosClass = status.field("qosClass");
+    if (!qosClass.is(old.field("status", "qosClass").text())) {
+      qosClass.reportInvalid("field is immutable", FieldError.quote(qosClass.text()));
+    }
+    for (String list : List.of("containers", "initContainers")) {
+      String statuses = list.replaceFirst("s$", "Statuses"); // E.g. `containerStatuses`.
+      checkTransitions(
+          status.field(statuses), old.field("status", statuses), list, old.field("spec"));
+    }
+    checkTransitions(
+        status.field("ephemeralContainerStatuses"),
+        old.field("status", "ephemeralContainerStatuses"),
+        "",
+        old.field("spec"));
+    PodResourceClaimStatusRules.check(status, pod.field("spec"));
+    checkAddresses(status.field("podIPs"), old.field("status", "podIPs"));
+    ValidatedField hosts = status.field("hostIPs");
+    if (hosts.size() > 0
+        && !hosts.items().getFirst().field("ip").is(status.field("hostIP").text())) {
+      hosts.items().getFirst().field("ip").reportInvalid("must be equal to `hostIP`");
+    }
+    checkAddresses(hosts, old.field("status", "hostIPs"));
+  }
+
+  private static void checkGeneration(ValidatedField generation) {
+    if (generation.integer().orElse(0) < 0) {
+      generation.reportInvalid("must be a non-negative integer");
+    }
+  }
+
+  private static void checkNominatedNode(ValidatedField status, ValidatedField old) {
+    ValidatedField node = status.field("nominatedNodeName");
+    if (node.isEmpty() || node.is(old.field("status", "nominatedNodeName").text())) {
+      return;
+    }
+    node.reportErrors(NameRules.dnsSubdomain(node.text()));
+    if (!old.field("spec", "nodeName").isEmpty()) {
+      node.reportForbidden("may not be set on pods that are already bound to a node");
+    }
+  }
+
+  /// Checks that terminated containers stay terminated, unless the restart policy restarts them.
+  ///
+  /// @param list the field of the specification that lists these containers; empty for ephemeral
+  ///   containers, which never restart
+  private static void checkTransitions(
+      ValidatedField now, ValidatedField old, String list, ValidatedField spec) {
+    if (!list.isEmpty() && mayRestartAllContainers(spec)) {
+      return;
+    }
+    List<ValidatedField> before = old.items();
+    for (int i = 0; i < before.size(); i++) {
+      ValidatedField terminated = before.get(i).field("state", "terminated");
+      String name = before.get(i).field("name").text();
+      boolean runsAgain =
+          terminated.isPresent()
+              && now.items().stream()
+                  .filter(status -> status.field("name").is(name))
+                  .findFirst()
+                  .filter(status -> !status.field("state", "terminated").isPresent())
+                  .isPresent();
+      if (runsAgain
+          && (list.isEmpty()
+              || !mayRestart(spec, list, name, terminated.field("exitCode").integer().orElse(0)))) {
+        now.withPath(now.path() + "[" + i + "].state")
+            .reportForbidden("may not be transitioned to non-terminated state");
+      }
+    }
+  }
+
+  private static boolean mayRestartAllContainers(ValidatedField spec) {
+    return Containers.all(spec).stream()
+        .flatMap(container -> container.field("restartPolicyRules").items().stream())
+        .anyMatch(rule -> rule.field("action").is("RestartAllContainers"));
+  }
+
+  private static boolean mayRestart(ValidatedField spec, String list, String name, long code) {
+    Optional<ValidatedField> container =
+        spec.field(list).items().stream().filter(c -> c.field("name").is(name)).findFirst();
+    if (container.isEmpty()) {
+      return false;
+    }
+    ValidatedField policy = container.get().field("restartPolicy");
+    if (policy.isPresent()) {
+      for (ValidatedField rule : container.get().field("restartPolicyRules").items()) {
+        if (rule.field("action").is("Restart") && matchesExitCode(rule.field("exitCodes"), code)) {
+          return true;
+        }
+      }
+    } else {
+      policy = spec.field("restartPolicy");
+    }
+    return policy.is("Always") || (policy.is("OnFailure") && code != 0);
+  }
+
+  private static boolean matchesExitCode(ValidatedField codes, long code) {
+    boolean listed =
+        codes.field("values").items().stream().anyMatch(v -> v.integer().orElse(-1) == code);
+    return codes.field("operator").is("In")
+        ? listed
+        : (codes.field("operator").is("NotIn") && !listed);
+  }
+
+  private static void checkAddresses(ValidatedField addresses, ValidatedField old) {
+    List<String> stored = new ArrayList<>();
+    old.items().forEach(address -> stored.add(address.field("ip").text()));
+    boolean hasIpv4 = false;
+    boolean hasIpv6 = false;
+    for (ValidatedField address : addresses.items()) {
+      ValidatedField ip = address.field("ip").withPath(address.path());
+      AddressRules.checkLegacyIp(ip, stored);
+      boolean valid = IpAddress.parse(ip.text()).isPresent();
+      boolean colons = ip.text().contains(":");
+      hasIpv4 |= valid && !colons;
+      hasIpv6 |= valid && colons;
+    }
+    if (addresses.size() > 2 || (addresses.size() == 2 && !(hasIpv4 && hasIpv6))) {
+      String shown =
+          String.join(
+              ",",
+              addresses.items().stream()
+                  .map(a -> "{\"IP\":" + FieldError.quote(a.field("ip").text()) + "}")
+                  .toList());
+      addresses.reportInvalid(
+          "may specify no more than one IP for each IP family", "[" + shown + "]");
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package io.binnacle.apis.core.pod;
+
+import static io.binnacle.apimachinery.value.ObjectValues.copyMember;
+
+import io.binnacle.apimachinery.apply.ManagedFields;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.kernel.strategy.UpdateStrategy;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// The strategy for Pods: a new pod is Pending and has a QoS class; a scheduled pod is deleted
+/// gracefully.
+record PodStrategy(KindTraits traits) implements Strategy {
+
+  @Override
+  public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
+    ObjectValue.Builder status = ObjectValue.builder().put("phase", "Pending");
+    if (!object.items("spec", "schedulingGates").isEmpty()) {
+      ObjectValue condition =
+          ObjectValue.builder()
+              .put("type", "PodScheduled")
+              .put("status", "False")
+              .put("lastProbeTime", NullValue.NULL)
+              .put("lastTransitionTime", context.now().toString())
+              .put("reason", "SchedulingGated")
+              .put("message", "Scheduling is blocked due to non-empty scheduling gates")
+              .build();
+      status.put("conditions", ListValue.of(condition));
+    }
+    // As upstream, a QoS class that the client sent is kept.
+    status.put(
+        "qosClass",
+        object
+            .text("status", "qosClass")
+            .filter(qos -> !qos.isEmpty())
+            .orElseGet(() -> QualityOfService.of(object)));
+    ObjectValue pod =
+        AppArmorAnnotations.copyToFields(
+            PodMatchLabelKeys.mergeIntoSelectors(object), context.warnings());
+    return traits.beginGeneration(pod).with("status", status.build());
+  }
+
+  @Override
+  public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
+    ObjectValue changed = traits.keepAllButStatus(object, old);
+    Optional<Value> qosClass = old.at("status", "qosClass");
+    boolean missing = changed.text("status", "qosClass").orElse("").isEmpty();
+    return missing && qosClass.isPresent()
+        ? changed.withAt(qosClass.get(), "status", "qosClass")
+        : changed;
+  }
+
+  @Override
+  public OptionalLong gracePeriod(ObjectValue object, OptionalLong requested) {
+    boolean scheduled = !object.text("spec", "nodeName").orElse("").isEmpty();
+    String phase = object.text("status", "phase").orElse("");
+    if (!scheduled || phase.equals("Failed") || phase.equals("Succeeded")) {
+      return OptionalLong.of(0);
+    }
+    long period =
+        requested.orElseGet(
+            () -> object.integer("spec", "terminationGracePeriodSeconds").orElse(0L));
+    return OptionalLong.of(period < 0 ? 1 : period);
+  }
+
+  @Override
+  public Optional<String> selectableField(ObjectValue object, String field) {
+    return switch (field) {
+      case "spec.hostNetwork" ->
+          Optional.of(object.at("spec", "hostNetwork").equals(Optional.of(BoolValue.TRUE)) + "");
+      case "status.podIP", "status.podIPs" ->
+          Optional.of(
+              object.items("status", "podIPs").stream()
+                  .findFirst()
+                  .flatMap(ip -> ip instanceof ObjectValue o ? o.text("ip") : Optional.empty())
+                  .orElse(""));
+      default -> Optional.empty();
+    };
+  }
+
+  @Override
+  public Optional<UpdateStrategy> updateThrough(String subresource) {
+    return switch (subresource) {
+      case "ephemeralcontainers" ->
+          Optional.of(
+              (object, old, _) ->
+                  raiseGenerationIfSpecChanged(withEphemeralContainers(object, old), old));
+      case "resize" ->
+          Optional.of(
+              (object, old, _) -> raiseGenerationIfSpecChanged(withNewSizes(object, old), old));
+      default -> Optional.empty();
+    };
+  }
+
+  /// `/ephemeralcontainers` changes only the ephemeral containers of a pod.
+  private static ObjectValue withEphemeralContainers(ObjectValue object, ObjectValue old) {
+    Optional<Value> containers = object.at("spec", "ephemeralContainers");
+    ObjectValue pod = withFieldManagersOf(old, object);
+    return containers.isPresent()
+        ? pod.withAt(containers.get(), "spec", "ephemeralContainers")
+        : pod.withoutAt("spec", "ephemeralContainers");
+  }
+
+  /// Returns the stored object with the field managers of the changed one.
+  private static ObjectValue withFieldManagersOf(ObjectValue old, ObjectValue changed) {
+    return ManagedFields.withEntries(old, new ListValue(ManagedFields.entries(changed)));
+  }
+
+  /// `/resize` changes only the `resources` of a pod, and `resources` and `resizePolicy` of its
+  /// containers. Other containers than the pod has are left for validation to refuse.
+  private static ObjectValue withNewSizes(ObjectValue object, ObjectValue old) {
+    ObjectValue spec = old.object("spec").orElse(ObjectValue.empty());
+    ObjectValue changed = object.object("spec").orElse(ObjectValue.empty());
+    for (String list : List.of("containers", "initContainers")) {
+      if (!namesOf(changed, list).equals(namesOf(spec, list))) {
+        return object;
+      }
+      List<Value> containers = new ArrayList<>();
+      for (int i = 0; i < spec.items(list).size(); i++) {
+        ObjectValue container = (ObjectValue) spec.items(list).get(i);
+        ObjectValue wanted = (ObjectValue) changed.items(list).get(i);
+        containers.add(
+            copyMember(copyMember(container, wanted, "resources"), wanted, "resizePolicy"));
+      }
+      if (!containers.isEmpty()) {
+        spec = spec.with(list, new ListValue(containers));
+      }
+    }
+    return withFieldManagersOf(old, object).with("spec", copyMember(spec, changed, "resources"));
+  }
+
+  private static List<Optional<Value>> namesOf(ObjectValue spec, String list) {
+    return spec.items(list).stream()
+        .map(container -> ((ObjectValue) container).get("name"))
+        .toList();
+  }
+
+  private static ObjectValue raiseGenerationIfSpecChanged(ObjectValue pod, ObjectValue old) {
+    if (pod.get("spec").equals(old.get("spec"))) {
+      return pod;
+    }
+    long generation = old.integer("metadata", "generation").orElse(0L);
+    return pod.withAt(NumberValue.of(generation + 1), "metadata", "generation");
+  }
+}

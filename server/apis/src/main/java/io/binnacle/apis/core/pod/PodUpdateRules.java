@@ -1,0 +1,148 @@
+package io.binnacle.apis.core.pod;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.value.ObjectValues;
+import io.binnacle.apis.core.podspec.ContainerRules;
+import io.binnacle.apis.core.podspec.GoPodStructs;
+import io.binnacle.apis.core.podspec.PodValidationOptions;
+import io.binnacle.apis.core.podspec.TolerationRules;
+import io.binnacle.apis.validation.JsonDiff;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/// Checks that an update of a pod changes only mutable fields, as upstream's `ValidatePodUpdate`
+/// does: images, additional tolerations, removed scheduling gates and a shorter
+/// `activeDeadlineSeconds`.
+final class PodUpdateRules {
+  private static final String MAY_CHANGE =
+      "`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,"
+          + "`spec.tolerations` (only additions to existing tolerations),"
+          + "`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously"
+          + " negative)";
+  private static final List<String> CONTAINERS = List.of("containers", "initContainers");
+
+  private PodUpdateRules() {}
+
+  static void check(ValidatedField spec, ValidatedField old, PodValidationOptions options) {
+    for (String list : CONTAINERS) {
+      if (spec.field(list).size() != old.field(list).size()) {
+        spec.field(list).reportForbidden("pod updates may not add or remove containers");
+        return;
+      }
+      for (ValidatedField container : spec.field(list).items()) {
+        container.field("image").requireNonEmpty();
+        ContainerRules.checkImage(container);
+      }
+    }
+    checkDeadline(spec.field("activeDeadlineSeconds"), old.field("activeDeadlineSeconds"));
+    TolerationRules.checkOnlyAdded(
+        spec.field("tolerations"), old.field("tolerations"), options.allowLtAndGtTolerations());
+    checkGates(spec.field("schedulingGates"), old.field("schedulingGates"));
+    ObjectValue before = old.object();
+    ObjectValue kept = withoutAllowedChanges(spec.object(), before);
+    if (old.field("schedulingGates").size() > 0) {
+      GatedPodRules.check(spec, old);
+      kept = GatedPodRules.withoutAllowedChanges(kept, before);
+    }
+    if (kept.equals(before)) {
+      return;
+    }
+    // Specifications that differ may still be equal as Go's structs.
+    ObjectValue oldStruct = GoPodStructs.of("PodSpec", before);
+    ObjectValue newStruct = GoPodStructs.of("PodSpec", kept);
+    if (!oldStruct.equals(newStruct)) {
+      spec.reportForbidden(
+          "pod updates may not change fields other than "
+              + MAY_CHANGE
+              + "\n"
+              + JsonDiff.of(oldStruct, newStruct));
+    }
+  }
+
+  private static void checkDeadline(ValidatedField deadline, ValidatedField old) {
+    OptionalLong before = old.integer();
+    if (!deadline.isPresent()) {
+      if (before.isPresent()) {
+        deadline.reportInvalid("must not update from a positive integer to nil value", "null");
+      }
+      return;
+    }
+    deadline.requireBetween(0, Integer.MAX_VALUE);
+    if (before.isPresent() && before.getAsLong() < deadline.integer().orElse(0)) {
+      deadline.reportInvalid("must be less than or equal to previous value");
+    }
+  }
+
+  private static void checkGates(ValidatedField gates, ValidatedField old) {
+    Set<String> known = new HashSet<>();
+    old.items().forEach(gate -> known.add(gate.field("name").text()));
+    for (ValidatedField gate : gates.items()) {
+      String name = gate.field("name").text();
+      if (!known.contains(name)) {
+        gate.field("name")
+            .reportForbidden(
+                "only deletion is allowed, but found new scheduling gate '" + name + "'");
+      }
+    }
+  }
+
+  /// Returns the changed specification, but with the stored values of all mutable fields.
+  private static ObjectValue withoutAllowedChanges(ObjectValue spec, ObjectValue old) {
+    ObjectValue kept = spec;
+    for (String list : CONTAINERS) {
+      if (spec.has(list)) {
+        kept = kept.with(list, withImages(spec.items(list), old.items(list)));
+      }
+    }
+    for (String name : List.of("activeDeadlineSeconds", "schedulingGates", "tolerations")) {
+      kept = ObjectValues.copyMember(kept, old, name);
+    }
+    boolean correctsNegativeValue =
+        old.integer("terminationGracePeriodSeconds").orElse(0L) < 0
+            && Objects.equals(spec.integer("terminationGracePeriodSeconds"), Optional.of(1L));
+    return correctsNegativeValue
+        ? ObjectValues.copyMember(kept, old, "terminationGracePeriodSeconds")
+        : kept;
+  }
+
+  private static ListValue withImages(List<Value> containers, List<Value> old) {
+    List<Value> kept = new ArrayList<>();
+    for (int i = 0; i < containers.size(); i++) {
+      kept.add(
+          ObjectValues.copyMember(
+              (ObjectValue) containers.get(i), (ObjectValue) old.get(i), "image"));
+    }
+    return new ListValue(kept);
+  }
+
+  /// Checks that the existing ephemeral containers are unchanged.
+  static void checkEphemeralContainers(ValidatedField spec, ValidatedField old) {
+    ValidatedField containers = spec.field("ephemeralContainers");
+    for (ValidatedField before : old.field("ephemeralContainers").items()) {
+      String name = before.field("name").text();
+      // Like upstream, takes the last container that has the name.
+      Optional<ValidatedField> now =
+          containers.items().stream().filter(c -> c.field("name").is(name)).reduce((_, b) -> b);
+      String what = "existing ephemeral containers " + FieldError.quote(name);
+      if (now.isEmpty()) {
+        containers.reportForbidden(what + " may not be removed\n");
+        continue;
+      }
+      ObjectValue oldStruct = GoPodStructs.of("EphemeralContainer", before.object());
+      ObjectValue newStruct = GoPodStructs.of("EphemeralContainer", now.get().object());
+      if (!oldStruct.equals(newStruct)) {
+        containers.reportForbidden(
+            what + " may not be changed\n" + JsonDiff.of(oldStruct, newStruct));
+      }
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.binnacle.apis.core.podspec;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.Formats;
+import io.binnacle.apis.validation.PathRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Validates environment variables, as upstream's `ValidateEnv`, `ValidateEnvFrom` and
+/// `validateFileKeyRefVolumes` do.
+final class EnvironmentRules {
+  private EnvironmentRules() {}
+
+  static void checkVariables(ValidatedField variables) {
+    for (ValidatedField variable : variables.items()) {
+      ValidatedField name = variable.field("name");
+      if (name.requireNonEmpty()) {
+        name.reportErrors(Formats.variableName(name.text()));
+      }
+      if (variable.field("valueFrom").isPresent()) {
+        checkValueFrom(variable.field("valueFrom"), variable.field("value"));
+      }
+    }
+  }
+
+  private static void checkValueFrom(ValidatedField from, ValidatedField value) {
+    int sources = 0;
+    for (String kind :
+        List.of("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef")) {
+      ValidatedField source = from.field(kind);
+      if (!source.isPresent()) {
+        continue;
+      }
+      sources++;
+      switch (kind) {
+        case "fieldRef" -> DownwardApiRules.checkVariableFieldRef(source);
+        case "resourceFieldRef" -> DownwardApiRules.checkVariableResourceFieldRef(source);
+        case "fileKeyRef" -> checkFileKeyRef(source);
+        default -> checkKeyRef(source);
+      }
+    }
+    if (sources == 0) {
+      from.reportInvalid(
+          "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`,"
+              + " `secretKeyRef` or `fileKeyRef`",
+          ValidatedField.NO_VALUE);
+    } else if (!value.isEmpty()) {
+      from.reportInvalid("may not be specified when `value` is not empty", ValidatedField.NO_VALUE);
+    } else if (sources > 1) {
+      from.reportInvalid(
+          "may not have more than one field specified at a time", ValidatedField.NO_VALUE);
+    }
+  }
+
+  private static void checkKeyRef(ValidatedField source) {
+    ValidatedField name = source.field("name");
+    for (String error : NameRules.dnsSubdomain(name.text())) {
+      name.reportInvalid(error, FieldError.quote(name.text()));
+    }
+    ValidatedField key = source.field("key");
+    if (key.requireNonEmpty()) {
+      key.reportErrors(Formats.configKey(key.text()));
+    }
+  }
+
+  private static void checkFileKeyRef(ValidatedField source) {
+    ValidatedField key = source.field("key");
+    if (key.requireNonEmpty()) {
+      key.reportErrors(Formats.variableName(key.text()));
+    }
+    ValidatedField volume = source.field("volumeName");
+    if (volume.requireNonEmpty()) {
+      volume.reportErrors(NameRules.dnsLabel(volume.text()));
+    }
+    if (source.field("path").requireNonEmpty()) {
+      PathRules.checkNoBacksteps(source.field("path"));
+    }
+  }
+
+  static void checkEnvFrom(ValidatedField sources) {
+    for (ValidatedField source : sources.items()) {
+      ValidatedField prefix = source.field("prefix");
+      if (!prefix.isEmpty()) {
+        prefix.reportErrors(Formats.variableName(prefix.text()));
+      }
+      int found = 0;
+      for (String kind : List.of("configMapRef", "secretRef")) {
+        if (source.field(kind).isPresent()) {
+          found++;
+          ValidatedField name = source.field(kind, "name");
+          if (name.requireNonEmpty()) {
+            // A trailing dash is valid, since upstream validates the name as a prefix here.
+            name.reportErrors(ObjectNameRule.DNS_SUBDOMAIN.prefixErrors(name.text()));
+          }
+        }
+      }
+      if (found == 0) {
+        sources.reportInvalid(
+            "must specify one of: `configMapRef` or `secretRef`", ValidatedField.NO_VALUE);
+      } else if (found > 1) {
+        sources.reportInvalid(
+            "may not have more than one field specified at a time", ValidatedField.NO_VALUE);
+      }
+    }
+  }
+
+  /// Checks that the files that `fileKeyRef` refers to are in `emptyDir` volumes.
+  static void checkFileVolumes(ValidatedField spec) {
+    Map<String, ValidatedField> volumes = new HashMap<>();
+    for (ValidatedField volume : spec.field("volumes").items()) {
+      volumes.put(volume.field("name").text(), volume);
+    }
+    for (ValidatedField container : Containers.all(spec)) {
+      for (ValidatedField variable : container.field("env").items()) {
+        ValidatedField file = variable.field("valueFrom", "fileKeyRef");
+        if (!file.isPresent()) {
+          continue;
+        }
+        ValidatedField name = file.field("volumeName");
+        ValidatedField volume = volumes.get(name.text());
+        if (volume == null) {
+          name.report(FieldError.notFound(name.path(), FieldError.quote(name.text())));
+        } else if (!volume.field("emptyDir").isPresent()) {
+          name.reportInvalid(
+              "referenced volume must be of type emptyDir", FieldError.quote(name.text()));
+        }
+      }
+    }
+  }
+}

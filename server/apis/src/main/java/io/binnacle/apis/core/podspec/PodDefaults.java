@@ -1,0 +1,213 @@
+package io.binnacle.apis.core.podspec;
+
+import static io.binnacle.apis.defaults.MissingFields.isZero;
+import static io.binnacle.apis.defaults.MissingFields.mapObjects;
+import static io.binnacle.apis.defaults.TypeDefault.computed;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+
+import io.binnacle.apis.defaults.MissingFields;
+import io.binnacle.apis.defaults.TypeDefault;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The defaults of pods, pod templates, containers and pod volumes.
+public final class PodDefaults {
+  private static final List<String> CONTAINER_LISTS = List.of("containers", "initContainers");
+  private static final List<String> INIT_CONTAINER_ANNOTATIONS =
+      List.of(
+          "pod.beta.kubernetes.io/init-containers",
+          "pod.alpha.kubernetes.io/init-containers",
+          "pod.beta.kubernetes.io/init-container-statuses",
+          "pod.alpha.kubernetes.io/init-container-statuses");
+
+  private static final Pattern IMAGE_NAME =
+      Pattern.compile(
+          "(?:[A-Za-z0-9.\\-\\[\\]:]+/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*+"
+              + "(?:/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*+)*+"
+              + "(?::(?<tag>\\w[\\w.-]{0,127}))?"
+              + "(?:@(?<digest>[A-Za-z][A-Za-z0-9+._-]*:[0-9a-fA-F]{32,}))?");
+
+  private PodDefaults() {}
+
+  public static List<TypeDefault> all() {
+    return List.of(
+        constant("core.v1.Container", "terminationMessagePath", "/dev/termination-log"),
+        constant("core.v1.Container", "terminationMessagePolicy", "File"),
+        constant("core.v1.EphemeralContainer", "terminationMessagePath", "/dev/termination-log"),
+        constant("core.v1.EphemeralContainer", "terminationMessagePolicy", "File"),
+        constant("core.v1.ContainerPort", "protocol", "TCP"),
+        constant("core.v1.Probe", "timeoutSeconds", 1),
+        constant("core.v1.Probe", "periodSeconds", 10),
+        constant("core.v1.Probe", "successThreshold", 1),
+        constant("core.v1.Probe", "failureThreshold", 3),
+        constant("core.v1.HTTPGetAction", "path", "/"),
+        constant("core.v1.HTTPGetAction", "scheme", "HTTP"),
+        constant("core.v1.GRPCAction", "service", ""),
+        constant("core.v1.FileKeySelector", "optional", Value.of(false)),
+        constant("core.v1.ObjectFieldSelector", "apiVersion", "v1"),
+        constant("core.v1.PodSpec", "dnsPolicy", "ClusterFirst"),
+        constant("core.v1.PodSpec", "restartPolicy", "Always"),
+        constant("core.v1.PodSpec", "terminationGracePeriodSeconds", 30),
+        constant("core.v1.PodSpec", "schedulerName", "default-scheduler"),
+        constant("core.v1.PodSpec", "securityContext", ObjectValue.empty()),
+        constant("core.v1.SecretVolumeSource", "defaultMode", 420),
+        constant("core.v1.ConfigMapVolumeSource", "defaultMode", 420),
+        constant("core.v1.DownwardAPIVolumeSource", "defaultMode", 420),
+        constant("core.v1.ProjectedVolumeSource", "defaultMode", 420),
+        constant("core.v1.ServiceAccountTokenProjection", "expirationSeconds", 3600),
+        constant("core.v1.HostPathVolumeSource", "type", ""),
+        constant("core.v1.ISCSIVolumeSource", "iscsiInterface", "default"),
+        constant("core.v1.RBDVolumeSource", "pool", "rbd"),
+        constant("core.v1.RBDVolumeSource", "user", "admin"),
+        constant("core.v1.RBDVolumeSource", "keyring", "/etc/ceph/keyring"),
+        constant("core.v1.AzureDiskVolumeSource", "cachingMode", "ReadWrite"),
+        constant("core.v1.AzureDiskVolumeSource", "kind", "Shared"),
+        constant("core.v1.AzureDiskVolumeSource", "fsType", "ext4"),
+        constant("core.v1.AzureDiskVolumeSource", "readOnly", Value.of(false)),
+        constant("core.v1.ScaleIOVolumeSource", "storageMode", "ThinProvisioned"),
+        constant("core.v1.ScaleIOVolumeSource", "fsType", "xfs"),
+        computed("core.v1.Container", PodDefaults::withPullPolicy),
+        computed("core.v1.EphemeralContainer", PodDefaults::withPullPolicy),
+        computed("core.v1.Volume", PodDefaults::withVolumeDefaults),
+        computed("core.v1.PodSpec", PodDefaults::withMatchingServiceAccounts),
+        computed("core.v1.Pod", PodDefaults::withPodDefaults),
+        computed("core.v1.PodTemplateSpec", PodDefaults::withoutInitContainerAnnotations),
+        computed("core.v1.PodStatus", PodDefaults::withMatchingPodIps));
+  }
+
+  private static ObjectValue withPullPolicy(ObjectValue container) {
+    return isZero(container, "imagePullPolicy")
+        ? container.with("imagePullPolicy", pullPolicy(container.text("image").orElse("")))
+        : container;
+  }
+
+  /// Returns `Always` for images with the tag `latest` or with neither a tag nor a digest. Returns
+  /// `IfNotPresent` for all others, including malformed names.
+  private static Value pullPolicy(String name) {
+    Matcher image = IMAGE_NAME.matcher(name);
+    boolean latest =
+        image.matches()
+            && Optional.ofNullable(image.group("tag"))
+                .map("latest"::equals)
+                .orElse(image.group("digest") == null);
+    return Value.of(latest ? "Always" : "IfNotPresent");
+  }
+
+  private static ObjectValue withVolumeDefaults(ObjectValue volume) {
+    if (volume.names().stream().allMatch("name"::equals)) {
+      return volume.with("emptyDir", ObjectValue.empty());
+    }
+    Optional<ObjectValue> image = volume.object("image");
+    return image.isPresent() && isZero(image.get(), "pullPolicy")
+        ? volume.withAt(pullPolicy(image.get().text("reference").orElse("")), "image", "pullPolicy")
+        : volume;
+  }
+
+  /// Keeps `serviceAccount` equal to `serviceAccountName`; the latter takes precedence.
+  private static ObjectValue withMatchingServiceAccounts(ObjectValue spec) {
+    Optional<String> newer = spec.text("serviceAccountName").filter(name -> !name.isEmpty());
+    Optional<String> older = spec.text("serviceAccount").filter(name -> !name.isEmpty());
+    if (newer.equals(older)) {
+      return spec;
+    }
+    return newer.isPresent()
+        ? spec.with("serviceAccount", Value.of(newer.get()))
+        : spec.with("serviceAccountName", Value.of(older.orElse("")));
+  }
+
+  /// Sets the defaults that apply to pods but not to pod templates.
+  private static ObjectValue withPodDefaults(ObjectValue pod) {
+    ObjectValue spec = pod.object("spec").orElse(ObjectValue.empty());
+    for (String list : CONTAINER_LISTS) {
+      if (!spec.items(list).isEmpty()) {
+        spec = spec.with(list, mapObjects(spec.items(list), PodDefaults::withRequestsFromLimits));
+      }
+    }
+    spec = PodLevelResources.complete(spec);
+    if (!spec.has("enableServiceLinks")) {
+      spec = spec.with("enableServiceLinks", Value.of(true));
+    }
+    // Old objects can have a negative grace period: it becomes one second.
+    if (spec.integer("terminationGracePeriodSeconds").orElse(0L) < 0) {
+      spec = spec.with("terminationGracePeriodSeconds", Value.of(1));
+    }
+    return withoutInitContainerAnnotations(pod).with("spec", withHostPorts(spec));
+  }
+
+  private static ObjectValue withRequestsFromLimits(ObjectValue container) {
+    Optional<ObjectValue> limits = container.object("resources", "limits");
+    if (limits.isEmpty() || limits.get().isEmpty()) {
+      return container;
+    }
+    ObjectValue requests = container.object("resources", "requests").orElse(ObjectValue.empty());
+    return container.withAt(MissingFields.add(requests, limits.get()), "resources", "requests");
+  }
+
+  /// Sets a missing `hostPort` to `containerPort` for pods on the host's network.
+  private static ObjectValue withHostPorts(ObjectValue spec) {
+    if (!spec.flag("hostNetwork")) {
+      return spec;
+    }
+    ObjectValue result = spec;
+    for (String list : CONTAINER_LISTS) {
+      if (result.has(list)) {
+        result =
+            result.with(
+                list, mapObjects(result.items(list), PodDefaults::withHostPortsInContainer));
+      }
+    }
+    return result;
+  }
+
+  private static ObjectValue withHostPortsInContainer(ObjectValue container) {
+    if (!container.has("ports")) {
+      return container;
+    }
+    return container.with(
+        "ports",
+        mapObjects(
+            container.items("ports"),
+            port -> {
+              Optional<Value> number = port.get("containerPort");
+              return isZero(port, "hostPort") && number.isPresent()
+                  ? port.with("hostPort", number.get())
+                  : port;
+            }));
+  }
+
+  /// Removes the annotations in which old Kubernetes versions kept init containers, so that no
+  /// client reads them.
+  private static ObjectValue withoutInitContainerAnnotations(ObjectValue holder) {
+    ObjectValue result = holder;
+    Optional<ObjectValue> annotations = holder.object("metadata", "annotations");
+    if (annotations.isPresent()) {
+      for (String annotation : INIT_CONTAINER_ANNOTATIONS) {
+        if (annotations.get().has(annotation)) {
+          result = result.withoutAt("metadata", "annotations", annotation);
+        }
+      }
+    }
+    return result;
+  }
+
+  /// Keeps `podIP` equal to the first item of `podIPs`; `podIP` takes precedence.
+  private static ObjectValue withMatchingPodIps(ObjectValue status) {
+    String single = status.text("podIP").orElse("");
+    String first =
+        status.items("podIPs").stream()
+            .findFirst()
+            .flatMap(v -> v instanceof ObjectValue address ? address.text("ip") : Optional.empty())
+            .orElse("");
+    if (single.equals(first)) {
+      return status;
+    }
+    return single.isEmpty()
+        ? status.with("podIP", Value.of(first))
+        : status.with("podIPs", ListValue.of(ObjectValue.of("ip", Value.of(single))));
+  }
+}

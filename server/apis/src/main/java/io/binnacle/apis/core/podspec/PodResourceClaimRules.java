@@ -1,0 +1,56 @@
+package io.binnacle.apis.core.podspec;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.HashSet;
+import java.util.Set;
+
+/// Validates the resource claims of a pod, as upstream's `validatePodResourceClaims` does.
+final class PodResourceClaimRules {
+  private PodResourceClaimRules() {}
+
+  /// @return the names of all claims
+  static Set<String> check(ValidatedField claims, boolean mirrorPod) {
+    Set<String> names = new HashSet<>();
+    for (ValidatedField claim : claims.items()) {
+      ValidatedField name = claim.field("name");
+      if (mirrorPod) {
+        // Upstream gives no path here.
+        claim.withPath("").reportForbidden("static pods do not support resource claims");
+        names.add(name.text());
+        continue;
+      }
+      if (name.requireNonEmpty()) {
+        if (!names.add(name.text())) {
+          name.reportDuplicate();
+        } else {
+          name.reportErrors(NameRules.dnsLabel(name.text()));
+        }
+      }
+      checkSource(claim);
+    }
+    names.remove("");
+    return names;
+  }
+
+  private static void checkSource(ValidatedField claim) {
+    ValidatedField existing = claim.field("resourceClaimName");
+    ValidatedField template = claim.field("resourceClaimTemplateName");
+    if (existing.isPresent() && template.isPresent()) {
+      claim.reportInvalid(
+          "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified",
+          GoPodStructs.toJson("PodResourceClaim", claim));
+    }
+    if (!existing.isPresent() && !template.isPresent()) {
+      claim.reportInvalid(
+          "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`",
+          GoPodStructs.toJson("PodResourceClaim", claim));
+    }
+    if (existing.isPresent()) {
+      existing.reportErrors(NameRules.dnsSubdomain(existing.text()));
+    }
+    if (template.isPresent()) {
+      template.reportErrors(NameRules.dnsSubdomain(template.text()));
+    }
+  }
+}

@@ -1,0 +1,218 @@
+package io.binnacle.apis.core.podspec;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.pod.PodResources;
+import io.binnacle.apimachinery.pod.ResourceList;
+import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.model.Quantity;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/// Validates resource requests and limits, as upstream's `validateResourceRequirements` and
+/// `validatePodResources` do.
+public final class ResourceRequirementRules {
+  private static final List<String> POD_RESOURCES = List.of("cpu", "hugepages-", "memory");
+
+  private ResourceRequirementRules() {}
+
+  /// Validates the resources of a container.
+  ///
+  /// @param claims the names of the pod's resource claims
+  static void checkContainer(
+      ValidatedField requirements, Set<String> claims, PodValidationOptions options) {
+    check(requirements, ResourceRules::checkContainerResourceName, claims, options);
+  }
+
+  /// Validates the overhead of a pod as if it were limits of a container.
+  static void checkOverhead(ValidatedField overhead, PodValidationOptions options) {
+    for (String name : overhead.keys()) {
+      ValidatedField entry = overhead.withPath(overhead.path() + ".limits").entry(name);
+      checkAmount(entry, name, ResourceRules::checkContainerResourceName);
+      checkHugePages(entry, name, options);
+    }
+    if (overhead.keys().stream().anyMatch(ResourceRules::isHugePages)
+        && !overhead.keys().contains("cpu")
+        && !overhead.keys().contains("memory")) {
+      overhead.reportForbidden("HugePages require cpu or memory");
+    }
+  }
+
+  private static void check(
+      ValidatedField requirements,
+      BiConsumer<ValidatedField, String> nameRule,
+      Set<String> claims,
+      PodValidationOptions options) {
+    ValidatedField limits = requirements.field("limits");
+    ValidatedField requests = requirements.field("requests");
+    for (String name : limits.keys()) {
+      checkAmount(limits.entry(name), name, nameRule);
+      checkHugePages(limits.entry(name), name, options);
+    }
+    for (String name : requests.keys()) {
+      ValidatedField request = requests.entry(name);
+      ValidatedField limit = limits.entry(name);
+      checkAmount(request, name, nameRule);
+      if (limit.isPresent()) {
+        checkRequestWithinLimit(requests, request, limit, name);
+      } else if (!ResourceRules.allowsOvercommit(name)) {
+        limits.reportRequired("Limit must be set for non overcommitable resources");
+      }
+      checkHugePages(request, name, options);
+    }
+    Set<String> names = new HashSet<>(limits.keys());
+    names.addAll(requests.keys());
+    if (names.stream().anyMatch(ResourceRules::isHugePages)
+        && !names.contains("cpu")
+        && !names.contains("memory")) {
+      requirements.reportForbidden("HugePages require cpu or memory");
+    }
+    checkClaims(requirements.field("claims"), claims);
+  }
+
+  private static void checkAmount(
+      ValidatedField entry, String name, BiConsumer<ValidatedField, String> nameRule) {
+    nameRule.accept(entry, name);
+    ResourceRules.checkAmount(entry, name);
+  }
+
+  private static void checkHugePages(
+      ValidatedField amount, String name, PodValidationOptions options) {
+    if (ResourceRules.isHugePages(name)
+        && !options.allowPartialHugePages()
+        && !ResourceRules.isMultipleOfPageSize(name, amount)) {
+      String shown = ResourceRules.quantityText(amount);
+      amount.reportInvalid(
+          shown + " is not positive integer multiple of " + name, FieldError.quote(shown));
+    }
+  }
+
+  private static void checkRequestWithinLimit(
+      ValidatedField requests, ValidatedField request, ValidatedField limit, String name) {
+    int order = ResourceRules.valueOf(request).compareTo(ResourceRules.valueOf(limit));
+    String shown = FieldError.quote(ResourceRules.quantityText(request));
+    String bound = name + " limit of " + ResourceRules.quantityText(limit);
+    if (order != 0 && !ResourceRules.allowsOvercommit(name)) {
+      requests.reportInvalid("must be equal to " + bound, shown);
+    } else if (order > 0) {
+      requests.reportInvalid("must be less than or equal to " + bound, shown);
+    }
+  }
+
+  private static void checkClaims(ValidatedField claims, Set<String> known) {
+    Set<String> names = new HashSet<>();
+    for (ValidatedField claim : claims.items()) {
+      String name = claim.field("name").text();
+      if (name.isEmpty()) {
+        claim.reportRequired();
+        continue;
+      }
+      if (names.contains(name)) {
+        reportDuplicate(claim, name);
+      } else {
+        String request = claim.field("request").text();
+        if (!request.isEmpty()) {
+          claim.field("request").reportErrors(NameRules.dnsLabel(request));
+        }
+        String key = request.isEmpty() ? name : name + "/" + request;
+        if (names.contains(key)) {
+          reportDuplicate(claim, key);
+        } else if (request.isEmpty()) {
+          names.stream()
+              .filter(other -> other.startsWith(name + "/"))
+              .forEach(_ -> reportDuplicate(claim, name));
+        }
+        names.add(key);
+      }
+      if (!known.contains(name)) {
+        claim.report(
+            new FieldError(
+                FieldError.Type.NOT_FOUND,
+                claim.path(),
+                "Not found: "
+                    + FieldError.quote(name)
+                    + ": must be one of the names in pod.spec.resourceClaims"
+                    + (known.isEmpty()
+                        ? " which is empty"
+                        : ": " + String.join(", ", new TreeSet<>(known)))));
+      }
+    }
+  }
+
+  private static void reportDuplicate(ValidatedField claim, String name) {
+    claim.report(FieldError.duplicate(claim.path(), FieldError.quote(name)));
+  }
+
+  /// Validates the pod-level resources.
+  static void checkPod(ValidatedField spec, Set<String> claims, PodValidationOptions options) {
+    ValidatedField resources = spec.field("resources");
+    if (!resources.isPresent()) {
+      return;
+    }
+    if (spec.field("os", "name").is("windows")) {
+      resources.reportForbidden("may not be set for a windows pod");
+      return;
+    }
+    if (resources.field("claims").isNotNil()) {
+      resources.field("claims").reportForbidden("claims may not be set for Resources at pod-level");
+    }
+    check(resources, ResourceRequirementRules::checkPodResourceName, claims, options);
+    checkSums(spec, resources);
+  }
+
+  private static void checkPodResourceName(ValidatedField entry, String name) {
+    if (ResourceRules.checkName(entry, name)
+        && !name.equals("cpu")
+        && !name.equals("memory")
+        && !ResourceRules.isHugePages(name)) {
+      entry.report(
+          FieldError.notSupported(entry.path(), ValidatedField.jsonText(name), POD_RESOURCES));
+    }
+  }
+
+  private static void checkSums(ValidatedField spec, ValidatedField resources) {
+    ResourceList requests = PodResources.ofContainers(spec.object(), "requests");
+    checkAtLeast(resources.field("requests"), requests, "requests");
+    ResourceList limits = PodResources.ofContainers(spec.object(), "limits");
+    List<String> hugePages = limits.names().stream().filter(ResourceRules::isHugePages).toList();
+    checkAtLeast(resources.field("limits"), limits.only(hugePages), "limits");
+    List<ValidatedField> containers = spec.field("containers").items();
+    for (int i = 0; i < containers.size(); i++) {
+      ValidatedField containerLimits = containers.get(i).field("resources", "limits");
+      for (String name : containerLimits.keys()) {
+        ValidatedField limit = resources.field("limits").entry(name);
+        if (limit.isPresent()
+            && ResourceRules.valueOf(containerLimits.entry(name))
+                    .compareTo(ResourceRules.valueOf(limit))
+                > 0) {
+          // Upstream reports this on a path that does not exist in the object.
+          resources
+              .withPath(resources.path() + ".containers[" + i + "][" + name + "].limits")
+              .reportInvalid(
+                  "must be less than or equal to pod limits of "
+                      + ResourceRules.quantityText(limit),
+                  FieldError.quote(ResourceRules.quantityText(containerLimits.entry(name))));
+        }
+      }
+    }
+  }
+
+  private static void checkAtLeast(ValidatedField amounts, ResourceList sums, String kind) {
+    for (String name : amounts.keys()) {
+      ValidatedField amount = amounts.entry(name);
+      Quantity sum = sums.quantity(name);
+      if (sums.has(name) && sum.amount().compareTo(ResourceRules.valueOf(amount)) > 0) {
+        amount.reportInvalid(
+            "must be greater than or equal to aggregate container "
+                + kind
+                + " of "
+                + sum.canonical(),
+            FieldError.quote(ResourceRules.quantityText(amount)));
+      }
+    }
+  }
+}

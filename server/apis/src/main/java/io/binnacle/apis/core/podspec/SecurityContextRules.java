@@ -1,0 +1,150 @@
+package io.binnacle.apis.core.podspec;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.Formats;
+import io.binnacle.apis.validation.PathRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.List;
+
+/// Validates the security contexts of containers and pods, as upstream's `ValidateSecurityContext`
+/// and `validatePodSpecSecurityContext` do.
+final class SecurityContextRules {
+  private static final int MAX_PROFILE_LENGTH = 4095;
+  private static final List<String> PROFILE_TYPES =
+      List.of("Localhost", "RuntimeDefault", "Unconfined");
+
+  private SecurityContextRules() {}
+
+  /// Validates the security context of a container.
+  ///
+  /// @param hostUsers whether the pod runs in the host's user namespace
+  static void checkContainer(ValidatedField context, boolean hostUsers) {
+    if (!context.isPresent()) {
+      return;
+    }
+    checkUserId(context.field("runAsUser"));
+    checkUserId(context.field("runAsGroup"));
+    ValidatedField mount = context.field("procMount");
+    if (mount.isPresent()) {
+      mount.requireOneOf(List.of("Default", "Unmasked"));
+      if (hostUsers && mount.is("Unmasked")) {
+        mount.reportInvalid("`hostUsers` must be false to use `Unmasked`");
+      }
+    }
+    checkSeccomp(context.field("seccompProfile"));
+    ValidatedField escalation = context.field("allowPrivilegeEscalation");
+    if (escalation.isPresent() && !escalation.isTrue()) {
+      if (context.field("privileged").isTrue()) {
+        context.reportInvalid(
+            "cannot set `allowPrivilegeEscalation` to false and `privileged` to true",
+            GoPodStructs.toJson("SecurityContext", context));
+      }
+      for (ValidatedField capability : context.field("capabilities", "add").items()) {
+        if (capability.is("CAP_SYS_ADMIN")) {
+          context.reportInvalid(
+              "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add`"
+                  + " CAP_SYS_ADMIN",
+              GoPodStructs.toJson("SecurityContext", context));
+        }
+      }
+    }
+    WindowsRules.checkOptions(context.field("windowsOptions"));
+    checkAppArmor(context.field("appArmorProfile"));
+  }
+
+  /// Validates the security context of a pod.
+  static void checkPod(ValidatedField spec, PodValidationOptions options) {
+    ValidatedField context = spec.field("securityContext");
+    checkUserId(context.field("fsGroup"));
+    checkUserId(context.field("runAsUser"));
+    checkUserId(context.field("runAsGroup"));
+    context.field("supplementalGroups").items().forEach(SecurityContextRules::checkUserId);
+    ValidatedField sharing = spec.field("shareProcessNamespace");
+    if (sharing.isTrue() && spec.field("hostPID").isTrue()) {
+      // In the internal type the field is in the security context.
+      sharing
+          .withPath(context.path() + ".shareProcessNamespace")
+          .reportInvalid("ShareProcessNamespace and HostPID cannot both be enabled");
+    }
+    SysctlRules.check(spec, options);
+    if (context.field("fsGroupChangePolicy").isPresent()) {
+      context.field("fsGroupChangePolicy").requireOneOf(List.of("Always", "OnRootMismatch"));
+    }
+    checkSeccomp(context.field("seccompProfile"));
+    WindowsRules.checkOptions(context.field("windowsOptions"));
+    checkAppArmor(context.field("appArmorProfile"));
+    if (context.field("supplementalGroupsPolicy").isPresent()) {
+      context.field("supplementalGroupsPolicy").requireOneOf(List.of("Merge", "Strict"));
+    }
+    if (context.field("seLinuxChangePolicy").isPresent()) {
+      context
+          .field("seLinuxChangePolicy")
+          .requireOneOf(
+              options.allowAnySelinuxPolicy()
+                  ? List.of("MountOption", "Recursive")
+                  : List.of("Recursive"));
+    }
+  }
+
+  private static void checkUserId(ValidatedField id) {
+    if (id.integer().isPresent()) {
+      id.reportErrors(Formats.userId(id.integer().getAsLong()));
+    }
+  }
+
+  private static void checkSeccomp(ValidatedField profile) {
+    if (!profile.isPresent()) {
+      return;
+    }
+    ValidatedField type = profile.field("type");
+    ValidatedField path = profile.field("localhostProfile");
+    if (type.requireNonEmpty("type is required when seccompProfile is set")) {
+      type.requireOneOf(PROFILE_TYPES);
+    }
+    if (!type.is("Localhost")) {
+      if (path.isPresent()) {
+        path.reportInvalid(
+            "can only be set when seccomp type is Localhost",
+            GoPodStructs.toJson("SeccompProfile", profile));
+      }
+    } else if (!path.isPresent()) {
+      path.reportRequired("must be set when seccomp type is Localhost");
+    } else {
+      PathRules.checkDescending(path);
+    }
+  }
+
+  private static void checkAppArmor(ValidatedField profile) {
+    if (!profile.isPresent()) {
+      return;
+    }
+    ValidatedField type = profile.field("type");
+    ValidatedField path = profile.field("localhostProfile");
+    switch (type.text()) {
+      case "Localhost" -> checkLocalhostProfile(path);
+      case "RuntimeDefault", "Unconfined" -> {
+        if (path.isPresent()) {
+          path.reportInvalid("can only be set when AppArmor type is Localhost");
+        }
+      }
+      case "" -> type.reportRequired("type is required when appArmorProfile is set");
+      default -> type.reportNotSupported(PROFILE_TYPES);
+    }
+  }
+
+  private static void checkLocalhostProfile(ValidatedField path) {
+    if (!path.isPresent()) {
+      path.reportRequired("must be set when AppArmor type is Localhost");
+      return;
+    }
+    String text = path.text();
+    if (!text.strip().equals(text)) {
+      path.reportInvalid("must not be padded with whitespace", FieldError.quote(text));
+    } else if (text.isEmpty()) {
+      path.reportRequired("must be set when AppArmor type is Localhost");
+    }
+    if (text.length() > MAX_PROFILE_LENGTH) {
+      path.reportTooLong(MAX_PROFILE_LENGTH);
+    }
+  }
+}

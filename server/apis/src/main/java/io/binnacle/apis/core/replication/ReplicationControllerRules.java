@@ -1,0 +1,63 @@
+package io.binnacle.apis.core.replication;
+
+import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apis.core.podspec.PodTemplateRules;
+import io.binnacle.apis.core.podspec.PodValidationOptions;
+import io.binnacle.apis.core.podspec.ReplicaCountRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+
+/// Validates ReplicationControllers and their status, as upstream's `ValidateReplicationController`
+/// does.
+final class ReplicationControllerRules implements KindRules {
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField template = object.field("spec", "template");
+    checkSpec(object.field("spec"), template, PodValidationOptions.forNewTemplate());
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec", "template");
+    checkSpec(
+        object.field("spec"),
+        object.field("spec", "template"),
+        PodValidationOptions.forTemplateUpdate(before));
+  }
+
+  private static void checkSpec(
+      ValidatedField spec, ValidatedField template, PodValidationOptions options) {
+    spec.field("minReadySeconds").requireNotNegative();
+    spec.field("selector").requireNonEmpty();
+    if (spec.field("replicas").isPresent()) {
+      spec.field("replicas").requireNotNegative();
+    } else {
+      spec.field("replicas").reportRequired();
+    }
+    if (!template.isPresent()) {
+      template.reportRequired();
+      return;
+    }
+    ValidatedField labels = template.field("metadata", "labels");
+    if (!spec.field("selector").isEmpty()
+        && !LabelSelector.ofLabels(spec.field("selector").object()).matches(labels.object())) {
+      labels.reportInvalid("`selector` does not match template `labels`");
+    }
+    PodTemplateRules.check(template, options);
+    PodTemplateRules.requireAlwaysRestart(template, "ReplicationController");
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField status = object.field("status");
+    ReplicaCountRules.checkNotNegative(
+        status,
+        "replicas",
+        "fullyLabeledReplicas",
+        "readyReplicas",
+        "availableReplicas",
+        "observedGeneration");
+    ReplicaCountRules.checkCounts(status, "fullyLabeledReplicas");
+  }
+}

@@ -1,0 +1,73 @@
+package io.binnacle.apis.core.service;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.PortRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// Validates Endpoints, as `ValidateEndpoints` of Kubernetes 1.36 does.
+final class EndpointsRules implements KindRules {
+  @Override
+  public void validateCreate(ValidatedField object) {
+    boolean allowLoopback = AddressRules.belongToApiServers(object);
+    object.field("subsets").items().forEach(subset -> checkSubset(subset, allowLoopback));
+  }
+
+  /// Validates the subsets only if they changed, so that invalid addresses that are already stored
+  /// are accepted.
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    if (!object
+        .field("subsets")
+        .value()
+        .equals(ValidatedField.ignoringErrors(old).field("subsets").value())) {
+      validateCreate(object);
+    }
+  }
+
+  private static void checkSubset(ValidatedField subset, boolean allowLoopback) {
+    List<ValidatedField> ready = subset.field("addresses").items();
+    List<ValidatedField> notReady = subset.field("notReadyAddresses").items();
+    if (ready.isEmpty() && notReady.isEmpty()) {
+      subset.reportRequired("must specify `addresses` or `notReadyAddresses`");
+    }
+    ready.forEach(address -> checkAddress(address, allowLoopback));
+    notReady.forEach(address -> checkAddress(address, allowLoopback));
+    List<ValidatedField> ports = subset.field("ports").items();
+    ports.forEach(port -> checkPort(port, ports.size() > 1));
+  }
+
+  private static void checkAddress(ValidatedField address, boolean allowLoopback) {
+    ValidatedField ip = address.field("ip");
+    AddressRules.checkLegacyIp(ip, List.of());
+    ValidatedField hostname = address.field("hostname");
+    if (!hostname.isEmpty()) {
+      hostname.reportErrors(NameRules.dnsLabel(hostname.text()));
+    }
+    ValidatedField node = address.field("nodeName");
+    if (node.isPresent()) {
+      node.reportErrors(NameRules.dnsSubdomain(node.text()));
+    }
+    AddressRules.checkEndpointIp(ip, allowLoopback);
+  }
+
+  private static void checkPort(ValidatedField port, boolean nameRequired) {
+    ValidatedField name = port.field("name");
+    if (name.isEmpty()) {
+      if (nameRequired) {
+        name.reportRequired();
+      }
+    } else {
+      name.reportErrors(NameRules.dnsLabel(name.text()));
+    }
+    PortRules.checkNumber(port.field("port"));
+    PortRules.checkProtocol(port.field("protocol"));
+    ValidatedField protocol = port.field("appProtocol");
+    if (protocol.isPresent()) {
+      protocol.reportErrors(NameRules.labelKey(protocol.text()));
+    }
+  }
+}

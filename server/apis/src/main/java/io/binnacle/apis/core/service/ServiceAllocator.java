@@ -1,0 +1,320 @@
+package io.binnacle.apis.core.service;
+
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.allocation.Allocation;
+import io.binnacle.apis.allocation.AllocationLookup;
+import io.binnacle.apis.allocation.AllocationSources;
+import io.binnacle.apis.allocation.Freshness;
+import io.binnacle.apis.allocation.ServiceAllocations;
+import io.binnacle.apis.allocation.ServiceIpRange;
+import io.binnacle.apis.allocation.ServiceIpRanges;
+import io.binnacle.apis.allocation.Services;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// Chooses the IP addresses and node ports of a Service in one write, as upstream's
+/// `pkg/registry/core/service/storage/alloc.go` does. Confined to one thread.
+final class ServiceAllocator {
+  static final int FIRST_NODE_PORT = 30_000;
+  static final int LAST_NODE_PORT = 32_767;
+
+  private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
+  private static final int RANDOM_TRIES = 64;
+
+  private final ServiceIpRanges ranges;
+  private final AllocationLookup existing;
+  private final RandomGenerator random;
+  private final String name;
+  private final boolean dryRun;
+  private final Optional<ObjectValue> old;
+
+  /// The allocations of the stored Service.
+  private final Set<Allocation> stored;
+
+  /// The allocations chosen for the Service in this write.
+  private final Set<Allocation> chosen = new HashSet<>();
+
+  private ObjectValue service;
+
+  ServiceAllocator(
+      ObjectValue service,
+      Optional<ObjectValue> old,
+      WriteContext context,
+      AllocationSources sources) {
+    this.ranges = sources.ranges();
+    this.existing = sources.existing();
+    this.random = sources.random();
+    this.name = context.key().name();
+    this.dryRun = context.dryRun();
+    this.old = old;
+    this.service = service;
+    this.stored = old.map(ServiceAllocations::of).orElse(Set.of());
+  }
+
+  ObjectValue allocate() {
+    allocateAddresses();
+    allocateNodePorts();
+    allocateHealthCheckNodePort();
+    return service;
+  }
+
+  private void allocateAddresses() {
+    if (Services.isExternalName(service) || Services.isHeadless(service)) {
+      return;
+    }
+    List<String> families = Services.families(service);
+    List<String> addresses = new ArrayList<>(Services.clusterIps(service));
+    for (int i = firstWithoutAddress(families); i < families.size(); i++) {
+      if (i >= addresses.size()) {
+        addresses.add(freeAddress(families.get(i)));
+      } else {
+        chooseRequestedAddress(addresses.get(i), addresses);
+      }
+    }
+    if (!addresses.equals(Services.clusterIps(service))) {
+      service =
+          service
+              .withAt(Value.of(addresses.getFirst()), "spec", "clusterIP")
+              .withAt(
+                  new ListValue(addresses.stream().<Value>map(Value::of).toList()),
+                  "spec",
+                  "clusterIPs");
+    }
+  }
+
+  /// Returns the index of the first family that needs an address: an existing Service gets an
+  /// address only when a second family is added. Validation refuses all other changes of addresses.
+  private int firstWithoutAddress(List<String> families) {
+    if (old.isEmpty() || Services.isExternalName(old.get())) {
+      return 0;
+    }
+    boolean familyAdded = Services.families(old.get()).size() == 1 && families.size() == 2;
+    return familyAdded && !Services.isHeadless(old.get()) ? 1 : families.size();
+  }
+
+  private void chooseRequestedAddress(String requested, List<String> addresses) {
+    Optional<IpAddress> address = IpAddress.parse(requested);
+    if (address.isEmpty()) {
+      // Validation refuses the address later, with upstream's message.
+      return;
+    }
+    String reason;
+    if (!isInRange(address.get())) {
+      reason = outOfRangeMessage(requested);
+    } else if (dryRun || chooseRequested(Allocation.address(address.get().toString()))) {
+      // Upstream's dry run does not check whether the address is taken.
+      return;
+    } else {
+      reason = "provided IP is already allocated";
+    }
+    throw ApiErrors.invalid(
+        SERVICE,
+        name,
+        List.of(
+            FieldError.invalid(
+                "spec.clusterIPs",
+                Services.goList(addresses),
+                "failed to allocate IP " + requested + ": " + reason)));
+  }
+
+  /// Looks into the watch cache first, then into the store: a ServiceCIDR that became ready through
+  /// another server may not be in the cache yet.
+  private boolean isInRange(IpAddress address) {
+    return Stream.of(Freshness.values())
+        .anyMatch(
+            freshness -> ranges.readyRanges(freshness).stream().anyMatch(r -> r.contains(address)));
+  }
+
+  private String outOfRangeMessage(String address) {
+    List<ServiceIpRange> ready = ranges.readyRanges(Freshness.CACHED);
+    return dryRun && !ready.isEmpty()
+        ? "the provided IP ("
+            + address
+            + ") is not in the valid range. The range of valid IPs is "
+            + ready.getFirst()
+        : "the provided network does not match the current range";
+  }
+
+  private String freeAddress(String family) {
+    for (Freshness freshness : Freshness.values()) {
+      List<ServiceIpRange> ready =
+          ranges.readyRanges(freshness).stream()
+              .filter(r -> r.family().toString().equals(family))
+              .toList();
+      Optional<String> address = freeAddress(ready);
+      if (address.isPresent()) {
+        return address.get();
+      }
+    }
+    throw ApiErrors.internal(
+        "failed to allocate a serviceIP for Service " + FieldError.quote(name) + ": range is full");
+  }
+
+  /// Tries random addresses of each range first, then all addresses in order: a full range then
+  /// costs little as long as another has free addresses.
+  private Optional<String> freeAddress(List<ServiceIpRange> ready) {
+    if (dryRun) {
+      // As upstream, a dry run returns the network address, which no Service can get.
+      return ready.stream().findFirst().map(range -> range.network().networkAddress().toString());
+    }
+    return Stream.concat(
+            ready.stream().flatMap(range -> range.randomAddresses(random).limit(RANDOM_TRIES)),
+            ready.stream().flatMap(range -> range.allAddresses(random)))
+        .filter(address -> tryChoose(Allocation.address(address)))
+        .findFirst();
+  }
+
+  private void allocateNodePorts() {
+    List<Value> ports = service.items("spec", "ports");
+    boolean needed = Services.needsNodePort(service);
+    if (ports.isEmpty() || !(needed || Services.isLoadBalancer(service))) {
+      return;
+    }
+    List<Value> allocated = new ArrayList<>();
+    Map<Long, Long> chosenByPort = new HashMap<>();
+    for (int i = 0; i < ports.size(); i++) {
+      Value value = ports.get(i);
+      if (value instanceof ObjectValue port && (nodePort(port) != 0 || needed)) {
+        String path = "spec.ports[" + i + "].nodePort";
+        long number =
+            old.isEmpty()
+                ? nodePortOfNewService(port, path, chosenByPort)
+                : nodePortOfExistingService(port, path);
+        value = port.with("nodePort", NumberValue.of(number));
+      }
+      allocated.add(value);
+    }
+    service = service.withAt(new ListValue(allocated), "spec", "ports");
+  }
+
+  /// Returns the node port for a port of a new Service, and chooses one if necessary. Ports with
+  /// the same number and different protocols share a node port; a client may request it for any of
+  /// them.
+  private long nodePortOfNewService(ObjectValue port, String path, Map<Long, Long> chosenByPort) {
+    long ownRequest = nodePort(port);
+    Long shared = chosenByPort.get(portNumber(port));
+    if (shared != null) {
+      if (ownRequest != 0 && ownRequest != shared) {
+        chooseRequestedNodePort(ownRequest, path);
+        return ownRequest;
+      }
+      return shared;
+    }
+    long requested = requestedNodePort(portNumber(port));
+    if (requested != 0) {
+      chooseRequestedNodePort(requested, path);
+    }
+    long nodePort = requested == 0 ? freeNodePort() : requested;
+    chosenByPort.put(portNumber(port), nodePort);
+    return nodePort;
+  }
+
+  /// Returns the node port that the client requested for a port number; 0 if there is none.
+  private long requestedNodePort(long portNumber) {
+    for (Value other : service.items("spec", "ports")) {
+      if (other instanceof ObjectValue port
+          && portNumber(port) == portNumber
+          && nodePort(port) != 0) {
+        return nodePort(port);
+      }
+    }
+    return 0;
+  }
+
+  /// Returns the node port for a port of an existing Service, and chooses one if necessary.
+  private long nodePortOfExistingService(ObjectValue port, String path) {
+    long requested = nodePort(port);
+    if (requested == 0) {
+      return freeNodePort();
+    }
+    Allocation allocation = Allocation.nodePort(requested);
+    if (!stored.contains(allocation) && !chosen.contains(allocation)) {
+      chooseRequestedNodePort(requested, path);
+    }
+    return requested;
+  }
+
+  private static long nodePort(ObjectValue port) {
+    return port.integer("nodePort").orElse(0L);
+  }
+
+  private static long portNumber(ObjectValue port) {
+    return port.integer("port").orElse(0L);
+  }
+
+  private void chooseRequestedNodePort(long number, String path) {
+    String reason;
+    // Upstream's dry run checks only whether the port is taken.
+    if (!dryRun && (number < FIRST_NODE_PORT || number > LAST_NODE_PORT)) {
+      reason =
+          "provided port is not in the valid range. The range of valid ports is "
+              + FIRST_NODE_PORT
+              + "-"
+              + LAST_NODE_PORT;
+    } else if (chooseRequested(Allocation.nodePort(number))) {
+      return;
+    } else {
+      reason = "provided port is already allocated";
+    }
+    throw ApiErrors.invalid(
+        SERVICE, name, List.of(FieldError.invalid(path, Long.toString(number), reason)));
+  }
+
+  private long freeNodePort() {
+    int span = LAST_NODE_PORT - FIRST_NODE_PORT + 1;
+    int start = random.nextInt(span);
+    for (int i = 0; i < span; i++) {
+      long candidate = FIRST_NODE_PORT + (long) (start + i) % span;
+      if (tryChoose(Allocation.nodePort(candidate))) {
+        return candidate;
+      }
+    }
+    throw ApiErrors.internal("failed to allocate a nodePort: range is full");
+  }
+
+  private void allocateHealthCheckNodePort() {
+    if (!Services.needsHealthCheckPort(service)) {
+      return;
+    }
+    long requested = service.integer("spec", "healthCheckNodePort").orElse(0L);
+    if (requested == 0) {
+      service = service.withAt(NumberValue.of(freeNodePort()), "spec", "healthCheckNodePort");
+    } else if (!stored.contains(Allocation.nodePort(requested))) {
+      chooseRequestedNodePort(requested, "spec.healthCheckNodePort");
+    }
+  }
+
+  /// Chooses an address or port if the watch cache knows it to be free, and returns whether it did.
+  /// If another Service got it first, the commit fails and the write is retried.
+  private boolean tryChoose(Allocation allocation) {
+    return !stored.contains(allocation)
+        && !existing.isAllocated(allocation, Freshness.CACHED)
+        && chosen.add(allocation);
+  }
+
+  /// Chooses an address or port that the client requested, and returns whether it is free. If it is
+  /// allocated according to the watch cache, the store is read too: another server may have
+  /// released it a moment ago. A dry run reads the store in any case, since no commit would find a
+  /// conflict.
+  private boolean chooseRequested(Allocation allocation) {
+    boolean taken =
+        (dryRun || existing.isAllocated(allocation, Freshness.CACHED))
+            && existing.isAllocated(allocation, Freshness.NEWEST);
+    return !taken && chosen.add(allocation);
+  }
+}

@@ -1,0 +1,188 @@
+package io.binnacle.apis.core.service;
+
+import io.binnacle.apis.allocation.AllocationSources;
+import io.binnacle.apis.allocation.Services;
+import io.binnacle.apis.kind.ClusterLookups;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The strategy for Services: the server allocates an IP address for each family, and node ports
+/// where the type needs them.
+final class ServiceStrategy implements Strategy {
+  private final KindTraits traits;
+  private final AllocationSources allocations;
+  private final ServiceIpFamilies ipFamilies;
+
+  ServiceStrategy(KindTraits traits, ClusterLookups cluster) {
+    this.traits = traits;
+    this.allocations = cluster.allocations();
+    this.ipFamilies = new ServiceIpFamilies(allocations.families());
+  }
+
+  @Override
+  public KindTraits traits() {
+    return traits;
+  }
+
+  @Override
+  public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
+    ObjectValue service = traits.dropStatus(object);
+    String address = service.text("spec", "clusterIP").orElse("");
+    if (!address.isEmpty() && Services.clusterIps(service).isEmpty()) {
+      service = service.withAt(ListValue.of(Value.of(address)), "spec", "clusterIPs");
+    }
+    return withoutTrafficPolicy(
+        ipFamilies.withIpFamilyFields(context.key().name(), service, Optional.empty()));
+  }
+
+  @Override
+  public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
+    ObjectValue service = traits.keepStatus(object, old);
+    service = withStoredAllocations(withMatchingAddresses(service, old), old);
+    service = ipFamilies.withIpFamilyFields(context.key().name(), service, Optional.of(old));
+    return withoutTrafficPolicy(withoutTypeDependentFields(service, old));
+  }
+
+  @Override
+  public ObjectValue allocate(ObjectValue object, Optional<ObjectValue> old, WriteContext context) {
+    return new ServiceAllocator(object, old, context, allocations).allocate();
+  }
+
+  /// Makes `clusterIPs` agree with `clusterIP` for clients that set only the latter.
+  private static ObjectValue withMatchingAddresses(ObjectValue service, ObjectValue old) {
+    String before = old.text("spec", "clusterIP").orElse("");
+    String after = service.text("spec", "clusterIP").orElse("");
+    List<String> allBefore = Services.clusterIps(old);
+    List<String> allAfter = Services.clusterIps(service);
+    if (before.equals(after)) {
+      return allAfter.isEmpty() ? copySpecField(service, old, "clusterIPs") : service;
+    }
+    if (!allBefore.equals(allAfter) && !(allAfter.isEmpty() && !after.isEmpty())) {
+      return service;
+    }
+    return after.isEmpty()
+        ? service.withoutAt("spec", "clusterIPs")
+        : service.withAt(ListValue.of(Value.of(after)), "spec", "clusterIPs");
+  }
+
+  /// Keeps allocated addresses and ports that the update leaves out: `patchAllocatedValues`
+  /// upstream.
+  private static ObjectValue withStoredAllocations(ObjectValue updated, ObjectValue old) {
+    ObjectValue service = updated;
+    if (!Services.isExternalName(old) && !Services.isExternalName(service)) {
+      if (service.text("spec", "clusterIP").orElse("").isEmpty()) {
+        service = copySpecField(service, old, "clusterIP");
+      }
+      if (Services.clusterIps(service).isEmpty()) {
+        service = copySpecField(service, old, "clusterIPs");
+      }
+    }
+    if (Services.needsNodePort(old) && Services.needsNodePort(service)) {
+      service = withNodePortsOf(service, old);
+    }
+    if (Services.needsHealthCheckPort(old)
+        && Services.needsHealthCheckPort(service)
+        && service.integer("spec", "healthCheckNodePort").orElse(0L) == 0) {
+      service = copySpecField(service, old, "healthCheckNodePort");
+    }
+    return service;
+  }
+
+  private static ObjectValue withNodePortsOf(ObjectValue service, ObjectValue old) {
+    Map<String, Long> oldNodePorts = new HashMap<>();
+    for (Value value : old.items("spec", "ports")) {
+      if (value instanceof ObjectValue port) {
+        oldNodePorts.put(port.text("name").orElse(""), port.integer("nodePort").orElse(0L));
+      }
+    }
+    Set<Long> givenNodePorts = new HashSet<>();
+    for (Value value : service.items("spec", "ports")) {
+      if (value instanceof ObjectValue port) {
+        port.integer("nodePort").ifPresent(givenNodePorts::add);
+      }
+    }
+    List<Value> ports = new ArrayList<>();
+    for (Value value : service.items("spec", "ports")) {
+      if (value instanceof ObjectValue port && port.integer("nodePort").orElse(0L) == 0) {
+        long oldNodePort = oldNodePorts.getOrDefault(port.text("name").orElse(""), 0L);
+        ports.add(
+            oldNodePort != 0 && !givenNodePorts.contains(oldNodePort)
+                ? port.with("nodePort", NumberValue.of(oldNodePort))
+                : port);
+      } else {
+        ports.add(value);
+      }
+    }
+    return ports.isEmpty() ? service : service.withAt(new ListValue(ports), "spec", "ports");
+  }
+
+  /// Drops fields that the new type does not have, as upstream's `dropTypeDependentFields` does. A
+  /// field that the client changed too is kept, so that validation refuses it.
+  private static ObjectValue withoutTypeDependentFields(ObjectValue updated, ObjectValue old) {
+    ObjectValue service = updated;
+    if (!Services.isExternalName(old) && Services.isExternalName(service)) {
+      for (String member : List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
+        service = withoutUnchanged(service, old, member);
+      }
+    }
+    if (Services.needsNodePort(old) && !Services.needsNodePort(service)) {
+      service = withoutNodePorts(service);
+    }
+    if (Services.needsHealthCheckPort(old) && !Services.needsHealthCheckPort(service)) {
+      service = withoutUnchanged(service, old, "healthCheckNodePort");
+    }
+    if (Services.isLoadBalancer(old) && !Services.isLoadBalancer(service)) {
+      service = withoutUnchanged(service, old, "allocateLoadBalancerNodePorts");
+      service = withoutUnchanged(service, old, "loadBalancerClass");
+    }
+    if (Services.isExternallyAccessible(old) && !Services.isExternallyAccessible(service)) {
+      service = withoutUnchanged(service, old, "externalTrafficPolicy");
+    }
+    return Services.isLoadBalancer(service)
+        ? service
+        : service.withAt(ObjectValue.empty(), "status", "loadBalancer");
+  }
+
+  /// Drops the internal traffic policy of an ExternalName Service; upstream does so on reads. An
+  /// invalid value is kept, so that validation refuses it.
+  private static ObjectValue withoutTrafficPolicy(ObjectValue service) {
+    return Services.isExternalName(service)
+            && service
+                .text("spec", "internalTrafficPolicy")
+                .filter(Services.TRAFFIC_POLICIES::contains)
+                .isPresent()
+        ? service.withoutAt("spec", "internalTrafficPolicy")
+        : service;
+  }
+
+  private static ObjectValue withoutNodePorts(ObjectValue service) {
+    List<Value> ports = new ArrayList<>();
+    for (Value value : service.items("spec", "ports")) {
+      ports.add(value instanceof ObjectValue port ? port.without("nodePort") : value);
+    }
+    return ports.isEmpty() ? service : service.withAt(new ListValue(ports), "spec", "ports");
+  }
+
+  private static ObjectValue copySpecField(ObjectValue service, ObjectValue old, String member) {
+    Optional<Value> value = old.at("spec", member);
+    return value.isPresent() ? service.withAt(value.get(), "spec", member) : service;
+  }
+
+  private static ObjectValue withoutUnchanged(ObjectValue service, ObjectValue old, String member) {
+    return service.at("spec", member).equals(old.at("spec", member))
+        ? service.withoutAt("spec", member)
+        : service;
+  }
+}

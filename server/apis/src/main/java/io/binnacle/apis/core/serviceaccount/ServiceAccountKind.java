@@ -1,0 +1,68 @@
+package io.binnacle.apis.core.serviceaccount;
+
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
+import static io.binnacle.kernel.operation.Verb.CREATE;
+
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.token.TokenRequests;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apis.warning.AnnotationWarnings;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.request.RequestNotes;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.write.Reviewer;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.ObjectKey;
+import java.util.List;
+
+/// The kind ServiceAccount of `v1`.
+public final class ServiceAccountKind {
+  private static final String ENFORCE_MOUNTABLE_SECRETS = "kubernetes.io/enforce-mountable-secrets";
+
+  public static final KindDefinition DEFINITION =
+      KindDefinition.namespaced("v1", "ServiceAccount", "serviceaccounts")
+          .shortNames("sa")
+          .subresource(
+              "token",
+              new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest"),
+              server -> server.engine().review(tokenRequests(server.tokens())),
+              CREATE)
+          .traits(KindTraits.plain().withDeletedObjectReturned())
+          .strategy(ServiceAccountStrategy::new)
+          .defaults(constant("authentication.v1.TokenRequestSpec", "expirationSeconds", 3600))
+          .metadataChecks("", AS_CHANGED, AS_NEW)
+          .warnings(new ServiceAccountWarnings())
+          .table(ServiceAccountKind.class, o -> row(o.name(), o.age()))
+          .build();
+
+  private ServiceAccountKind() {}
+
+  private static final class ServiceAccountWarnings implements KindWarnings {
+    @Override
+    public void onCreate(ValidatedField account, List<String> warnings) {
+      AnnotationWarnings.checkDeprecatedAnnotation(
+          account.field("metadata", "annotations"),
+          ENFORCE_MOUNTABLE_SECRETS,
+          "deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets",
+          warnings);
+    }
+
+    @Override
+    public void onUpdate(ValidatedField account, ValidatedField old, List<String> warnings) {
+      if (!old.field("metadata", "annotations").entry(ENFORCE_MOUNTABLE_SECRETS).isPresent()) {
+        onCreate(account, warnings);
+      }
+    }
+  }
+
+  private static Reviewer tokenRequests(TokenRequests tokens) {
+    return (request, tokenRequest) ->
+        tokens.answer(
+            new ObjectKey(request.namespace(), request.name()),
+            tokenRequest,
+            new RequestNotes(request.warnings(), request.audit()));
+  }
+}

@@ -1,0 +1,22 @@
+package io.binnacle.apis.core.volume;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.Locale;
+
+/// Validates the names of CSI drivers: `ValidateCSIDriverName` of Kubernetes 1.36.
+public final class CsiDriverNameRules {
+  private static final int LONGEST = 63;
+
+  private CsiDriverNameRules() {}
+
+  public static void check(ValidatedField name) {
+    if (!name.requireNonEmpty()) {
+      return;
+    }
+    if (name.text().length() > LONGEST) {
+      name.reportTooLong(LONGEST);
+    }
+    name.reportErrors(NameRules.dnsSubdomain(name.text().toLowerCase(Locale.ROOT)));
+  }
+}

@@ -1,0 +1,128 @@
+package io.binnacle.apis.core.volume;
+
+import static io.binnacle.apimachinery.table.PrintedObject.UNSET;
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+import static io.binnacle.apis.defaults.MissingFields.isZero;
+import static io.binnacle.apis.defaults.TypeDefault.computed;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
+
+import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apis.warning.AnnotationWarnings;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.apis.warning.NodeLabelWarnings;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind PersistentVolume of `v1`.
+public final class PersistentVolumeKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("v1", "PersistentVolume", "persistentvolumes")
+          .shortNames("pv")
+          .statusSubresource()
+          .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
+          .strategy(PersistentVolumeStrategy::new)
+          .defaults(
+              constant("core.v1.ISCSIPersistentVolumeSource", "iscsiInterface", "default"),
+              constant("core.v1.RBDPersistentVolumeSource", "pool", "rbd"),
+              constant("core.v1.RBDPersistentVolumeSource", "user", "admin"),
+              constant("core.v1.RBDPersistentVolumeSource", "keyring", "/etc/ceph/keyring"),
+              constant("core.v1.ScaleIOPersistentVolumeSource", "storageMode", "ThinProvisioned"),
+              constant("core.v1.ScaleIOPersistentVolumeSource", "fsType", "xfs"),
+              constant("core.v1.PersistentVolumeStatus", "phase", "Pending"),
+              computed(
+                  "core.v1.PersistentVolume", PersistentVolumeKind::withPersistentVolumeDefaults))
+          .metadataChecks("", AS_NEW, AS_NEW)
+          .rules(new PersistentVolumeRules())
+          .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeKind::checkPersistentVolume))
+          .table(PersistentVolumeKind.class, PersistentVolumeKind::cells)
+          .build();
+
+  private PersistentVolumeKind() {}
+
+  private static List<Value> cells(PrintedObject o) {
+    String claim =
+        o.has("spec", "claimRef")
+            ? o.text("spec", "claimRef", "namespace") + "/" + o.text("spec", "claimRef", "name")
+            : "";
+    return row(
+        o.name(),
+        o.scalarOr("0", "spec", "capacity", "storage"),
+        VolumeCells.accessModes(o.texts("spec", "accessModes")),
+        o.text("spec", "persistentVolumeReclaimPolicy"),
+        o.isBeingDeleted() ? "Terminating" : o.text("status", "phase"),
+        claim,
+        VolumeCells.storageClassName(o),
+        o.textOr(UNSET, "spec", "volumeAttributesClassName"),
+        o.text("status", "reason"),
+        o.age(),
+        o.textOr(UNSET, "spec", "volumeMode"));
+  }
+
+  private static void checkPersistentVolume(ValidatedField volume, List<String> warnings) {
+    ValidatedField annotations = volume.field("metadata", "annotations");
+    AnnotationWarnings.checkDeprecatedAnnotation(
+        annotations,
+        AnnotationWarnings.BETA_CLASS_ANNOTATION,
+        "deprecated since v1.8; use \"storageClassName\" attribute instead",
+        warnings);
+    AnnotationWarnings.checkDeprecatedAnnotation(
+        annotations,
+        "volume.beta.kubernetes.io/mount-options",
+        "deprecated since v1.31; use \"mountOptions\" attribute instead",
+        warnings);
+    ValidatedField spec = volume.field("spec");
+    ValidatedField policy = spec.field("persistentVolumeReclaimPolicy");
+    if (policy.is("Recycle")) {
+      warnings.add(
+          policy.path()
+              + ": The Recycle reclaim policy is deprecated. Instead, the recommended approach is"
+              + " to use dynamic provisioning.");
+    }
+    for (ValidatedField term :
+        spec.field("nodeAffinity", "required", "nodeSelectorTerms").items()) {
+      NodeLabelWarnings.checkKeys(term, warnings);
+    }
+    checkVolumeSource(
+        spec, "cephfs", "cephfs", "deprecated in v1.28, non-functional in v1.31+", warnings);
+    checkVolumeSource(
+        spec,
+        "photonPersistentDisk",
+        "photonPersistentDisk",
+        "deprecated in v1.11, non-functional in v1.16+",
+        warnings);
+    checkVolumeSource(
+        spec, "scaleIO", "scaleIO", "deprecated in v1.16, non-functional in v1.22+", warnings);
+    checkVolumeSource(
+        spec, "storageos", "storageOS", "deprecated in v1.22, non-functional in v1.25+", warnings);
+    checkVolumeSource(
+        spec, "glusterfs", "glusterfs", "deprecated in v1.25, non-functional in v1.26+", warnings);
+    checkVolumeSource(
+        spec, "rbd", "rbd", "deprecated in v1.28, non-functional in v1.31+", warnings);
+  }
+
+  /// @param reportedField the name of the field as upstream's message spells it
+  private static void checkVolumeSource(
+      ValidatedField spec, String field, String reportedField, String why, List<String> warnings) {
+    if (spec.field(field).isPresent()) {
+      warnings.add(spec.path() + "." + reportedField + ": " + why);
+    }
+  }
+
+  /// Sets defaults in the specification of a PersistentVolume. The specifications of volumes in
+  /// VolumeAttachments have the same type, but not these defaults.
+  private static ObjectValue withPersistentVolumeDefaults(ObjectValue volume) {
+    ObjectValue spec = volume.object("spec").orElse(ObjectValue.empty());
+    if (isZero(spec, "persistentVolumeReclaimPolicy")) {
+      spec = spec.with("persistentVolumeReclaimPolicy", Value.of("Retain"));
+    }
+    if (!spec.has("volumeMode")) {
+      spec = spec.with("volumeMode", Value.of("Filesystem"));
+    }
+    return volume.with("spec", spec);
+  }
+}

@@ -1,0 +1,179 @@
+package io.binnacle.apis.core.volume;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.JsonDiff;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Validates PersistentVolumes, as `ValidatePersistentVolume` and `ValidatePersistentVolumeUpdate`
+/// of Kubernetes 1.36 do.
+public final class PersistentVolumeRules implements KindRules {
+  private static final List<String> RECLAIM_POLICIES = List.of("Delete", "Recycle", "Retain");
+  private static final String INLINE = "in the context of inline volumes";
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    checkSpec(
+        object.field("spec"),
+        object.field("metadata", "name").text(),
+        /* inline= */ false,
+        /* allowAnyLabelValue= */ false);
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    ValidatedField spec = object.field("spec");
+    boolean allowAnyLabelValue =
+        NodeSelectorRules.hasInvalidLabelValues(before.field("nodeAffinity", "required"));
+    List<FieldError> errors = new ArrayList<>();
+    checkSpec(
+        spec.collectingErrorsIn(errors),
+        object.field("metadata", "name").text(),
+        /* inline= */ false,
+        allowAnyLabelValue);
+    // Upstream's strategy validates twice, which repeats errors.
+    errors.forEach(object::report);
+    errors.forEach(object::report);
+    checkSourceUnchanged(spec, before);
+    // Upstream's paths of this field and the next lack `spec`.
+    spec.field("volumeMode")
+        .withPath("volumeMode")
+        .requireUnchangedEnum(before.field("volumeMode"));
+    ValidatedField affinity = before.field("nodeAffinity");
+    if (affinity.isPresent() && !affinity.value().equals(spec.field("nodeAffinity").value())) {
+      spec.field("nodeAffinity")
+          .withPath("nodeAffinity")
+          .reportInvalid("field is immutable, except for updating from beta label to GA");
+    }
+    ValidatedField attributesClass = spec.field("volumeAttributesClassName");
+    if (before.field("volumeAttributesClassName").isPresent() && !attributesClass.isPresent()) {
+      attributesClass.reportForbidden("update from non-nil value to nil is forbidden");
+    }
+  }
+
+  /// Validates the specification of a volume that is defined inline in another object.
+  public static void checkInline(ValidatedField spec) {
+    checkSpec(spec, "", /* inline= */ true, /* allowAnyLabelValue= */ false);
+  }
+
+  private static void checkSpec(
+      ValidatedField spec, String name, boolean inline, boolean allowAnyLabelValue) {
+    if (inline) {
+      checkInlineFields(spec);
+    }
+    spec.field("accessModes").requireNonEmpty();
+    PersistentVolumeClaimRules.checkAccessModes(spec.field("accessModes"));
+    if (!inline) {
+      checkCapacity(spec.field("capacity"));
+    }
+    checkReclaimPolicy(spec.field("persistentVolumeReclaimPolicy"), inline);
+    ValidatedField affinity = spec.field("nodeAffinity");
+    if (affinity.isPresent() && inline) {
+      affinity.reportForbidden("may not be specified " + INLINE);
+    } else if (affinity.isPresent()) {
+      checkAffinity(affinity, allowAnyLabelValue);
+    }
+    PersistentVolumeSourceRules.check(spec, name, affinity.isPresent() && !inline);
+    if (PersistentVolumeSourceRules.isRoot(spec.field("hostPath", "path").text())
+        && spec.field("persistentVolumeReclaimPolicy").is("Recycle")) {
+      spec.field("persistentVolumeReclaimPolicy")
+          .reportForbidden("may not be 'recycle' for a hostPath mount of '/'");
+    }
+    checkClasses(spec, inline);
+  }
+
+  private static void checkInlineFields(ValidatedField spec) {
+    for (String member : List.of("claimRef", "capacity")) {
+      if (!spec.field(member).isEmpty()) {
+        spec.field(member).reportForbidden("may not be specified " + INLINE);
+      }
+    }
+    if (!spec.field("csi").isPresent()) {
+      spec.field("csi").reportRequired("has to be specified " + INLINE);
+    }
+  }
+
+  private static void checkCapacity(ValidatedField capacity) {
+    capacity.requireNonEmpty();
+    if (!capacity.keys().equals(List.of("storage"))) {
+      capacity.reportNotSupported(List.of("storage"));
+    }
+    for (String key : capacity.keys()) {
+      PersistentVolumeClaimStatusRules.checkNotNegative(capacity.entry(key));
+      ResourceRules.checkPositive(capacity.entry(key));
+    }
+  }
+
+  private static void checkReclaimPolicy(ValidatedField policy, boolean inline) {
+    if (policy.isEmpty()) {
+      return;
+    }
+    if (!inline) {
+      policy.requireOneOf(RECLAIM_POLICIES);
+    } else if (!policy.is("Retain")) {
+      policy.reportForbidden("may only be Retain " + INLINE);
+    }
+  }
+
+  private static void checkAffinity(ValidatedField affinity, boolean allowAnyLabelValue) {
+    ValidatedField required = affinity.field("required");
+    if (required.isPresent()) {
+      NodeSelectorRules.check(required, allowAnyLabelValue);
+    } else {
+      required.reportRequired("must specify required node constraints");
+    }
+  }
+
+  private static void checkClasses(ValidatedField spec, boolean inline) {
+    ValidatedField name = spec.field("storageClassName");
+    ValidatedField mode = spec.field("volumeMode");
+    if (inline) {
+      if (!name.isEmpty()) {
+        name.reportForbidden("may not be specified " + INLINE);
+      }
+      if (mode.isPresent() && !mode.is("Filesystem")) {
+        mode.reportForbidden("may not specify volumeMode other than Filesystem " + INLINE);
+      }
+      return;
+    }
+    PersistentVolumeClaimRules.checkClassName(name);
+    if (mode.isPresent()) {
+      mode.requireOneOf(PersistentVolumeClaimRules.VOLUME_MODES);
+    }
+    ValidatedField attributesClass = spec.field("volumeAttributesClassName");
+    if (attributesClass.isPresent()) {
+      if (attributesClass.requireNonEmpty("an empty string is disallowed")) {
+        PersistentVolumeClaimRules.checkClassName(attributesClass);
+      }
+      if (!spec.field("csi").isPresent()) {
+        spec.field("csi")
+            .reportRequired("has to be specified when using volumeAttributesClassName");
+      }
+    }
+  }
+
+  private static void checkSourceUnchanged(ValidatedField spec, ValidatedField before) {
+    ObjectValue after = spec.object();
+    ObjectValue shown = spec.shownObject();
+    String secret = "controllerExpandSecretRef"; // It may be added, but not changed.
+    if (before.field("csi").isPresent() && !before.field("csi", secret).isPresent()) {
+      after = after.withoutAt("csi", secret);
+      shown = shown.withoutAt("csi", secret);
+    }
+    ObjectValue newSource = GoPersistentVolumeSpec.volumeSource(after);
+    ObjectValue oldSource = GoPersistentVolumeSpec.volumeSource(before.object());
+    if (!newSource.equals(oldSource)) {
+      spec.report(
+          FieldError.forbidden(
+              "spec.persistentvolumesource",
+              "spec.persistentvolumesource is immutable after creation\n"
+                  + JsonDiff.of(oldSource, GoPersistentVolumeSpec.volumeSource(shown))));
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.binnacle.apis.defaults;
+
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// Tests whether fields are unset, as Go sees them, and adds missing ones. Pure.
+public final class MissingFields {
+  private MissingFields() {}
+
+  /// Adds the fields of `source` that `object` lacks.
+  public static ObjectValue add(ObjectValue object, ObjectValue source) {
+    return add(object, source, _ -> true);
+  }
+
+  /// Adds the fields of `source` that `object` lacks and whose names match.
+  public static ObjectValue add(ObjectValue object, ObjectValue source, Predicate<String> matches) {
+    ObjectValue.Builder filled = ObjectValue.builder(object.size() + source.size()).putAll(object);
+    for (int i = 0; i < source.size(); i++) {
+      String name = source.nameAt(i);
+      if (!object.has(name) && matches.test(name)) {
+        filled.append(name, source.valueAt(i));
+      }
+    }
+    return filled.size() == object.size() ? object : filled.build();
+  }
+
+  /// Returns whether a field is set, even if to a zero value.
+  static boolean isSet(ObjectValue object, String field) {
+    return object.get(field).filter(value -> value != NullValue.NULL).isPresent();
+  }
+
+  /// Returns whether a field is absent or has its type's zero value.
+  public static boolean isZero(ObjectValue object, String field) {
+    return object
+        .get(field)
+        .map(
+            value ->
+                switch (value) {
+                  case TextValue text -> text.text().isEmpty();
+                  case NumberValue number -> number.asDouble() == 0;
+                  case BoolValue flag -> flag == BoolValue.FALSE;
+                  case ListValue list -> list.isEmpty();
+                  case ObjectValue members -> members.isEmpty();
+                  case NullValue none -> true;
+                })
+        .orElse(true);
+  }
+
+  /// Applies a change to every object in a list.
+  public static ListValue mapObjects(List<Value> items, UnaryOperator<ObjectValue> change) {
+    List<Value> changed = new ArrayList<>(items.size());
+    for (Value item : items) {
+      changed.add(item instanceof ObjectValue object ? change.apply(object) : item);
+    }
+    return new ListValue(changed);
+  }
+}

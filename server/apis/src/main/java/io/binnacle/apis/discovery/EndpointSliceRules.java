@@ -1,0 +1,174 @@
+package io.binnacle.apis.discovery;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Validates EndpointSlices, as `ValidateEndpointSlice` of Kubernetes 1.36 does.
+final class EndpointSliceRules implements KindRules {
+  private static final List<String> ADDRESS_TYPES = List.of("FQDN", "IPv4", "IPv6");
+  private static final int MAX_PORTS = 20000;
+  private static final int MAX_ENDPOINTS = 1000;
+  private static final int MAX_ADDRESSES = 100;
+  private static final int MAX_TOPOLOGY_LABELS = 16;
+  private static final int MAX_HINTS = 8;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    check(object, /* endpointsChanged= */ true);
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField before = ValidatedField.ignoringErrors(old);
+    check(object, !object.field("endpoints").value().equals(before.field("endpoints").value()));
+    object.field("addressType").requireUnchangedEnum(before.field("addressType"));
+  }
+
+  private static void check(ValidatedField object, boolean endpointsChanged) {
+    ValidatedField type = object.field("addressType");
+    if (type.requireNonEmpty()) {
+      type.requireOneOf(ADDRESS_TYPES);
+    }
+    ValidatedField ports = object.field("ports");
+    if (ports.size() > MAX_PORTS) {
+      ports.reportTooMany(MAX_PORTS);
+    } else {
+      Set<String> names = new HashSet<>();
+      ports.items().forEach(port -> checkPort(port, names));
+    }
+    ValidatedField endpoints = object.field("endpoints");
+    if (!endpointsChanged) {
+      return;
+    }
+    if (endpoints.size() > MAX_ENDPOINTS) {
+      endpoints.reportTooMany(MAX_ENDPOINTS);
+    } else {
+      boolean allowLoopback = AddressRules.belongToApiServers(object);
+      endpoints.items().forEach(endpoint -> checkEndpoint(endpoint, type.text(), allowLoopback));
+    }
+  }
+
+  private static void checkPort(ValidatedField port, Set<String> names) {
+    ValidatedField name = port.field("name");
+    if (!name.isEmpty()) {
+      name.reportErrors(NameRules.dnsLabel(name.text()));
+    }
+    if (!names.add(name.text())) {
+      name.report(FieldError.duplicate(name.path(), FieldError.quote(name.text())));
+    }
+    ValidatedField protocol = port.field("protocol");
+    if (protocol.isPresent()) {
+      protocol.requireOneOf(List.of("SCTP", "TCP", "UDP"));
+    } else {
+      protocol.reportRequired();
+    }
+    ValidatedField application = port.field("appProtocol");
+    if (application.isPresent()) {
+      application.reportErrors(NameRules.labelKey(application.text()));
+    }
+  }
+
+  private static void checkEndpoint(ValidatedField endpoint, String type, boolean allowLoopback) {
+    ValidatedField addresses = endpoint.field("addresses");
+    if (addresses.requireNonEmpty("must contain at least 1 address")
+        && addresses.size() > MAX_ADDRESSES) {
+      addresses.reportTooMany(MAX_ADDRESSES);
+    }
+    addresses.items().forEach(address -> checkAddress(addresses, address, type, allowLoopback));
+    ValidatedField node = endpoint.field("nodeName");
+    if (node.isPresent()) {
+      node.reportErrors(NameRules.dnsSubdomain(node.text()));
+    }
+    ValidatedField topology = endpoint.field("deprecatedTopology");
+    if (topology.size() > MAX_TOPOLOGY_LABELS) {
+      topology.reportTooMany(MAX_TOPOLOGY_LABELS);
+    }
+    SelectorRules.checkLabels(topology);
+    ValidatedField hostname = endpoint.field("hostname");
+    if (hostname.isPresent()) {
+      hostname.reportErrors(NameRules.dnsLabel(hostname.text()));
+    }
+    ValidatedField zones = endpoint.field("hints", "forZones");
+    // Upstream skips the hints for nodes if there are too many for zones.
+    if (checkHints(zones, NameRules::labelValue)) {
+      checkHints(endpoint.field("hints", "forNodes"), NameRules::dnsSubdomain);
+    }
+  }
+
+  private static void checkAddress(
+      ValidatedField addresses, ValidatedField address, String type, boolean allowLoopback) {
+    switch (type) {
+      case "IPv4" -> {
+        if (AddressRules.checkLegacyIp(address, List.of())) {
+          if (AddressRules.isIpv6(address.text())) {
+            addresses.reportInvalid("must be an IPv4 address", address.goText());
+          }
+          AddressRules.checkEndpointIp(address, allowLoopback);
+        }
+      }
+      case "IPv6" -> {
+        if (AddressRules.checkCanonicalIp(address)) {
+          if (!AddressRules.isIpv6(address.text())) {
+            addresses.reportInvalid("must be an IPv6 address", address.goText());
+          }
+          AddressRules.checkEndpointIp(address, allowLoopback);
+        }
+      }
+      case "FQDN" -> checkDomainName(address);
+      default -> {}
+    }
+  }
+
+  private static void checkDomainName(ValidatedField address) {
+    if (!address.requireNonEmpty()) {
+      return;
+    }
+    String text = address.text();
+    String name = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+    List<String> errors = NameRules.dnsSubdomain(name);
+    if (!errors.isEmpty()) {
+      address.reportInvalid(String.join(",", errors), FieldError.quote(name));
+      return;
+    }
+    if (!name.contains(".")) {
+      address.reportInvalid(
+          "should be a domain with at least two segments separated by dots",
+          FieldError.quote(name));
+      return;
+    }
+    for (String label : name.split("\\.", -1)) {
+      List<String> labelErrors = NameRules.dnsLabel(label);
+      if (!labelErrors.isEmpty()) {
+        address.reportInvalid(String.join(",", labelErrors), FieldError.quote(label));
+        return;
+      }
+    }
+  }
+
+  /// @return whether the number of hints is within the limit
+  private static boolean checkHints(ValidatedField hints, Function<String, List<String>> nameRule) {
+    if (hints.size() > MAX_HINTS) {
+      hints.reportTooMany(MAX_HINTS);
+      return false;
+    }
+    Set<String> seen = new HashSet<>();
+    for (ValidatedField hint : hints.items()) {
+      ValidatedField name = hint.field("name");
+      String shown = FieldError.quote(name.text());
+      if (!seen.add(name.text())) {
+        name.report(FieldError.duplicate(name.path(), shown));
+      }
+      nameRule.apply(name.text()).forEach(error -> name.reportInvalid(error, shown));
+    }
+    return true;
+  }
+}

@@ -1,0 +1,129 @@
+package io.binnacle.apis.flowcontrol;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// Validates PriorityLevelConfigurations, as `ValidatePriorityLevelConfiguration` of Kubernetes
+/// 1.36 does.
+final class PriorityLevelRules implements KindRules {
+  private static final int MAX_QUEUES = 10_000_000;
+
+  /// The bits of a flow's hash from which shuffle sharding chooses the flow's queues.
+  private static final int MAX_HASH_BITS = 60;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField spec = object.field("spec");
+    ValidatedField type = spec.field("type");
+    ValidatedField limited = spec.field("limited");
+    ValidatedField exempt = spec.field("exempt");
+    if (object.field("metadata", "name").is("exempt") != type.is("Exempt")) {
+      type.reportInvalid(
+          "must be 'Exempt' if and only if `name` is 'exempt'", FieldError.quote(type.text()));
+    }
+    switch (type.text()) {
+      case "Exempt" -> {
+        if (limited.isPresent()) {
+          limited.reportForbidden("must be nil if the type is not Limited");
+        }
+        checkShares(exempt.field("nominalConcurrencyShares"));
+        exempt.field("lendablePercent").requireBetween(0, 100);
+      }
+      case "Limited" -> {
+        if (exempt.isPresent()) {
+          exempt.reportForbidden("must be nil if the type is Limited");
+        }
+        if (limited.isPresent()) {
+          checkLimited(limited);
+        } else {
+          limited.reportRequired("must not be empty when type is Limited");
+        }
+      }
+      default -> {
+        if (type.requireNonEmpty()) {
+          type.requireOneOf(List.of("Exempt", "Limited"));
+        }
+      }
+    }
+    MandatoryFlowControlRules.checkPriorityLevel(object);
+    FlowSchemaRules.checkConditions(object);
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    FlowSchemaRules.checkConditions(object);
+  }
+
+  private static void checkShares(ValidatedField shares) {
+    if (shares.integer().orElse(0) < 0) {
+      shares.reportInvalid("must be a non-negative integer");
+    }
+  }
+
+  private static void checkLimited(ValidatedField limited) {
+    checkShares(limited.field("nominalConcurrencyShares"));
+    checkLimitResponse(limited.field("limitResponse"));
+    limited.field("lendablePercent").requireBetween(0, 100);
+    ValidatedField borrowed = limited.field("borrowingLimitPercent");
+    if (borrowed.integer().orElse(0) < 0) {
+      borrowed.reportInvalid("if specified, must be a non-negative integer");
+    }
+  }
+
+  private static void checkLimitResponse(ValidatedField response) {
+    ValidatedField type = response.field("type");
+    ValidatedField queuing = response.field("queuing");
+    // Where upstream's messages say `Limited`, they mean `Queue`.
+    switch (type.text()) {
+      case "Reject" -> {
+        if (queuing.isPresent()) {
+          queuing.reportForbidden("must be nil if limited.limitResponse.type is not Limited");
+        }
+      }
+      case "Queue" -> {
+        if (queuing.isPresent()) {
+          checkQueuing(queuing);
+        } else {
+          queuing.reportRequired("must not be empty if limited.limitResponse.type is Limited");
+        }
+      }
+      default -> {
+        if (type.requireNonEmpty()) {
+          type.requireOneOf(List.of("Queue", "Reject"));
+        }
+      }
+    }
+  }
+
+  private static void checkQueuing(ValidatedField queuing) {
+    requirePositive(queuing.field("queueLengthLimit"));
+    ValidatedField queues = queuing.field("queues");
+    long queueCount = queues.integer().orElse(0);
+    if (requirePositive(queues) && queueCount > MAX_QUEUES) {
+      queues.reportInvalid("must not be greater than " + MAX_QUEUES);
+    }
+    ValidatedField hand = queuing.field("handSize");
+    long handSize = hand.integer().orElse(0);
+    if (!requirePositive(hand)) {
+      return;
+    }
+    if (handSize > queueCount) {
+      hand.reportInvalid("should not be greater than queues (" + queueCount + ")");
+    } else if (Math.ceil(Math.log((double) queueCount) / Math.log(2) * handSize) > MAX_HASH_BITS) {
+      hand.reportInvalid(
+          "required entropy bits of deckSize %d and handSize %d should not be greater than %d"
+              .formatted(queueCount, handSize, MAX_HASH_BITS));
+    }
+  }
+
+  private static boolean requirePositive(ValidatedField number) {
+    long value = number.integer().orElse(0);
+    if (value <= 0) {
+      number.reportInvalid("must be positive", Long.toString(value));
+    }
+    return value > 0;
+  }
+}

@@ -1,0 +1,86 @@
+package io.binnacle.apis.kind;
+
+import io.binnacle.apis.allocation.AllocationSources;
+import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.apis.allocation.ServiceIpRanges;
+import io.binnacle.apis.allocation.StoredAllocations;
+import io.binnacle.apis.allocation.StoredServiceIpRanges;
+import io.binnacle.apis.proxy.ConnectSteps;
+import io.binnacle.apis.proxy.Connections;
+import io.binnacle.apis.proxy.KubeletLocator;
+import io.binnacle.apis.proxy.ProxyBackends;
+import io.binnacle.apis.review.AccessReviews;
+import io.binnacle.apis.token.TokenRequests;
+import io.binnacle.kernel.engine.ResourceEngine;
+import io.binnacle.kernel.registry.ResourceVersions;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.transport.outbound.Proxy;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// The parts of one server from which the built-in kinds create their operations.
+///
+/// @param families the IP families of Services, the default one first
+/// @param denialReason returns why a user is not authorized; empty when the user is authorized
+/// @param storeProblem the current error of the store, if any
+public record ApiDependencies(
+    ResourceEngine engine,
+    List<IpFamily> families,
+    Function<ResourceAccess, Optional<String>> denialReason,
+    AccessReviews reviews,
+    TokenRequests tokens,
+    Connections connections,
+    Supplier<Optional<String>> storeProblem,
+    Clock clock,
+    RandomGenerator random) {
+  public ApiDependencies {
+    families = List.copyOf(families);
+  }
+
+  public StoredAllocations allocations() {
+    return new StoredAllocations(engine.store(), engine.catalog().get(), clock, random);
+  }
+
+  public Proxy proxy() {
+    return connections.proxy();
+  }
+
+  public ConnectSteps connectSteps() {
+    return new ConnectSteps(engine.catalog(), engine.store(), engine.admission());
+  }
+
+  public KubeletLocator kubelets() {
+    return new KubeletLocator(connectSteps(), connections.addressTypes());
+  }
+
+  public ProxyBackends proxyBackends() {
+    return new ProxyBackends(connectSteps(), kubelets(), random);
+  }
+
+  ClusterLookups lookups() {
+    ServiceIpRanges ranges = new StoredServiceIpRanges(engine.store(), engine.catalog().get());
+    return new ClusterLookups(
+        new AllocationSources(families, ranges, allocations(), random),
+        this::allowsAdminAccess,
+        denialReason);
+  }
+
+  private boolean allowsAdminAccess(String name) {
+    ResourceDefinition namespaces =
+        engine.catalog().get().find(GroupVersionResource.core("namespaces")).orElseThrow();
+    return engine
+        .store()
+        .get(namespaces, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
+        .flatMap(namespace -> namespace.labels().text("resource.kubernetes.io/admin-access"))
+        .filter("true"::equals)
+        .isPresent();
+  }
+}

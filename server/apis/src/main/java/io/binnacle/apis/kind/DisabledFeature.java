@@ -1,0 +1,115 @@
+package io.binnacle.apis.kind;
+
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A feature whose gate is disabled in Kubernetes 1.36. Writes drop its fields, as upstream's
+/// `dropDisabledFields` does. Pure.
+///
+/// @param gate the name of the feature gate
+/// @param paths the steps to each of its fields
+public record DisabledFeature(String gate, List<List<String>> paths) {
+  /// @param paths steps joined by dots. The step `*` is every item or member. A field whose step
+  ///   ends in `?` is dropped too if nothing is left in it.
+  public static DisabledFeature of(String gate, String... paths) {
+    return new DisabledFeature(gate, Arrays.stream(paths).map(DisabledFeature::steps).toList());
+  }
+
+  /// Returns the same feature for an object that has its fields below a path.
+  public DisabledFeature below(String root) {
+    return new DisabledFeature(
+        gate,
+        paths.stream()
+            .map(path -> Stream.concat(steps(root).stream(), path.stream()).toList())
+            .toList());
+  }
+
+  /// Returns the object without the feature's fields, unless the stored object has one of them.
+  ///
+  /// @param old the stored object; empty on creation
+  ObjectValue drop(ObjectValue object, Optional<ObjectValue> old) {
+    if (!isUsedBy(object) || old.filter(this::isUsedBy).isPresent()) {
+      return object;
+    }
+    Value result = object;
+    for (List<String> path : paths) {
+      result = without(result, path);
+    }
+    return (ObjectValue) result;
+  }
+
+  private boolean isUsedBy(ObjectValue object) {
+    return paths.stream().anyMatch(path -> has(object, path));
+  }
+
+  private static List<String> steps(String path) {
+    return List.of(path.split("\\.", -1));
+  }
+
+  private static boolean has(Value value, List<String> path) {
+    if (path.isEmpty()) {
+      return true;
+    }
+    List<String> rest = path.subList(1, path.size());
+    if (path.getFirst().equals("*")) {
+      return children(value).stream().anyMatch(part -> has(part, rest));
+    }
+    String name = name(path.getFirst());
+    return value instanceof ObjectValue object
+        && object.has(name)
+        && has(object.get(name).orElse(NullValue.NULL), rest);
+  }
+
+  private static List<Value> children(Value value) {
+    return switch (value) {
+      case ListValue list -> list.items();
+      case ObjectValue object -> {
+        List<Value> members = new ArrayList<>(object.size());
+        for (int i = 0; i < object.size(); i++) {
+          members.add(object.valueAt(i));
+        }
+        yield members;
+      }
+      default -> List.of();
+    };
+  }
+
+  private static Value without(Value value, List<String> path) {
+    if (!has(value, path)) {
+      return value;
+    }
+    List<String> rest = path.subList(1, path.size());
+    if (path.getFirst().equals("*")) {
+      return value instanceof ListValue list
+          ? new ListValue(list.stream().map(item -> without(item, rest)).toList())
+          : withoutInMembers((ObjectValue) value, rest);
+    }
+    ObjectValue object = (ObjectValue) value;
+    String name = name(path.getFirst());
+    if (rest.isEmpty()) {
+      return object.without(name);
+    }
+    Value inner = without(object.get(name).orElse(NullValue.NULL), rest);
+    boolean becomesEmpty = path.getFirst().endsWith("?") && inner.equals(ObjectValue.empty());
+    return becomesEmpty ? object.without(name) : object.with(name, inner);
+  }
+
+  private static ObjectValue withoutInMembers(ObjectValue object, List<String> rest) {
+    ObjectValue.Builder members = ObjectValue.builder(object.size());
+    for (int i = 0; i < object.size(); i++) {
+      members.append(object.nameAt(i), without(object.valueAt(i), rest));
+    }
+    return members.build();
+  }
+
+  private static String name(String step) {
+    return step.endsWith("?") ? step.substring(0, step.length() - 1) : step;
+  }
+}

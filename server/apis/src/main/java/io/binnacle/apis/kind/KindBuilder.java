@@ -1,0 +1,358 @@
+package io.binnacle.apis.kind;
+
+import static io.binnacle.kernel.operation.Verb.CREATE;
+import static io.binnacle.kernel.operation.Verb.DELETE;
+import static io.binnacle.kernel.operation.Verb.DELETE_COLLECTION;
+import static io.binnacle.kernel.operation.Verb.GET;
+import static io.binnacle.kernel.operation.Verb.LIST;
+import static io.binnacle.kernel.operation.Verb.PATCH;
+import static io.binnacle.kernel.operation.Verb.UPDATE;
+import static io.binnacle.kernel.operation.Verb.WATCH;
+
+import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.table.CellPrinter;
+import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.apis.defaults.TypeDefault;
+import io.binnacle.apis.kind.MetadataRules.Check;
+import io.binnacle.apis.printing.TablePrinters;
+import io.binnacle.apis.review.AccessReviews;
+import io.binnacle.apis.scale.WorkloadScale;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.operation.Deletion;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.RelatedWrites;
+import io.binnacle.kernel.operation.ResourceHandlers.Route;
+import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.resource.StorageTraits;
+import io.binnacle.kernel.resource.SubresourceDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.KindTraits.StatusRule;
+import io.binnacle.kernel.strategy.PlainStrategy;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Collects the parts of a [KindDefinition]. A kind sets only what differs from a plain stored
+/// resource. Confined to one thread.
+public final class KindBuilder {
+  private final GroupVersionKind kind;
+  private final String plural;
+  private final boolean namespaced;
+  private final List<SubresourceDefinition> subresources = new ArrayList<>();
+  private final Map<Route, Function<ApiDependencies, Operation>> operations = new HashMap<>();
+  private final List<TypeDefault> defaults = new ArrayList<>();
+  private final List<DisabledFeature> disabledFeatures = new ArrayList<>();
+  private final Map<String, List<Check>> metadataChecks = new HashMap<>();
+  private final Map<String, ResetFields> resetFields = new HashMap<>();
+
+  private List<String> shortNames = List.of();
+  private List<String> categories = List.of();
+  private List<String> verbs =
+      words(CREATE, DELETE, DELETE_COLLECTION, GET, LIST, PATCH, UPDATE, WATCH);
+  private Optional<String> deprecation = Optional.empty();
+  private String storagePath;
+  private StorageTraits storage = StorageTraits.DEFAULT;
+  private Optional<Conversion> conversion = Optional.empty();
+  private KindTraits traits = KindTraits.plain();
+  private BiFunction<KindTraits, ClusterLookups, Strategy> strategy =
+      (given, _) -> new PlainStrategy(given);
+  private Deletion deletion = Deletion.DEFAULT;
+  private Function<ApiDependencies, RelatedWrites> relatedWrites = _ -> RelatedWrites.NONE;
+  private ObjectNameRule nameRule = ObjectNameRule.DNS_SUBDOMAIN;
+  private boolean qualifiedFinalizers = true;
+  private KindRules rules = _ -> {};
+  private KindWarnings warnings = KindWarnings.NONE;
+  private FieldLabels fieldLabels = FieldLabels.DEFAULT;
+  private Supplier<TablePrinter> printer = TablePrinters.DEFAULT;
+
+  KindBuilder(GroupVersionKind kind, String plural, boolean namespaced) {
+    this.kind = kind;
+    this.plural = plural;
+    this.namespaced = namespaced;
+    this.storagePath = plural;
+  }
+
+  /// Sets the abbreviations that kubectl accepts.
+  public KindBuilder shortNames(String... names) {
+    shortNames = List.of(names);
+    return this;
+  }
+
+  /// Sets the categories, such as `all`.
+  public KindBuilder categories(String... names) {
+    categories = List.of(names);
+    return this;
+  }
+
+  /// Limits the verbs, in discovery order. By default a resource has all.
+  public KindBuilder verbs(Verb... supported) {
+    verbs = words(supported);
+    return this;
+  }
+
+  /// Sets the warning for every request.
+  public KindBuilder deprecated(String warning) {
+    deprecation = Optional.of(warning);
+    return this;
+  }
+
+  public KindBuilder statusSubresource() {
+    return subresource("status", GET, PATCH, UPDATE);
+  }
+
+  /// Adds `/scale`, for a kind with `spec.replicas` and `spec.selector`.
+  public KindBuilder scaleSubresource() {
+    subresources.add(
+        new SubresourceDefinition(
+            "scale", WorkloadScale.KIND, /* hasForeignKind= */ true, words(GET, PATCH, UPDATE)));
+    return this;
+  }
+
+  /// Adds a subresource that reads and updates the object itself: see [Strategy#updateThrough].
+  /// Discovery lists subresources in the order in which they are added.
+  public KindBuilder subresource(String name, Verb... supported) {
+    subresources.add(
+        new SubresourceDefinition(name, kind, /* hasForeignKind= */ false, words(supported)));
+    return this;
+  }
+
+  /// Adds a subresource that has its own operation.
+  ///
+  /// @param type the kind of its requests or of their options
+  public KindBuilder subresource(
+      String name,
+      GroupVersionKind type,
+      Function<ApiDependencies, Operation> operation,
+      Verb... supported) {
+    boolean isForeign = !type.apiVersion().equals(kind.apiVersion());
+    subresources.add(new SubresourceDefinition(name, type, isForeign, words(supported)));
+    for (Verb verb : supported) {
+      operations.put(new Route(verb, name), operation);
+    }
+    return this;
+  }
+
+  /// Replaces the generic operation for a verb on the resource itself.
+  public KindBuilder operation(Verb verb, Function<ApiDependencies, Operation> operation) {
+    operations.put(new Route(verb, ""), operation);
+    return this;
+  }
+
+  /// Answers one kind of review.
+  @FunctionalInterface
+  public interface Review {
+    /// Returns the review with its status.
+    ObjectValue answer(AccessReviews reviews, OperationRequest request, ObjectValue review);
+  }
+
+  /// Makes the kind a review: a creation is answered, and nothing is stored.
+  public KindBuilder review(Review review) {
+    return operation(
+        CREATE,
+        server ->
+            server
+                .engine()
+                .review((request, object) -> review.answer(server.reviews(), request, object)));
+  }
+
+  /// Sets the place of the objects below `/registry/`, where upstream's is not the plural name.
+  public KindBuilder storagePath(String path) {
+    storagePath = path;
+    return this;
+  }
+
+  /// Sets how the objects are stored and watched.
+  public KindBuilder storage(StorageTraits storageTraits) {
+    storage = storageTraits;
+    return this;
+  }
+
+  /// Stores the objects in another version.
+  public KindBuilder conversion(Conversion toStorage) {
+    conversion = Optional.of(toStorage);
+    return this;
+  }
+
+  /// Sets how writes treat status, generation and resourceVersion.
+  public KindBuilder traits(KindTraits kindTraits) {
+    traits = kindTraits;
+    return this;
+  }
+
+  /// Sets the strategy, for a kind that needs more than its traits.
+  public KindBuilder strategy(Function<KindTraits, Strategy> factory) {
+    strategy = (given, _) -> factory.apply(given);
+    return this;
+  }
+
+  /// Sets a strategy that looks up other objects or permissions.
+  public KindBuilder strategyWithLookups(BiFunction<KindTraits, ClusterLookups, Strategy> factory) {
+    strategy = factory;
+    return this;
+  }
+
+  /// Replaces the default rules for deletion.
+  public KindBuilder deletion(Deletion own) {
+    deletion = own;
+    return this;
+  }
+
+  /// Adds the writes of other objects to the commit of each write.
+  public KindBuilder relatedWrites(Function<ApiDependencies, RelatedWrites> factory) {
+    relatedWrites = factory;
+    return this;
+  }
+
+  public KindBuilder defaults(TypeDefault... more) {
+    return defaults(List.of(more));
+  }
+
+  /// Adds the defaults of the types that belong to this kind.
+  public KindBuilder defaults(List<TypeDefault> more) {
+    defaults.addAll(more);
+    return this;
+  }
+
+  public KindBuilder disabledFeatures(DisabledFeature... more) {
+    return disabledFeatures(List.of(more));
+  }
+
+  /// Adds features whose fields writes drop.
+  public KindBuilder disabledFeatures(List<DisabledFeature> more) {
+    disabledFeatures.addAll(more);
+    return this;
+  }
+
+  /// Sets the rule for names, by default a DNS subdomain.
+  public KindBuilder nameRule(ObjectNameRule rule) {
+    nameRule = rule;
+    return this;
+  }
+
+  /// For kinds whose metadata upstream validates with apimachinery's function alone.
+  public KindBuilder allowUnqualifiedFinalizers() {
+    qualifiedFinalizers = false;
+    return this;
+  }
+
+  /// Sets how an update validates metadata: see [MetadataRules#validateUpdate].
+  ///
+  /// @param subresource empty for updates of the object itself
+  public KindBuilder metadataChecks(String subresource, Check... checks) {
+    metadataChecks.put(subresource, List.of(checks));
+    return this;
+  }
+
+  /// Sets the validation of everything but metadata.
+  public KindBuilder rules(KindRules kindRules) {
+    rules = kindRules;
+    return this;
+  }
+
+  /// Sets the warnings about valid but questionable values.
+  public KindBuilder warnings(KindWarnings kindWarnings) {
+    warnings = kindWarnings;
+    return this;
+  }
+
+  /// Sets the fields that server-side apply through a path cannot own, where they do not follow
+  /// from the traits: upstream's `GetResetFields`.
+  ///
+  /// @param subresource empty for the object itself
+  public KindBuilder resetFields(String subresource, ResetFields fields) {
+    resetFields.put(subresource, fields);
+    return this;
+  }
+
+  /// Sets the fields that field selectors can name, by default name and namespace.
+  public KindBuilder fieldLabels(FieldLabels labels) {
+    fieldLabels = labels;
+    return this;
+  }
+
+  /// Sets what `kubectl get` prints.
+  ///
+  /// @param owner the class whose `.columns` file has the columns: see [TablePrinters]
+  public KindBuilder table(Class<?> owner, CellPrinter cells) {
+    printer = TablePrinters.of(owner, cells);
+    return this;
+  }
+
+  public KindDefinition build() {
+    return new KindDefinition(
+        new ResourceDefinition(
+            new GroupVersionResource(kind.group(), kind.version(), plural),
+            kind,
+            new GroupVersionKind(kind.group(), kind.version(), kind.kind() + "List"),
+            kind.kind().toLowerCase(Locale.ROOT),
+            namespaced,
+            verbs,
+            shortNames,
+            categories,
+            subresources,
+            BuiltInSchemas.of(kind),
+            storagePath,
+            storage),
+        conversion,
+        deprecation,
+        bind(strategy, traits),
+        defaults,
+        disabledFeatures,
+        new MetadataRules(namespaced, nameRule, qualifiedFinalizers, metadataChecks),
+        rules,
+        warnings,
+        withDefaults(Map.copyOf(resetFields), traits),
+        fieldLabels,
+        printer,
+        deletion,
+        relatedWrites,
+        operations);
+  }
+
+  private static Function<ClusterLookups, Strategy> bind(
+      BiFunction<KindTraits, ClusterLookups, Strategy> factory, KindTraits traits) {
+    return lookups -> factory.apply(traits, lookups);
+  }
+
+  private static Function<String, ResetFields> withDefaults(
+      Map<String, ResetFields> own, KindTraits traits) {
+    return subresource -> own.getOrDefault(subresource, defaultResetFields(traits, subresource));
+  }
+
+  private static ResetFields defaultResetFields(KindTraits traits, String subresource) {
+    if (traits.status() == StatusRule.FREE) {
+      return ResetFields.NONE;
+    }
+    return switch (subresource) {
+      case "" -> ResetFields.only("status");
+      case "status" ->
+          switch (traits.statusMetadata()) {
+            case ALL, ALL_BUT_OWNERS -> ResetFields.only("spec");
+            case ALL_BUT_LABELS -> ResetFields.only("spec", "metadata.labels");
+            case VERSION_ONLY -> ResetFields.only("spec", "metadata");
+          };
+      default -> ResetFields.NONE;
+    };
+  }
+
+  private static List<String> words(Verb... verbs) {
+    return Arrays.stream(verbs).map(Verb::word).toList();
+  }
+}

@@ -1,0 +1,136 @@
+package io.binnacle.apis.kind;
+
+import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.apis.defaults.TypeDefault;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.operation.Deletion;
+import io.binnacle.kernel.operation.Operation;
+import io.binnacle.kernel.operation.RelatedWrites;
+import io.binnacle.kernel.operation.ResourceHandlers;
+import io.binnacle.kernel.operation.ResourceHandlers.Route;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Everything that is particular to a built-in kind in one API version. Each kind has a class that
+/// builds its definition, and one line in `BuiltInApis`:
+///
+/// ```java
+/// KindDefinition.namespaced("coordination.k8s.io/v1", "Lease", "leases")
+///     .traits(KindTraits.plain().withCreateOnUpdate())
+///     .rules(new LeaseRules())
+///     .table(LeaseKind.class, LeaseKind::cells)
+///     .build();
+/// ```
+///
+/// Immutable and thread-safe. [KindBuilder] describes the parts.
+public record KindDefinition(
+    ResourceDefinition resource,
+    Optional<Conversion> conversion,
+    Optional<String> deprecation,
+    Function<ClusterLookups, Strategy> strategy,
+    List<TypeDefault> defaults,
+    List<DisabledFeature> disabledFeatures,
+    MetadataRules metadata,
+    KindRules rules,
+    KindWarnings warnings,
+    Function<String, ResetFields> resetFields,
+    FieldLabels fieldLabels,
+    Supplier<TablePrinter> printer,
+    Deletion deletion,
+    Function<ApiDependencies, RelatedWrites> relatedWrites,
+    Map<Route, Function<ApiDependencies, Operation>> operations) {
+  public KindDefinition {
+    defaults = List.copyOf(defaults);
+    disabledFeatures = List.copyOf(disabledFeatures);
+    operations = Map.copyOf(operations);
+  }
+
+  public static KindBuilder namespaced(String apiVersion, String kind, String plural) {
+    return new KindBuilder(GroupVersionKind.of(apiVersion, kind), plural, /* namespaced= */ true);
+  }
+
+  public static KindBuilder clusterScoped(String apiVersion, String kind, String plural) {
+    return new KindBuilder(GroupVersionKind.of(apiVersion, kind), plural, /* namespaced= */ false);
+  }
+
+  /// Binds the strategy and the operations of the kind to one server.
+  public ResourceHandlers handlers(ApiDependencies server) {
+    Map<Route, Operation> bound = new HashMap<>();
+    operations.forEach((route, operation) -> bound.put(route, operation.apply(server)));
+    return new ResourceHandlers(
+        strategy.apply(server.lookups()), deletion, relatedWrites.apply(server), bound);
+  }
+
+  /// Returns the object without the fields of disabled features.
+  ///
+  /// @param old the stored object; empty on creation
+  public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
+    ObjectValue result = object;
+    for (DisabledFeature feature : disabledFeatures) {
+      result = feature.drop(result, old);
+    }
+    return result;
+  }
+
+  /// Validates a new object by the kind's rules.
+  ///
+  /// @param shown the object as error messages print it
+  public List<FieldError> validateCreate(ObjectValue object, ObjectValue shown) {
+    List<FieldError> errors = new ArrayList<>();
+    rules.validateCreate(ValidatedField.root(object, shown, errors));
+    return errors;
+  }
+
+  /// Validates a changed object by the kind's rules.
+  ///
+  /// @param subresource the subresource that is written; empty for the object itself
+  /// @param shown the object as error messages print it
+  public List<FieldError> validateUpdate(
+      String subresource, ObjectValue object, ObjectValue shown, ObjectValue old) {
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField root = ValidatedField.root(object, shown, errors);
+    if (subresource.isEmpty() || subresource.equals("scale")) {
+      rules.validateUpdate(root, old);
+    } else {
+      rules.validateSubresourceUpdate(subresource, root, old);
+    }
+    return errors;
+  }
+
+  /// Returns the warnings for a client that creates an object.
+  public List<String> createWarnings(ObjectValue object) {
+    List<String> found = new ArrayList<>();
+    warnings.onCreate(ValidatedField.ignoringErrors(object), found);
+    return found;
+  }
+
+  /// Returns the warnings for a client that updates an object.
+  ///
+  /// @param subresource the subresource that is updated; empty for the object itself
+  public List<String> updateWarnings(String subresource, ObjectValue object, ObjectValue old) {
+    List<String> found = new ArrayList<>();
+    ValidatedField updated = ValidatedField.ignoringErrors(object);
+    switch (subresource) {
+      case "", "scale" -> warnings.onUpdate(updated, ValidatedField.ignoringErrors(old), found);
+      case "status" -> warnings.onStatusUpdate(updated, found);
+      default -> {
+        // The other subresources have no warnings.
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,29 @@
+package io.binnacle.apis.networking;
+
+import io.binnacle.apis.validation.Formats;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+
+/// Validates IngressClasses, as `ValidateIngressClass` of Kubernetes 1.36 does.
+final class IngressClassRules implements KindRules {
+  private static final int MAX_CONTROLLER_LENGTH = 250;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField controller = object.field("spec", "controller");
+    if (controller.text().length() > MAX_CONTROLLER_LENGTH) {
+      controller.reportTooLong(MAX_CONTROLLER_LENGTH);
+    }
+    Formats.checkDomainPrefixedPath(controller);
+    ReferenceRules.checkParameters(object.field("spec", "parameters"));
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    object
+        .field("spec", "controller")
+        .requireUnchangedString(ValidatedField.ignoringErrors(old).field("spec", "controller"));
+    validateCreate(object);
+  }
+}

@@ -1,0 +1,64 @@
+package io.binnacle.apis.networking;
+
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+import static io.binnacle.apis.defaults.MissingFields.isZero;
+import static io.binnacle.apis.defaults.TypeDefault.computed;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apis.warning.AddressWarnings;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind NetworkPolicy of `networking.k8s.io/v1`.
+public final class NetworkPolicyKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.namespaced("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies")
+          .shortNames("netpol")
+          .traits(KindTraits.plain().withGeneration("spec").withEmptyDistinctFromAbsent())
+          .defaults(
+              constant("networking.v1.NetworkPolicyPort", "protocol", "TCP"),
+              computed("networking.v1.NetworkPolicySpec", NetworkPolicyKind::withPolicyTypes))
+          .rules(new NetworkPolicyRules())
+          .warnings(KindWarnings.onCreateAndUpdate(NetworkPolicyKind::checkNetworkPolicy))
+          .table(
+              NetworkPolicyKind.class,
+              o -> row(o.name(), o.selector("spec", "podSelector"), o.age()))
+          .build();
+
+  private NetworkPolicyKind() {}
+
+  private static void checkNetworkPolicy(ValidatedField policy, List<String> warnings) {
+    for (ValidatedField rule : policy.field("spec", "ingress").items()) {
+      rule.field("from").items().forEach(peer -> checkPeer(peer, warnings));
+    }
+    for (ValidatedField rule : policy.field("spec", "egress").items()) {
+      rule.field("to").items().forEach(peer -> checkPeer(peer, warnings));
+    }
+  }
+
+  private static void checkPeer(ValidatedField peer, List<String> warnings) {
+    ValidatedField block = peer.field("ipBlock");
+    AddressWarnings.checkNetwork(block.field("cidr"), warnings);
+    block
+        .field("except")
+        .items()
+        .forEach(network -> AddressWarnings.checkNetwork(network, warnings));
+  }
+
+  private static ObjectValue withPolicyTypes(ObjectValue spec) {
+    if (!isZero(spec, "policyTypes")) {
+      return spec;
+    }
+    return spec.with(
+        "policyTypes",
+        isZero(spec, "egress")
+            ? ListValue.of(Value.of("Ingress"))
+            : ListValue.of(Value.of("Ingress"), Value.of("Egress")));
+  }
+}

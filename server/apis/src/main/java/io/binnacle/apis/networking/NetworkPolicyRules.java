@@ -1,0 +1,133 @@
+package io.binnacle.apis.networking;
+
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.Formats;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.PortRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Validates NetworkPolicies, as `ValidateNetworkPolicy` of Kubernetes 1.36 does.
+final class NetworkPolicyRules implements KindRules {
+  private static final List<String> TYPES = List.of("Ingress", "Egress");
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    checkSpec(object.field("spec"), List.of(), /* allowAnyLabelValue= */ false);
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    boolean allowAnyLabelValue = !SelectorRules.isValid(before.field("podSelector"));
+    checkSpec(object.field("spec"), cidrs(before), allowAnyLabelValue);
+  }
+
+  private static List<String> cidrs(ValidatedField spec) {
+    List<String> cidrs = new ArrayList<>();
+    for (String direction : List.of("ingress/from", "egress/to")) {
+      String[] names = direction.split("/", -1);
+      for (ValidatedField rule : spec.field(names[0]).items()) {
+        for (ValidatedField peer : rule.field(names[1]).items()) {
+          cidrs.add(peer.field("ipBlock", "cidr").text());
+          peer.field("ipBlock", "except").items().forEach(e -> cidrs.add(e.text()));
+        }
+      }
+    }
+    return cidrs;
+  }
+
+  private static void checkSpec(
+      ValidatedField spec, List<String> storedCidrs, boolean allowAnyLabelValue) {
+    SelectorRules.check(spec.field("podSelector"), allowAnyLabelValue);
+    for (ValidatedField rule : spec.field("ingress").items()) {
+      rule.field("ports").items().forEach(NetworkPolicyRules::checkPort);
+      rule.field("from").items().forEach(peer -> checkPeer(peer, storedCidrs, allowAnyLabelValue));
+    }
+    for (ValidatedField rule : spec.field("egress").items()) {
+      rule.field("ports").items().forEach(NetworkPolicyRules::checkPort);
+      rule.field("to").items().forEach(peer -> checkPeer(peer, storedCidrs, allowAnyLabelValue));
+    }
+    ValidatedField types = spec.field("policyTypes");
+    if (types.size() > TYPES.size()) {
+      types.reportInvalid("may not specify more than two policyTypes");
+    } else {
+      types.items().forEach(type -> type.requireOneOf(TYPES));
+    }
+  }
+
+  private static void checkPort(ValidatedField policyPort) {
+    ValidatedField protocol = policyPort.field("protocol");
+    if (protocol.isPresent()) {
+      protocol.requireOneOf(List.of("TCP", "UDP", "SCTP"));
+    }
+    ValidatedField port = policyPort.field("port");
+    ValidatedField end = policyPort.field("endPort");
+    if (!port.isPresent()) {
+      if (end.isPresent()) {
+        end.reportInvalid("may not be specified when `port` is not specified");
+      }
+    } else if (PortRules.isName(port)) {
+      if (end.isPresent()) {
+        end.reportInvalid("may not be specified when `port` is non-numeric");
+      }
+      port.reportErrors(Formats.portName(port.text()));
+    } else {
+      PortRules.checkNumber(port);
+      if (end.isPresent()) {
+        if (end.integer().orElse(0) < port.integer().orElse(0)) {
+          // Upstream prints `port` here, not `endPort`.
+          end.reportInvalid("must be greater than or equal to `port`", port.goText());
+        }
+        PortRules.checkNumber(end);
+      }
+    }
+  }
+
+  private static void checkPeer(
+      ValidatedField peer, List<String> storedCidrs, boolean allowAnyLabelValue) {
+    int kinds = 0;
+    for (String member : List.of("podSelector", "namespaceSelector")) {
+      ValidatedField selector = peer.field(member);
+      if (selector.isPresent()) {
+        kinds++;
+        SelectorRules.check(selector, allowAnyLabelValue);
+      }
+    }
+    ValidatedField block = peer.field("ipBlock");
+    if (block.isPresent()) {
+      kinds++;
+      checkIpBlock(block, storedCidrs);
+    }
+    if (kinds == 0) {
+      peer.reportRequired("must specify a peer");
+    } else if (kinds > 1 && block.isPresent()) {
+      peer.reportForbidden("may not specify both ipBlock and another peer");
+    }
+  }
+
+  private static void checkIpBlock(ValidatedField block, List<String> storedCidrs) {
+    ValidatedField network = block.field("cidr");
+    if (!network.requireNonEmpty()) {
+      return;
+    }
+    AddressRules.checkLegacyCidr(network, network.text(), storedCidrs);
+    Optional<Cidr> cidr = Cidr.parse(network.text());
+    if (cidr.isEmpty()) {
+      return;
+    }
+    for (ValidatedField except : block.field("except").items()) {
+      AddressRules.checkLegacyCidr(except, except.text(), storedCidrs);
+      Optional<Cidr> inner = Cidr.parse(except.text());
+      if (inner.isPresent() && !cidr.get().strictlyContains(inner.get())) {
+        except.reportInvalid("must be a strict subset of `cidr`", FieldError.quote(except.text()));
+      }
+    }
+  }
+}

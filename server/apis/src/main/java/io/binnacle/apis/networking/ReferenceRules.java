@@ -1,0 +1,71 @@
+package io.binnacle.apis.networking;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.List;
+
+/// Validates references to objects of any kind.
+final class ReferenceRules {
+  private ReferenceRules() {}
+
+  /// Validates the fields that a `TypedLocalObjectReference` has.
+  static void checkLocalReference(ValidatedField reference) {
+    checkGroup(reference.field("apiGroup"));
+    checkPathSegment(reference.field("kind"));
+    checkPathSegment(reference.field("name"));
+  }
+
+  private static void checkGroup(ValidatedField group) {
+    if (group.isPresent()) {
+      group.reportErrors(NameRules.dnsSubdomain(group.text()));
+    }
+  }
+
+  private static void checkPathSegment(ValidatedField part) {
+    if (part.requireNonEmpty()) {
+      part.reportErrors(NameRules.pathSegment(part.text()));
+    }
+  }
+
+  /// Validates the `parameters` of an IngressClass.
+  static void checkParameters(ValidatedField reference) {
+    if (!reference.isPresent()) {
+      return;
+    }
+    checkLocalReference(reference);
+    ValidatedField scope = reference.field("scope");
+    ValidatedField namespace = reference.field("namespace");
+    if (!scope.isPresent()) {
+      scope.reportRequired();
+      return;
+    }
+    scope.requireOneOfStrings(List.of("Cluster", "Namespace"));
+    if (scope.is("Namespace")) {
+      if (namespace.isPresent()) {
+        namespace.reportErrors(NameRules.dnsLabel(namespace.text()));
+      } else {
+        namespace.reportRequired("`parameters.scope` is set to 'Namespace'");
+      }
+    } else if (scope.is("Cluster") && namespace.isPresent()) {
+      namespace.reportForbidden("`parameters.scope` is set to 'Cluster'");
+    }
+  }
+
+  /// Validates `parentRef` of an IPAddress.
+  static void checkParent(ValidatedField reference) {
+    if (!reference.isPresent()) {
+      reference.reportRequired();
+      return;
+    }
+    ValidatedField group = reference.field("group");
+    if (!group.isEmpty()) {
+      group.reportErrors(NameRules.dnsSubdomain(group.text()));
+    }
+    checkPathSegment(reference.field("resource"));
+    checkPathSegment(reference.field("name"));
+    ValidatedField namespace = reference.field("namespace");
+    if (!namespace.isEmpty()) {
+      namespace.reportErrors(NameRules.pathSegment(namespace.text()));
+    }
+  }
+}

@@ -1,0 +1,257 @@
+package io.binnacle.apis.networking;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apis.allocation.ServiceCidrs;
+import io.binnacle.apis.bootstrap.ObjectReconciler;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.operation.Warnings;
+import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.WatchStart;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.Watcher;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sets the condition `Ready` of ServiceCIDRs, and delays the deletion of one while Services have
+/// addresses from it, as kube-controller-manager's service-cidr-controller does. The two can run at
+/// the same time: they write the same values under the same field managers. Confined to the thread
+/// that runs it.
+public final class ServiceCidrController {
+  static final String FINALIZER = "networking.k8s.io/service-cidr-finalizer";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceCidrController.class);
+
+  /// The shortest time from the request to delete a ServiceCIDR to its deletion. By then every
+  /// server has stopped allocating addresses from it.
+  private static final Duration GRACE = Duration.ofSeconds(10);
+
+  /// How often to check whether deletions can finish, and whether this server is the leader.
+  private static final long POLL_SECONDS = 1;
+
+  /// The names under which a strategic merge patch adds to `finalizers` and removes from it.
+  private static final String ADDED_FINALIZERS = "finalizers";
+
+  private static final String REMOVED_FINALIZERS = "$deleteFromPrimitiveList/finalizers";
+
+  /// ServiceCIDRs and IPAddresses are in no namespace.
+  private static final String NO_NAMESPACE = "";
+
+  private static final String GROUP = "networking.k8s.io";
+  private static final GroupVersionResource SERVICE_CIDRS =
+      new GroupVersionResource(GROUP, "v1", "servicecidrs");
+  private static final UserInfo USER =
+      new UserInfo(
+          "system:serviceaccount:kube-system:service-cidrs-controller",
+          "",
+          List.of(
+              "system:serviceaccounts",
+              "system:serviceaccounts:kube-system",
+              UserInfo.ALL_AUTHENTICATED),
+          Map.of());
+
+  private final ResourceDefinition serviceCidrs;
+  private final ResourceDefinition addresses;
+  private final ObjectStore store;
+  private final OperationDispatcher operations;
+  private final DefaultServiceCidr defaultServiceCidr;
+  private final ObjectReconciler reconciler;
+  private final BooleanSupplier isLeader;
+  private final Clock clock;
+
+  /// @param defaultServiceCidr the ServiceCIDR to create again after its deletion
+  /// @param isLeader whether this server is the leader, which does the work
+  public ServiceCidrController(
+      ResourceCatalog catalog,
+      ObjectStore store,
+      OperationDispatcher operations,
+      DefaultServiceCidr defaultServiceCidr,
+      ObjectReconciler reconciler,
+      BooleanSupplier isLeader,
+      Clock clock) {
+    this.serviceCidrs = catalog.find(SERVICE_CIDRS).orElseThrow();
+    this.addresses =
+        catalog.find(new GroupVersionResource(GROUP, "v1", "ipaddresses")).orElseThrow();
+    this.store = store;
+    this.operations = operations;
+    this.defaultServiceCidr = defaultServiceCidr;
+    this.reconciler = reconciler;
+    this.isLeader = isLeader;
+    this.clock = clock;
+  }
+
+  /// Runs until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      try (Watcher watcher =
+          store.watch(
+              serviceCidrs,
+              NO_NAMESPACE,
+              _ -> true,
+              new WatchStart.Now(new ListVersion.Any()),
+              Deadline.usual())) {
+        do {
+          if (isLeader.getAsBoolean()) {
+            reconcile();
+          }
+        } while (!watcher.poll(POLL_SECONDS, TimeUnit.SECONDS).ended());
+      } catch (ApiException | SpiException failed) {
+        LOG.atWarn().addKeyValue("cause", failed.getMessage()).log("cannot reconcile ServiceCIDRs");
+        TimeUnit.SECONDS.sleep(POLL_SECONDS);
+      }
+    }
+  }
+
+  /// Reconciles all ServiceCIDRs.
+  void reconcile() throws SpiException {
+    List<ObjectValue> all = readAll(serviceCidrs, new ListVersion.Any());
+    if (all.stream().noneMatch(cidr -> name(cidr).equals(ServiceCidrs.DEFAULT_NAME))) {
+      Optional<String> refusal = reconciler.tryReconcile(defaultServiceCidr);
+      refusal.ifPresent(
+          reason ->
+              LOG.atWarn()
+                  .addKeyValue("cause", reason)
+                  .log("cannot create the ServiceCIDR kubernetes again"));
+    }
+    for (ObjectValue cidr : all) {
+      try {
+        if (ServiceCidrs.isBeingDeleted(cidr)) {
+          finishDeletion(cidr, all);
+        } else {
+          markReady(cidr);
+        }
+      } catch (ApiException failed) {
+        // Changed or deleted meanwhile: the next round handles it.
+        if (failed.status().code() != 404 && failed.status().code() != 409) {
+          throw failed;
+        }
+      }
+    }
+  }
+
+  private void markReady(ObjectValue cidr) {
+    if (!hasFinalizer(cidr)) {
+      patchFinalizers(cidr, ADDED_FINALIZERS);
+    }
+    setCondition(cidr, ReadyCondition.READY);
+  }
+
+  private void finishDeletion(ObjectValue cidr, List<ObjectValue> all) {
+    if (!hasFinalizer(cidr)) {
+      return;
+    }
+    if (isInUse(cidr, all, new ListVersion.Any())) {
+      setCondition(cidr, ReadyCondition.IN_USE);
+    } else if (!graceEnd(cidr).isAfter(clock.instant())
+        && !isInUse(
+            cidr, readAll(serviceCidrs, new ListVersion.Latest()), new ListVersion.Latest())) {
+      patchFinalizers(cidr, REMOVED_FINALIZERS);
+    }
+  }
+
+  private static Instant graceEnd(ObjectValue cidr) {
+    return Instant.parse(cidr.text("metadata", "deletionTimestamp").orElseThrow()).plus(GRACE);
+  }
+
+  private boolean isInUse(ObjectValue cidr, List<ObjectValue> all, ListVersion version) {
+    ServiceCidrCoverage coverage = ServiceCidrCoverage.afterDeletionOf(cidr, all);
+    return !coverage.isComplete() && coverage.leavesOutAny(readAll(addresses, version));
+  }
+
+  private List<ObjectValue> readAll(ResourceDefinition resource, ListVersion version) {
+    List<ObjectValue> objects = new ArrayList<>();
+    for (ObjectVersion object :
+        store.snapshot(resource, version, Deadline.usual()).in(NO_NAMESPACE)) {
+      objects.add(object.value());
+    }
+    return objects;
+  }
+
+  private static String name(ObjectValue cidr) {
+    return cidr.text("metadata", "name").orElse("");
+  }
+
+  private static boolean hasFinalizer(ObjectValue cidr) {
+    return cidr.items("metadata", "finalizers").contains(Value.of(FINALIZER));
+  }
+
+  /// @param change `ADDED_FINALIZERS` or `REMOVED_FINALIZERS`
+  private void patchFinalizers(ObjectValue cidr, String change) {
+    ObjectValue metadata =
+        ObjectValue.builder()
+            .put("uid", cidr.text("metadata", "uid").orElse(""))
+            .put(change, ListValue.of(Value.of(FINALIZER)))
+            .build();
+    patch(
+        cidr,
+        OperationRequest.NO_SUBRESOURCE,
+        "application/strategic-merge-patch+json",
+        Map.of("fieldManager", List.of("kube-controller-manager")),
+        ObjectValue.of("metadata", metadata));
+  }
+
+  private void setCondition(ObjectValue cidr, ReadyCondition readiness) {
+    if (readiness.isSetOn(cidr)) {
+      return;
+    }
+    String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    ObjectValue condition = readiness.condition().with("lastTransitionTime", Value.of(now));
+    patch(
+        cidr,
+        "status",
+        "application/apply-patch+yaml",
+        Map.of("fieldManager", List.of("service-cidr-controller"), "force", List.of("true")),
+        ObjectValue.builder()
+            .put("apiVersion", GROUP + "/v1")
+            .put("kind", "ServiceCIDR")
+            .put("metadata", ObjectValue.of("name", Value.of(name(cidr))))
+            .put("status", ObjectValue.of("conditions", ListValue.of(condition)))
+            .build());
+  }
+
+  private void patch(
+      ObjectValue cidr,
+      String subresource,
+      String contentType,
+      Map<String, List<String>> query,
+      ObjectValue body) {
+    operations.dispatch(
+        new OperationRequest(
+            Verb.PATCH,
+            SERVICE_CIDRS,
+            subresource,
+            OperationRequest.NO_SUBPATH,
+            NO_NAMESPACE,
+            name(cidr),
+            USER,
+            new Query(query),
+            new Headers(Map.of("content-type", List.of(contentType))),
+            () -> JsonWriter.write(body),
+            Deadline.usual(),
+            new Warnings()));
+  }
+}

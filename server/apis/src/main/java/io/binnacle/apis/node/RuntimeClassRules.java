@@ -1,0 +1,71 @@
+package io.binnacle.apis.node;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.podspec.TolerationRules;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashSet;
+import java.util.Set;
+
+/// Validates RuntimeClasses, as `ValidateRuntimeClass` of Kubernetes 1.36 does.
+public final class RuntimeClassRules implements KindRules {
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField handler = object.field("handler");
+    if (handler.requireNonEmpty()) {
+      handler.reportErrors(NameRules.dnsLabel(handler.text()));
+    }
+    checkOverhead(object.field("overhead"));
+    SelectorRules.checkLabels(object.field("scheduling", "nodeSelector"));
+    ValidatedField tolerations = object.field("scheduling", "tolerations");
+    boolean allowLtAndGt = false;
+    TolerationRules.check(tolerations, allowLtAndGt);
+    Set<ObjectValue> seen = new HashSet<>();
+    for (ValidatedField toleration : tolerations.items()) {
+      if (!seen.add(GoStruct.of(toleration.object(), "key,operator,value,effect"))) {
+        toleration.report(
+            FieldError.duplicate(
+                toleration.path(),
+                JsonWriter.text(
+                    GoStruct.of(
+                        toleration.object(), "key,operator,value,effect,tolerationSeconds?"))));
+      }
+    }
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+    object.field("handler").requireUnchanged(ValidatedField.ignoringErrors(old).field("handler"));
+  }
+
+  /// Validates `podFixed` as upstream does: as if it were the `limits` of a container.
+  private static void checkOverhead(ValidatedField overhead) {
+    ValidatedField amounts = overhead.field("podFixed").withPath(overhead.path() + ".limits");
+    boolean hasCpuOrMemory =
+        amounts.entry("cpu").isPresent() || amounts.entry("memory").isPresent();
+    boolean hasHugePages = false;
+    for (String key : amounts.keys()) {
+      ValidatedField amount = amounts.entry(key);
+      ResourceRules.checkContainerResourceName(amount, key);
+      ResourceRules.checkAmount(amount, key);
+      if (ResourceRules.isHugePages(key)) {
+        hasHugePages = true;
+        if (!ResourceRules.isMultipleOfPageSize(key, amount)) {
+          amount.reportInvalid(
+              ResourceRules.quantityText(amount) + " is not positive integer multiple of " + key,
+              FieldError.quote(ResourceRules.quantityText(amount)));
+        }
+      }
+    }
+    if (hasHugePages && !hasCpuOrMemory) {
+      overhead.reportForbidden("HugePages require cpu or memory");
+    }
+  }
+}

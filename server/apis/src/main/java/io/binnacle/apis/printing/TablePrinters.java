@@ -1,0 +1,48 @@
+package io.binnacle.apis.printing;
+
+import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.table.CellPrinter;
+import io.binnacle.apimachinery.table.Column;
+import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.table.TablePrinter;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Creates the table printers of built-in kinds, each on first use.
+///
+/// The columns of the class `PodKind` are in the file `PodKind.columns` of its package, as
+/// upstream's printers have them. A line is `name|type|format|priority|description`; the
+/// descriptions `$name` and `$age` stand for those of [Column].
+public final class TablePrinters {
+  /// The printer of kinds that have none of their own: name and creation time.
+  public static final Supplier<TablePrinter> DEFAULT =
+      of(
+          TablePrinters.class,
+          object -> PrintedObject.row(object.name(), object.text("metadata", "creationTimestamp")));
+
+  private TablePrinters() {}
+
+  public static Supplier<TablePrinter> of(Class<?> owner, CellPrinter cells) {
+    return new Lazy<>(() -> new TablePrinter(columns(owner), cells));
+  }
+
+  private static List<Column> columns(Class<?> owner) {
+    return JarResource.text(owner, owner.getSimpleName() + ".columns")
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .map(TablePrinters::column)
+        .toList();
+  }
+
+  private static Column column(String line) {
+    String[] parts = line.split("\\|", 5);
+    String description =
+        switch (parts[4]) {
+          case "$name" -> Column.NAME.description();
+          case "$age" -> Column.CREATION_TIMESTAMP_DESCRIPTION;
+          default -> parts[4].replace("\\n", "\n");
+        };
+    return new Column(parts[0], parts[1], parts[2], Integer.parseInt(parts[3]), description);
+  }
+}

@@ -1,0 +1,229 @@
+package io.binnacle.apis.proxy;
+
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.transport.outbound.Destination;
+import io.binnacle.transport.tls.OutboundTls;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.random.RandomGenerator;
+
+/// Finds the backend of a request that is proxied to a node, a pod or a service. The request's path
+/// names it by `NAME`, `NAME:PORT` or `SCHEME:NAME:PORT`. Thread-safe.
+///
+/// @param random chooses among the endpoints of a service
+public record ProxyBackends(ConnectSteps steps, KubeletLocator kubelets, RandomGenerator random) {
+  private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
+  private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
+
+  /// The parts of a name `SCHEME:NAME:PORT`; empty where not given.
+  private record BackendName(String scheme, String name, String port) {
+    boolean usesHttps() {
+      return scheme.equals("https");
+    }
+  }
+
+  private static BackendName parseName(RequestTarget target, String kind) {
+    String id = target.key().name();
+    String[] parts = id.split(":", -1);
+    BackendName backend =
+        switch (parts.length) {
+          case 1 -> new BackendName("", parts[0], "");
+          case 2 -> new BackendName("", parts[0], parts[1]);
+          case 3 -> new BackendName(parts[0], parts[1], parts[2]);
+          default -> new BackendName("", "", "");
+        };
+    if (backend.name().isEmpty() || !List.of("", "http", "https").contains(backend.scheme())) {
+      throw ApiErrors.badRequest("invalid " + kind + " request " + FieldError.quote(id));
+    }
+    return backend;
+  }
+
+  /// A node's kubelet, or another port of the node.
+  public Destination node(RequestTarget target) {
+    BackendName backend = parseName(target, "node");
+    Destination kubelet = kubelets.locate(target, backend.name());
+    requireAllowed(kubelet.host());
+    if (backend.port().isEmpty() || backend.port().equals(Integer.toString(kubelet.port()))) {
+      return kubelet;
+    }
+    return workloadAt(backend, kubelet.host(), backend.port());
+  }
+
+  /// A port of a pod, by default the first that it declares.
+  public Destination pod(RequestTarget target) {
+    BackendName backend = parseName(target, "pod");
+    ObjectValue pod =
+        steps.readObject(target, PODS, new ObjectKey(target.key().namespace(), backend.name()));
+    String address = addresses(pod).stream().findFirst().orElse("");
+    if (!isIpAddress(address)) {
+      throw notAllowed();
+    }
+    requireAllowed(address);
+    return workloadAt(backend, address, backend.port().isEmpty() ? firstPort(pod) : backend.port());
+  }
+
+  private static String firstPort(ObjectValue pod) {
+    for (Value container : pod.items("spec", "containers")) {
+      if (container instanceof ObjectValue object
+          && !object.items("ports").isEmpty()
+          && object.items("ports").getFirst() instanceof ObjectValue port) {
+        return Long.toString(port.integer("containerPort").orElse(0L));
+      }
+    }
+    return "";
+  }
+
+  private static Destination workloadAt(BackendName backend, String host, String port) {
+    String portOrDefault = port.isEmpty() ? backend.usesHttps() ? "443" : "80" : port;
+    if (!portOrDefault.matches("\\d{1,5}") || Integer.parseInt(portOrDefault) > 65_535) {
+      throw new ApiException(
+          Status.failure(
+              503,
+              "ServiceUnavailable",
+              "error trying to reach service: dial tcp: lookup tcp/"
+                  + portOrDefault
+                  + ": unknown port"));
+    }
+    return new Destination(
+        backend.usesHttps(), host, Integer.parseInt(portOrDefault), OutboundTls.Backend.WORKLOAD);
+  }
+
+  /// An endpoint of a service: a pod in its namespace.
+  public Destination service(RequestTarget target) {
+    BackendName backend = parseName(target, "service");
+    ObjectKey key = new ObjectKey(target.key().namespace(), backend.name());
+    String portName =
+        backend.port().matches("[+-]?\\d{1,18}")
+            ? portName(steps.readObject(target, target.definition().address(), key), backend)
+            : backend.port();
+    List<ObjectValue> subsets = objects(steps.readObject(target, ENDPOINTS, key).items("subsets"));
+    if (subsets.isEmpty()) {
+      throw unavailable("no endpoints available for service " + FieldError.quote(backend.name()));
+    }
+    for (ObjectValue subset : shuffled(subsets)) {
+      Optional<Destination> found = endpoint(target, backend, portName, subset);
+      if (found.isPresent()) {
+        return found.get();
+      }
+    }
+    throw unavailable(
+        "no endpoints available for service " + FieldError.quote(target.key().name()));
+  }
+
+  /// Returns the name of the service port with the requested number.
+  private static String portName(ObjectValue service, BackendName backend) {
+    long number = Long.parseLong(backend.port());
+    for (ObjectValue port : objects(service.items("spec", "ports"))) {
+      if (port.integer("port").orElse(0L) == number) {
+        return port.text("name").orElse("");
+      }
+    }
+    throw unavailable(
+        "no service port " + number + " found for service " + FieldError.quote(backend.name()));
+  }
+
+  private Optional<Destination> endpoint(
+      RequestTarget target, BackendName backend, String portName, ObjectValue subset) {
+    for (ObjectValue subsetPort : objects(subset.items("ports"))) {
+      if (subsetPort.text("name").orElse("").equals(portName)) {
+        for (ObjectValue address : shuffled(objects(subset.items("addresses")))) {
+          String ip = address.text("ip").orElse("");
+          if (isAddressOfPod(target, address, ip)) {
+            return Optional.of(
+                workloadAt(backend, ip, Long.toString(subsetPort.integer("port").orElse(0L))));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Whether the address is that of a pod in the namespace. Without this check, anybody who may
+  /// write Endpoints could reach any address through the server.
+  private boolean isAddressOfPod(RequestTarget target, ObjectValue address, String ip) {
+    String namespace = target.key().namespace();
+    if (!address.text("targetRef", "namespace").orElse("").equals(namespace)) {
+      return false;
+    }
+    String name = address.text("targetRef", "name").orElse("");
+    try {
+      ObjectValue pod = steps.readObject(target, PODS, new ObjectKey(namespace, name));
+      return addresses(pod).contains(ip);
+    } catch (ApiException unknown) {
+      if (unknown.status().code() == 404) {
+        return false;
+      }
+      throw unknown;
+    }
+  }
+
+  private static List<String> addresses(ObjectValue pod) {
+    return objects(pod.items("status", "podIPs")).stream()
+        .map(address -> address.text("ip").orElse(""))
+        .toList();
+  }
+
+  private <T> List<T> shuffled(List<T> items) {
+    List<T> copy = new ArrayList<>(items);
+    Collections.shuffle(copy, Random.from(random));
+    return copy;
+  }
+
+  private static List<ObjectValue> objects(List<Value> values) {
+    List<ObjectValue> objects = new ArrayList<>();
+    for (Value value : values) {
+      if (value instanceof ObjectValue object) {
+        objects.add(object);
+      }
+    }
+    return objects;
+  }
+
+  private static boolean isIpAddress(String address) {
+    return address.matches("[0-9.]+") || address.indexOf(':') >= 0;
+  }
+
+  /// Refuses loopback, link-local, multicast and broadcast addresses, through which clients could
+  /// reach the server's own host and network.
+  private static void requireAllowed(String host) {
+    InetAddress[] addresses;
+    try {
+      addresses = InetAddress.getAllByName(host);
+    } catch (UnknownHostException e) {
+      throw ApiErrors.badRequest("lookup " + host + ": no such host");
+    }
+    for (InetAddress address : addresses) {
+      byte[] bytes = address.getAddress();
+      boolean broadcast =
+          bytes.length == 4 && (bytes[0] & bytes[1] & bytes[2] & bytes[3]) == (byte) 0xff;
+      if (address.isLoopbackAddress()
+          || address.isAnyLocalAddress()
+          || address.isLinkLocalAddress()
+          || address.isMulticastAddress()
+          || broadcast) {
+        throw notAllowed();
+      }
+    }
+  }
+
+  private static ApiException notAllowed() {
+    return ApiErrors.badRequest("address not allowed");
+  }
+
+  private static ApiException unavailable(String message) {
+    return new ApiException(Status.failure(503, "ServiceUnavailable", message));
+  }
+}

@@ -1,0 +1,43 @@
+package io.binnacle.apis.rbac;
+
+import static io.binnacle.apis.defaults.MissingFields.isZero;
+import static io.binnacle.apis.defaults.TypeDefault.computed;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
+
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+
+/// The kind RoleBinding of `rbac.authorization.k8s.io/v1`.
+public final class RoleBindingKind {
+  private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
+
+  public static final KindDefinition DEFINITION =
+      KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
+          .traits(KindTraits.plain().withCreateOnUpdate())
+          .defaults(
+              constant("rbac.v1.RoleRef", "apiGroup", "rbac.authorization.k8s.io"),
+              computed("rbac.v1.Subject", RoleBindingKind::withApiGroup))
+          .nameRule(ObjectNameRule.PATH_SEGMENT)
+          .metadataChecks("", AS_NEW, AS_CHANGED)
+          .rules(new RoleBindingRules(/* namespaced= */ true))
+          .table(RoleBindingKind.class, RoleBindingCells::roleBinding)
+          .build();
+
+  private RoleBindingKind() {}
+
+  private static ObjectValue withApiGroup(ObjectValue subject) {
+    boolean userOrGroup =
+        switch (subject.text("kind").orElse("")) {
+          case "User", "Group" -> true;
+          default -> false;
+        };
+    return userOrGroup && isZero(subject, "apiGroup")
+        ? subject.with("apiGroup", Value.of(RBAC_GROUP))
+        : subject;
+  }
+}

@@ -1,0 +1,62 @@
+package io.binnacle.apis.rbac;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// Validates RoleBindings and ClusterRoleBindings, as `ValidateRoleBinding` and
+/// `ValidateClusterRoleBinding` of Kubernetes 1.36 do.
+///
+/// @param namespaced whether it validates RoleBindings, not ClusterRoleBindings
+record RoleBindingRules(boolean namespaced) implements KindRules {
+  private static final String GROUP = "rbac.authorization.k8s.io";
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField role = object.field("roleRef");
+    role.field("apiGroup").requireOneOfStrings(List.of(GROUP));
+    role.field("kind")
+        .requireOneOfStrings(namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole"));
+    if (role.field("name").requireNonEmpty()) {
+      role.field("name").reportErrors(NameRules.pathSegment(role.field("name").text()));
+    }
+    object.field("subjects").items().forEach(this::checkSubject);
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+    ValidatedField role = object.field("roleRef");
+    if (!role.object().equals(ValidatedField.ignoringErrors(old).field("roleRef").object())) {
+      role.reportInvalid(
+          "cannot change roleRef",
+          JsonWriter.text(GoStruct.of(role.object(), "apiGroup=APIGroup,kind,name")));
+    }
+  }
+
+  private void checkSubject(ValidatedField subject) {
+    ValidatedField name = subject.field("name");
+    ValidatedField group = subject.field("apiGroup");
+    name.requireNonEmpty();
+    switch (subject.field("kind").text()) {
+      case "ServiceAccount" -> {
+        if (!name.isEmpty()) {
+          name.reportErrors(NameRules.dnsSubdomain(name.text()));
+        }
+        if (!group.isEmpty()) {
+          group.requireOneOfStrings(List.of(""));
+        }
+        if (!namespaced) {
+          subject.field("namespace").requireNonEmpty();
+        }
+      }
+      case "User", "Group" -> group.requireOneOfStrings(List.of(GROUP));
+      default ->
+          subject.field("kind").requireOneOfStrings(List.of("ServiceAccount", "User", "Group"));
+    }
+  }
+}

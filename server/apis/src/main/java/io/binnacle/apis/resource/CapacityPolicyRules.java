@@ -1,0 +1,126 @@
+package io.binnacle.apis.resource;
+
+import static io.binnacle.apis.resource.DeviceRules.quantity;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.model.Quantity;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Optional;
+
+/// Validates the `requestPolicy` of a device's capacity.
+final class CapacityPolicyRules {
+  private static final int MAX_VALUES = 10;
+
+  private CapacityPolicyRules() {}
+
+  static void check(ValidatedField policy, Quantity capacity) {
+    ValidatedField values = policy.field("validValues");
+    ValidatedField range = policy.field("validRange");
+    if (values.size() > 0 && range.isPresent()) {
+      policy.reportForbidden(
+          "exactly one policy can be specified, cannot specify \"validValues\" and \"validRange\""
+              + " at the same time");
+      return;
+    }
+    Optional<Quantity> defaultValue = quantity(policy.field("default"));
+    if (values.size() > 0) {
+      if (defaultValue.isEmpty()) {
+        policy.field("default").reportRequired("required when validValues is defined");
+      } else {
+        checkValues(values, defaultValue.get(), capacity);
+      }
+    } else if (range.isPresent()) {
+      if (defaultValue.isEmpty()) {
+        policy.field("default").reportRequired("required when validRange is defined");
+      } else {
+        checkRange(range, defaultValue.get(), capacity);
+      }
+    }
+  }
+
+  private static void checkValues(ValidatedField values, Quantity defaultValue, Quantity capacity) {
+    List<ValidatedField> items = values.items();
+    for (int i = 1; i < items.size(); i++) {
+      if (quantityOrZero(items.get(i - 1)).compareTo(quantityOrZero(items.get(i))) > 0) {
+        items.get(i).reportInvalid("values must be sorted in ascending order");
+      }
+    }
+    LimitedListRules.checkUniqueItems(
+        values,
+        MAX_VALUES,
+        value -> {
+          if (quantityOrZero(value).compareTo(capacity) > 0) {
+            value.reportInvalid("option is larger than capacity value: " + capacity);
+          }
+        },
+        // Upstream compares the values as integers, rounded up.
+        value ->
+            FieldError.quote(
+                quantityOrZero(value).amount().setScale(0, RoundingMode.CEILING).toPlainString()));
+    // Upstream does not look for the default value in a list that is too long.
+    if (values.size() > MAX_VALUES
+        || items.stream().noneMatch(value -> quantityOrZero(value).compareTo(defaultValue) == 0)) {
+      values.reportInvalid(
+          "default value is not valid according to the requestPolicy",
+          FieldError.quote(defaultValue.toString()));
+    }
+  }
+
+  private static Quantity quantityOrZero(ValidatedField value) {
+    return quantity(value).orElse(Quantity.ZERO);
+  }
+
+  private static void checkRange(ValidatedField range, Quantity defaultValue, Quantity capacity) {
+    ValidatedField minField = range.field("min");
+    Optional<Quantity> min = quantity(minField);
+    if (min.isEmpty()) {
+      minField.reportRequired("required when validRange is defined");
+      return;
+    }
+    checkAtMost(minField, min.get(), capacity, "min is larger than capacity value: ");
+    if (defaultValue.compareTo(min.get()) < 0) {
+      minField.reportInvalid(
+          "default is less than min: " + min.get(), FieldError.quote(defaultValue.toString()));
+    }
+    ValidatedField maxField = range.field("max");
+    Optional<Quantity> max = quantity(maxField);
+    if (max.isPresent()) {
+      checkAtMost(maxField, min.get(), max.get(), "min is larger than max: ");
+      checkAtMost(maxField, max.get(), capacity, "max is larger than capacity value: ");
+      checkAtMost(maxField, defaultValue, max.get(), "default is more than max: ");
+    }
+    ValidatedField step = range.field("step");
+    Optional<Quantity> stepSize = quantity(step);
+    if (stepSize.isPresent()) {
+      Quantity next = min.get().plus(stepSize.get());
+      if (next.compareTo(capacity) > 0) {
+        step.reportInvalid("one step " + next + " is larger than capacity value: " + capacity);
+      }
+      checkMultiple(step, defaultValue, min.get(), stepSize.get());
+      max.ifPresent(quantity -> checkMultiple(step, quantity, min.get(), stepSize.get()));
+    }
+  }
+
+  private static void checkAtMost(
+      ValidatedField reported, Quantity value, Quantity limit, String error) {
+    if (value.compareTo(limit) > 0) {
+      reported.reportInvalid(error + limit, FieldError.quote(value.toString()));
+    }
+  }
+
+  private static void checkMultiple(
+      ValidatedField reported, Quantity value, Quantity min, Quantity step) {
+    long size = integerValue(step);
+    if (size != 0 && (integerValue(value) - integerValue(min)) % size != 0) {
+      reported.reportInvalid(
+          "value is not a multiple of a given step (" + step + ") from (" + min + ")",
+          FieldError.quote(value.toString()));
+    }
+  }
+
+  private static long integerValue(Quantity quantity) {
+    return quantity.amount().setScale(0, RoundingMode.CEILING).longValue();
+  }
+}

@@ -1,0 +1,146 @@
+package io.binnacle.apis.resource;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/// Validates the names of pools, devices and attributes, and the IDs of device shares.
+final class DeviceNameRules {
+  private static final int MAX_POOL_LENGTH = 253;
+  private static final int MAX_IDENTIFIER_LENGTH = 32;
+  private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]*";
+  private static final Pattern IDENTIFIER_PATTERN = Pattern.compile(IDENTIFIER);
+  private static final Pattern UUID =
+      Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
+  private static final Pattern UUID_WITHOUT_HYPHENS = Pattern.compile("[0-9a-fA-F]{32}");
+
+  private DeviceNameRules() {}
+
+  static void checkLabel(ValidatedField name) {
+    for (String error : NameRules.dnsLabel(name.text())) {
+      name.reportInvalid(error, FieldError.quote(name.text()));
+    }
+  }
+
+  static void checkPool(ValidatedField name) {
+    if (!name.requireNonEmpty()) {
+      return;
+    }
+    if (NameRules.bytes(name.text()) > MAX_POOL_LENGTH) {
+      name.reportTooLong(MAX_POOL_LENGTH);
+    }
+    for (String part : name.text().split("/", -1)) {
+      for (String error : NameRules.dnsSubdomain(part)) {
+        name.reportInvalid(error, FieldError.quote(part));
+      }
+    }
+  }
+
+  /// Validates a name with an optional domain.
+  ///
+  /// @param reported the field that errors are reported on
+  static void checkQualified(String name, ValidatedField reported) {
+    String[] parts = name.split("/", -1);
+    if (parts.length == 1) {
+      checkIdentifier(name, reported);
+    } else if (parts.length == 2) {
+      if (parts[0].isEmpty()) {
+        reported.reportInvalid("the domain must not be empty", "\"\"");
+      } else {
+        CsiDriverNameRules.check(reported.withValue(Value.of(parts[0])));
+      }
+      if (parts[1].isEmpty()) {
+        reported.reportInvalid("the name must not be empty", "\"\"");
+      } else {
+        checkIdentifier(parts[1], reported);
+      }
+    }
+  }
+
+  /// Validates a name that must have a domain.
+  static void checkFullyQualified(ValidatedField name) {
+    checkQualified(name.text(), name);
+    if (!name.text().contains("/")) {
+      name.reportInvalid(
+          "a fully qualified name must be a domain and a name separated by a slash",
+          name.jsonText());
+    }
+  }
+
+  private static void checkIdentifier(String name, ValidatedField reported) {
+    if (NameRules.bytes(name) > MAX_IDENTIFIER_LENGTH) {
+      reported.reportTooLong(MAX_IDENTIFIER_LENGTH);
+    }
+    if (!IDENTIFIER_PATTERN.matcher(name).matches()) {
+      reported.reportInvalid(
+          "a valid C identifier must start with alphabetic character or '_', followed by a string"
+              + " of alphanumeric characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName',"
+              + " regex used for validation is '"
+              + IDENTIFIER
+              + "')",
+          FieldError.quote(name));
+    }
+  }
+
+  static void checkShareId(ValidatedField id) {
+    if (!id.isPresent()) {
+      return;
+    }
+    String text = id.text();
+    String error = uuidError(text);
+    if (!error.isEmpty()) {
+      id.reportInvalid("error validating uid: " + error);
+    } else if (text.length() != 36 || !text.equals(text.toLowerCase(Locale.ROOT))) {
+      id.reportInvalid(
+          "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with"
+              + " lowercase hexadecimal characters");
+    }
+  }
+
+  /// Returns the error of `uuid.Parse` of Go's package `uuid`; empty if there is none. The length
+  /// of the text determines its form: with hyphens, without them, as a URN, or in braces.
+  private static String uuidError(String text) {
+    String rest = text;
+    switch (text.length()) {
+      case 36, 32 -> {}
+      case 45 -> {
+        if (!text.regionMatches(true, 0, "urn:uuid:", 0, 9)) {
+          return "invalid urn prefix: " + FieldError.quote(text.substring(0, 9));
+        }
+        rest = text.substring(9);
+      }
+      case 38 -> {
+        if (!text.startsWith("{") || !text.endsWith("}")) {
+          return "invalid bracketed UUID format";
+        }
+        rest = text.substring(1, 37);
+      }
+      default -> {
+        return "invalid UUID length: " + text.length();
+      }
+    }
+    Pattern form = rest.length() == 32 ? UUID_WITHOUT_HYPHENS : UUID;
+    return form.matcher(rest).matches() ? "" : "invalid UUID format";
+  }
+
+  /// Validates strings that must have the format of label keys.
+  static void checkKeys(ValidatedField list, int maxItems) {
+    LimitedListRules.checkItems(list, maxItems, DeviceNameRules::checkKey);
+  }
+
+  static void checkKey(ValidatedField key) {
+    for (String error : NameRules.labelKey(key.text())) {
+      key.reportInvalid(error, FieldError.quote(key.text()));
+    }
+  }
+
+  static void checkValue(ValidatedField value) {
+    List<String> errors = NameRules.labelValue(value.text());
+    value.reportErrors(errors);
+  }
+}

@@ -1,0 +1,231 @@
+package io.binnacle.apis.resource;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/// Validates a device of a ResourceSlice.
+///
+/// @param perDeviceNodeSelection whether each device has its own node selection
+/// @param old the devices of the stored slice
+record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
+  private static final int MAX_ATTRIBUTES = 32;
+  private static final int MAX_VALUES = 48;
+  private static final int MAX_TAINTS = 16;
+  private static final int MAX_CONSUMPTIONS = 2;
+  private static final int MAX_SHOWN_KEY_LENGTH = 96;
+  private static final int MAX_VALUE_BYTES = 64;
+  private static final String ONE_NODE_SELECTION =
+      "exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when"
+          + " `perDeviceNodeSelection` is set to true in the ResourceSlice spec";
+  private static final String NUMBER = "(0|[1-9]\\d*)";
+  private static final String PRERELEASE = "(0|[1-9]\\d*|\\d*[a-zA-Z-][0-9a-zA-Z-]*)";
+  private static final String BUILD = "[0-9a-zA-Z-]+";
+  private static final Pattern VERSION =
+      Pattern.compile(
+          NUMBER
+              + "\\."
+              + NUMBER
+              + "\\."
+              + NUMBER
+              + "(-"
+              + PRERELEASE
+              + "(\\."
+              + PRERELEASE
+              + ")*+)?(\\+"
+              + BUILD
+              + "(\\."
+              + BUILD
+              + ")*+)?");
+  private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
+
+  void check(ValidatedField device) {
+    DeviceNameRules.checkLabel(device.field("name"));
+    ValidatedField attributes = device.field("attributes");
+    ValidatedField capacity = device.field("capacity");
+    int entries = attributes.size() + capacity.size();
+    if (entries > MAX_ATTRIBUTES) {
+      device.reportInvalid(
+          "the total number of attributes and capacities must not exceed " + MAX_ATTRIBUTES,
+          Integer.toString(entries));
+    }
+    int values =
+        attributes.keys().stream().mapToInt(name -> valueCount(attributes.entry(name))).sum();
+    if (values > MAX_VALUES) {
+      device.reportInvalid(
+          "the total number of attribute values must not exceed " + MAX_VALUES,
+          Integer.toString(values));
+    }
+    for (String name : new TreeSet<>(attributes.keys())) {
+      DeviceNameRules.checkQualified(name, attributes);
+      checkAttribute(entry(attributes, name));
+    }
+    boolean shared = device.field("allowMultipleAllocations").isTrue();
+    for (String name : new TreeSet<>(capacity.keys())) {
+      DeviceNameRules.checkQualified(name, capacity);
+      checkCapacity(entry(capacity, name), shared);
+    }
+    checkTaints(device);
+    LimitedListRules.checkUniqueItems(
+        device.field("consumesCounters"),
+        MAX_CONSUMPTIONS,
+        consumption -> ResourceSliceRules.checkCounters(consumption, "counterSet"),
+        consumption -> FieldError.quote(consumption.field("counterSet").text()));
+    checkNodeSelection(device);
+    ResourceClaimStatusRules.checkBindingConditions(device);
+  }
+
+  /// Returns an entry of a map. In its path, which error messages print, dots replace the middle of
+  /// a long key.
+  private static ValidatedField entry(ValidatedField map, String name) {
+    ValidatedField entry = map.entry(name);
+    int rest = MAX_SHOWN_KEY_LENGTH - "...".length();
+    return name.length() <= MAX_SHOWN_KEY_LENGTH
+        ? entry
+        : entry.withPath(
+            map.path()
+                + "["
+                + name.substring(0, (rest + 1) / 2)
+                + "..."
+                + name.substring(name.length() - rest / 2)
+                + "]");
+  }
+
+  private static int valueCount(ValidatedField attribute) {
+    int listed = LIST_FIELDS.stream().mapToInt(list -> attribute.field(list).size()).sum();
+    return listed == 0 ? 1 : listed;
+  }
+
+  private static void checkAttribute(ValidatedField attribute) {
+    List<String> specified = new ArrayList<>();
+    for (String member : List.of("bool", "int", "string", "version")) {
+      if (attribute.field(member).isPresent()) {
+        specified.add(member);
+        checkValue(attribute.field(member), member);
+      }
+    }
+    for (String member : LIST_FIELDS) {
+      ValidatedField list = attribute.field(member);
+      if (list.isPresent()) {
+        specified.add(member);
+        if (list.size() == 0) {
+          list.reportInvalid("must not be empty if specified");
+        }
+        String type = member.substring(0, member.length() - 1); // Without the plural's `s`.
+        list.items().forEach(item -> checkValue(item, type));
+      }
+    }
+    if (specified.size() != 1) {
+      attribute.reportInvalid(
+          "exactly one value must be specified",
+          specified.isEmpty()
+              ? ValidatedField.NO_VALUE
+              : JsonWriter.text(goAttribute(attribute.object())));
+    }
+  }
+
+  private static ObjectValue goAttribute(ObjectValue attribute) {
+    return GoStruct.of(
+        attribute,
+        "int=IntValue?,bool=BoolValue?,string=StringValue?,version=VersionValue?,ints=IntValues?,"
+            + "bools=BoolValues?,strings=StringValues?,versions=VersionValues?");
+  }
+
+  private static void checkValue(ValidatedField value, String type) {
+    if (type.equals("version") && !VERSION.matcher(value.text()).matches()) {
+      value.reportInvalid("must be a string compatible with semver.org spec 2.0.0");
+    }
+    if (NameRules.bytes(value.text()) > MAX_VALUE_BYTES) {
+      value.reportTooLong(MAX_VALUE_BYTES);
+    }
+  }
+
+  private static void checkCapacity(ValidatedField capacity, boolean shared) {
+    ValidatedField policy = capacity.field("requestPolicy");
+    if (!policy.isPresent()) {
+      return;
+    }
+    if (!shared) {
+      policy.reportForbidden("allowMultipleAllocations must be true");
+      return;
+    }
+    Quantity total = quantity(capacity.field("value")).orElse(Quantity.ZERO);
+    CapacityPolicyRules.check(policy, total);
+  }
+
+  static Optional<Quantity> quantity(ValidatedField part) {
+    return part.isPresent() ? Quantity.parse(part.text()) : Optional.empty();
+  }
+
+  /// Validates the taints of a device, unless they are those of the stored one.
+  private void checkTaints(ValidatedField device) {
+    ValidatedField taints = device.field("taints");
+    Optional<ValidatedField> before =
+        old.items().stream()
+            .filter(d -> d.field("name").is(device.field("name").text()))
+            .findFirst();
+    if (before.isPresent() && before.get().field("taints").value().equals(taints.value())) {
+      return;
+    }
+    LimitedListRules.checkItems(
+        taints,
+        MAX_TAINTS,
+        taint -> {
+          DeviceNameRules.checkKey(taint.field("key"));
+          if (!taint.field("value").isEmpty()) {
+            DeviceNameRules.checkValue(taint.field("value"));
+          }
+          ValidatedField effect = taint.field("effect");
+          if (effect.requireNonEmpty()) {
+            effect.requireOneOf(ResourceSliceRules.EFFECTS);
+          }
+        });
+  }
+
+  private void checkNodeSelection(ValidatedField device) {
+    ValidatedField name = device.field("nodeName");
+    ValidatedField selector = device.field("nodeSelector");
+    ValidatedField all = device.field("allNodes");
+    if (!perDeviceNodeSelection) {
+      if (name.isPresent() || selector.isPresent() || all.isPresent()) {
+        device.reportInvalid(
+            "`nodeName`, `nodeSelector` and `allNodes` can only be set if `perDeviceNodeSelection`"
+                + " is set to true in the ResourceSlice spec",
+            "null");
+      }
+      return;
+    }
+    List<String> specified = new ArrayList<>();
+    if (name.isPresent() && name.isEmpty()) {
+      name.reportInvalid("must not be empty");
+    } else if (name.isPresent()) {
+      specified.add("`nodeName`");
+      name.reportErrors(NameRules.dnsSubdomain(name.text()));
+    }
+    if (selector.isPresent()) {
+      specified.add("`nodeSelector`");
+      NodeSelectorRules.check(selector);
+    }
+    if (all.isTrue()) {
+      specified.add("`allNodes`");
+    } else if (all.isPresent()) {
+      all.reportInvalid("must be either unset or set to true");
+    }
+    if (specified.isEmpty()) {
+      device.reportRequired(ONE_NODE_SELECTION);
+    } else if (specified.size() > 1) {
+      device.reportInvalid(
+          ONE_NODE_SELECTION, FieldError.quote("{" + String.join(", ", specified) + "}"));
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.binnacle.apis.resource;
+
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+
+/// Validates ResourceClaims, as `ValidateResourceClaim`, `ValidateResourceClaimUpdate` and
+/// `ValidateResourceClaimStatusUpdate` of Kubernetes 1.36 do.
+final class ResourceClaimRules implements KindRules {
+  @Override
+  public void validateCreate(ValidatedField object) {
+    DeviceRequestRules.check(object.field("spec", "devices"));
+  }
+
+  /// Checks only that the specification is unchanged, since it is immutable.
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    ValidatedField spec = object.field("spec");
+    if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
+      spec.withValue(GoResourceClaim.claimSpec(spec.shownObject()))
+          .reportInvalid("field is immutable");
+    }
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    ResourceClaimStatusRules.check(object, ValidatedField.ignoringErrors(old).field("status"));
+  }
+}

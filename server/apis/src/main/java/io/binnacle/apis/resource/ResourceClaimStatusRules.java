@@ -1,0 +1,202 @@
+package io.binnacle.apis.resource;
+
+import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.validation.ConditionRules;
+import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Validates the status of a ResourceClaim: its allocation, its consumers, and the status of its
+/// devices.
+final class ResourceClaimStatusRules {
+  private static final int MAX_CONSUMERS = 256;
+  private static final int MAX_RESULTS = 32;
+  private static final int MAX_CONDITIONS = 8;
+  private static final int MAX_ADDRESSES = 16;
+  private static final int MAX_BINDING_CONDITIONS = 4;
+  private static final int MAX_DATA_BYTES = 10 * 1024;
+  private static final int MAX_INTERFACE_NAME_BYTES = 256;
+  private static final int MAX_HARDWARE_ADDRESS_BYTES = 128;
+
+  private ResourceClaimStatusRules() {}
+
+  static void check(ValidatedField claim, ValidatedField old) {
+    ValidatedField status = claim.field("status");
+    ValidatedField reserved = status.field("reservedFor");
+    ValidatedField allocation = status.field("allocation");
+    LimitedListRules.checkUniqueItems(
+        reserved,
+        MAX_CONSUMERS,
+        ResourceClaimStatusRules::checkConsumer,
+        consumer -> FieldError.quote(consumer.field("uid").text()));
+    Set<String> allocated = new HashSet<>();
+    allocation.field("devices", "results").items().forEach(r -> allocated.add(deviceId(r)));
+    LimitedListRules.checkUniqueItems(
+        status.field("devices"),
+        Integer.MAX_VALUE,
+        device -> checkDevice(device, allocated),
+        ResourceClaimStatusRules::deviceId);
+    if (reserved.size() > 0) {
+      checkReservations(claim, reserved, allocation.isPresent(), old.field("reservedFor"));
+    }
+    if (!allocation.isPresent()) {
+      return;
+    }
+    if (!old.field("allocation").isPresent()) {
+      checkAllocation(allocation, DeviceRequestNames.of(claim.field("spec", "devices")));
+    } else if (!allocation.value().equals(old.field("allocation").value())) {
+      allocation
+          .withValue(GoResourceClaim.allocation(allocation.object()))
+          .reportInvalid("field is immutable");
+    }
+  }
+
+  private static void checkConsumer(ValidatedField consumer) {
+    for (String member : List.of("resource", "name", "uid")) {
+      consumer.field(member).requireNonEmpty();
+    }
+  }
+
+  private static void checkReservations(
+      ValidatedField claim, ValidatedField reserved, boolean allocated, ValidatedField before) {
+    if (!allocated) {
+      reserved.reportForbidden("may not be specified when `allocated` is not set");
+      return;
+    }
+    List<Value> storedConsumers = before.items().stream().map(c -> (Value) c.object()).toList();
+    if (claim.field("metadata", "deletionTimestamp").isPresent()
+        && reserved.items().stream().anyMatch(c -> !storedConsumers.contains(c.object()))) {
+      reserved.reportForbidden(
+          "new entries may not be added while `deallocationRequested` or `deletionTimestamp` are"
+              + " set");
+    }
+  }
+
+  private static String deviceId(ValidatedField device) {
+    return JsonWriter.text(
+        ObjectValue.builder()
+            .put("Driver", device.field("driver").text())
+            .put("Pool", device.field("pool").text())
+            .put("Device", device.field("device").text())
+            .put("ShareID", device.field("shareID").text())
+            .build());
+  }
+
+  private static void checkDevice(ValidatedField device, Set<String> allocated) {
+    CsiDriverNameRules.check(device.field("driver"));
+    DeviceNameRules.checkPool(device.field("pool"));
+    DeviceNameRules.checkLabel(device.field("device"));
+    DeviceNameRules.checkShareId(device.field("shareID"));
+    String shown = deviceId(device);
+    if (!allocated.contains(shown)) {
+      device.reportInvalid("must be an allocated device in the claim", shown);
+    }
+    ValidatedField conditions = device.field("conditions");
+    if (conditions.size() > MAX_CONDITIONS) {
+      conditions.reportTooMany(MAX_CONDITIONS);
+    }
+    ConditionRules.check(conditions);
+    if (device.field("data").isPresent()) {
+      DeviceRequestRules.checkRawExtension(device.field("data"), MAX_DATA_BYTES);
+    }
+    checkNetwork(device.field("networkData"));
+  }
+
+  private static void checkNetwork(ValidatedField network) {
+    checkLength(network.field("interfaceName"), MAX_INTERFACE_NAME_BYTES);
+    checkLength(network.field("hardwareAddress"), MAX_HARDWARE_ADDRESS_BYTES);
+    LimitedListRules.checkUniqueItems(
+        network.field("ips"),
+        MAX_ADDRESSES,
+        ResourceClaimStatusRules::checkAddress,
+        ValidatedField::goText);
+  }
+
+  private static void checkLength(ValidatedField text, int maxBytes) {
+    if (NameRules.bytes(text.text()) > maxBytes) {
+      text.reportTooLong(maxBytes);
+    }
+  }
+
+  private static void checkAddress(ValidatedField address) {
+    Optional<Cidr> cidr = Cidr.parse(address.text());
+    if (cidr.isEmpty()) {
+      address.reportInvalid(
+          "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)",
+          FieldError.quote(address.text()));
+      return;
+    }
+    String canonical = cidr.get().address() + "/" + cidr.get().prefixLength();
+    if (!address.is(canonical)) {
+      address.reportInvalid("must be in canonical form (" + FieldError.quote(canonical) + ")");
+    }
+  }
+
+  private static void checkAllocation(ValidatedField allocation, DeviceRequestNames names) {
+    ValidatedField devices = allocation.field("devices");
+    LimitedListRules.checkItems(
+        devices.field("results"), MAX_RESULTS, result -> checkResult(result, names));
+    LimitedListRules.checkItems(
+        devices.field("config"),
+        2 * DeviceRequestRules.MAX_CONFIGURATIONS, // Those of the claim and of its classes.
+        configuration -> {
+          ValidatedField source = configuration.field("source");
+          if (source.requireNonEmpty()) {
+            source.requireOneOf(List.of("FromClaim", "FromClass"));
+          }
+          DeviceRequestRules.checkReferences(configuration.field("requests"), names);
+          DeviceRequestRules.checkConfiguration(configuration);
+        });
+    if (allocation.field("nodeSelector").isPresent()) {
+      NodeSelectorRules.check(allocation.field("nodeSelector"));
+    }
+  }
+
+  private static void checkResult(ValidatedField result, DeviceRequestNames names) {
+    names.check(result.field("request"));
+    CsiDriverNameRules.check(result.field("driver"));
+    DeviceNameRules.checkPool(result.field("pool"));
+    DeviceNameRules.checkLabel(result.field("device"));
+    checkBindingConditions(result);
+    DeviceNameRules.checkShareId(result.field("shareID"));
+  }
+
+  /// Validates `bindingConditions` and `bindingFailureConditions` of a device.
+  static void checkBindingConditions(ValidatedField device) {
+    ValidatedField conditions = device.field("bindingConditions");
+    ValidatedField failureConditions = device.field("bindingFailureConditions");
+    DeviceNameRules.checkKeys(conditions, MAX_BINDING_CONDITIONS);
+    DeviceNameRules.checkKeys(failureConditions, MAX_BINDING_CONDITIONS);
+    Set<String> types = new HashSet<>();
+    for (ValidatedField condition : conditions.items()) {
+      if (!types.add(condition.text())) {
+        condition.reportDuplicate();
+      }
+    }
+    Set<String> failureTypes = new HashSet<>();
+    for (ValidatedField condition : failureConditions.items()) {
+      if (!failureTypes.add(condition.text())) {
+        condition.reportDuplicate();
+      }
+      if (types.contains(condition.text())) {
+        condition.reportInvalid("bindingFailureConditions must not overlap with bindingConditions");
+      }
+    }
+    if (types.isEmpty() && !failureTypes.isEmpty()) {
+      conditions.reportInvalid("bindingConditions are required to use bindingFailureConditions");
+    }
+    if (failureTypes.isEmpty() && !types.isEmpty()) {
+      failureConditions.reportInvalid(
+          "bindingFailureConditions are required to use bindingConditions");
+    }
+  }
+}

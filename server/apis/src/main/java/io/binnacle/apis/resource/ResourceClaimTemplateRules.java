@@ -1,0 +1,29 @@
+package io.binnacle.apis.resource;
+
+import io.binnacle.apis.core.podspec.TemplateMetadataRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+
+/// Validates ResourceClaimTemplates, as `ValidateResourceClaimTemplate` of Kubernetes 1.36 does.
+final class ResourceClaimTemplateRules implements KindRules {
+  @Override
+  public void validateCreate(ValidatedField object) {
+    TemplateMetadataRules.check(object.field("spec", "metadata"));
+    DeviceRequestRules.check(object.field("spec", "spec", "devices"));
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+    ValidatedField spec = object.field("spec");
+    if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
+      ObjectValue.Builder shown = ObjectValue.builder(); // Go inlines the metadata.
+      ObjectValue metadata = spec.field("metadata").object();
+      metadata.names().forEach(name -> shown.put(name, metadata.get(name).orElseThrow()));
+      Value claim = GoResourceClaim.claimSpec(spec.field("spec").shownObject());
+      spec.withValue(shown.put("Spec", claim).build()).reportInvalid("field is immutable");
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.binnacle.apis.resource;
+
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+import static io.binnacle.apis.defaults.TypeDefault.computed;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// The kind ResourceSlice of `resource.k8s.io/v1`.
+public final class ResourceSliceKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
+          .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
+          .strategy(ResourceSliceStrategy::new)
+          .defaults(computed("resource.v1.Device", ResourceSliceKind::withAllocationMultipliers))
+          .disabledFeatures(
+              DisabledFeature.of(
+                  "DRANodeAllocatableResources", "spec.devices.*.nodeAllocatableResourceMappings"),
+              DisabledFeature.of(
+                  "DRAListTypeAttributes",
+                  "spec.devices.*.attributes.*.bools",
+                  "spec.devices.*.attributes.*.ints",
+                  "spec.devices.*.attributes.*.strings",
+                  "spec.devices.*.attributes.*.versions"))
+          .rules(new ResourceSliceRules())
+          .warnings(KindWarnings.onCreateAndUpdate(ResourceSliceKind::checkResourceSlice))
+          .fieldLabels(
+              FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver")
+                  .withError(
+                      label ->
+                          "field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: "
+                              + label))
+          .table(ResourceSliceKind.class, ResourceSliceKind::cells)
+          .build();
+
+  private ResourceSliceKind() {}
+
+  private static List<Value> cells(PrintedObject o) {
+    return row(
+        o.name(),
+        o.text("spec", "nodeName"),
+        o.text("spec", "driver"),
+        o.text("spec", "pool", "name"),
+        o.age());
+  }
+
+  private static void checkResourceSlice(ValidatedField slice, List<String> warnings) {
+    ValidatedField driver = slice.field("spec", "driver");
+    if (!driver.text().equals(driver.text().toLowerCase(Locale.ROOT))) {
+      warnings.add(
+          driver.path()
+              + ": driver names should be lowercase; "
+              + FieldError.quote(driver.text())
+              + " contains uppercase characters");
+    }
+  }
+
+  private static ObjectValue withAllocationMultipliers(ObjectValue device) {
+    Optional<ObjectValue> mappings = device.object("nodeAllocatableResourceMappings");
+    if (mappings.isEmpty()) {
+      return device;
+    }
+    ObjectValue result = mappings.get();
+    for (String name : mappings.get().names()) {
+      if (result.get(name).orElse(NullValue.NULL) instanceof ObjectValue mapping
+          && !mapping.has("allocationMultiplier")) {
+        result = result.with(name, mapping.with("allocationMultiplier", Value.of("1")));
+      }
+    }
+    return device.with("nodeAllocatableResourceMappings", result);
+  }
+}

@@ -1,0 +1,151 @@
+package io.binnacle.apis.resource;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.validation.GoNodeSelector;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/// Validates ResourceSlices, as `ValidateResourceSlice` of Kubernetes 1.36 does.
+final class ResourceSliceRules implements KindRules {
+  static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
+  private static final int MAX_DEVICES = 128;
+  private static final int MAX_DEVICES_WITH_ADVANCED_FEATURES = 64;
+  private static final int MAX_COUNTER_SETS = 8;
+  private static final int MAX_COUNTERS = 32;
+  private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
+  private static final String ONE_NODE_SELECTION =
+      "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    check(object.field("spec"), ObjectValue.empty());
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    check(object.field("spec"), old.object("spec").orElse(ObjectValue.empty()));
+  }
+
+  private static void check(ValidatedField spec, ObjectValue old) {
+    CsiDriverNameRules.check(spec.field("driver"));
+    ValidatedField pool = spec.field("pool");
+    DeviceNameRules.checkPool(pool.field("name"));
+    checkAtLeast(pool.field("resourceSliceCount"), 1, "must be greater than zero");
+    checkAtLeast(pool.field("generation"), 0, "must be greater than or equal to zero");
+    ValidatedField before = ValidatedField.ignoringErrors(old);
+    if (!old.isEmpty()) {
+      pool.field("name").requireUnchanged(before.field("pool", "name"));
+      spec.field("driver").requireUnchanged(before.field("driver"));
+      spec.field("nodeName").requireUnchanged(before.field("nodeName"));
+    }
+    checkNodeSelection(spec);
+    if (spec.field("sharedCounters").isPresent() && spec.field("devices").isPresent()) {
+      spec.reportInvalid(
+          "only one of `sharedCounters` or `devices` is allowed", ValidatedField.NO_VALUE);
+    }
+    ValidatedField devices = spec.field("devices");
+    boolean advanced = devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures);
+    boolean perDevice = spec.field("perDeviceNodeSelection").isTrue();
+    LimitedListRules.checkUniqueItems(
+        devices,
+        advanced ? MAX_DEVICES_WITH_ADVANCED_FEATURES : MAX_DEVICES,
+        device -> new DeviceRules(perDevice, before.field("devices")).check(device),
+        device -> FieldError.quote(device.field("name").text()));
+    LimitedListRules.checkUniqueItems(
+        spec.field("sharedCounters"),
+        MAX_COUNTER_SETS,
+        set -> checkCounters(set, "name"),
+        set -> FieldError.quote(set.field("name").text()));
+  }
+
+  private static void checkAtLeast(ValidatedField number, long least, String error) {
+    long value = number.integer().orElse(0);
+    if (value < least) {
+      number.reportInvalid(error, Long.toString(value));
+    }
+  }
+
+  private static boolean usesAdvancedFeatures(ValidatedField device) {
+    ValidatedField attributes = device.field("attributes");
+    return device.field("taints").size() > 0
+        || device.field("consumesCounters").size() > 0
+        || attributes.keys().stream()
+            .map(attributes::entry)
+            .anyMatch(a -> LIST_FIELDS.stream().anyMatch(list -> a.field(list).isPresent()));
+  }
+
+  private static void checkNodeSelection(ValidatedField spec) {
+    List<String> specified = new ArrayList<>();
+    ValidatedField name = spec.field("nodeName");
+    if (name.isPresent()) {
+      if (name.isEmpty()) {
+        name.reportInvalid("must be either unset or set to a non-empty string");
+      } else {
+        specified.add("`nodeName`");
+        name.reportErrors(NameRules.dnsSubdomain(name.text()));
+      }
+    }
+    ValidatedField selector = spec.field("nodeSelector");
+    if (selector.isPresent()) {
+      specified.add("`nodeSelector`");
+      NodeSelectorRules.check(selector);
+      ValidatedField terms = selector.field("nodeSelectorTerms");
+      if (terms.size() != 1) {
+        // Upstream merges the selectors of several slices, which requires one term in each.
+        terms.reportInvalid(
+            "must have exactly one node selector term",
+            JsonWriter.text(GoNodeSelector.terms(terms.shownValue())));
+      }
+    }
+    for (String member : List.of("allNodes", "perDeviceNodeSelection")) {
+      if (spec.field(member).isTrue()) {
+        specified.add("`" + member + "`");
+      } else if (spec.field(member).isPresent()) {
+        spec.field(member).reportInvalid("must be either unset or set to true");
+      }
+    }
+    if (specified.isEmpty()) {
+      spec.reportRequired(ONE_NODE_SELECTION);
+    } else if (specified.size() > 1) {
+      spec.reportInvalid(
+          ONE_NODE_SELECTION + ", but multiple fields are set",
+          FieldError.quote("{" + String.join(", ", specified) + "}"));
+    }
+  }
+
+  /// Validates a counter set, or the counters that a device consumes from one. `member` is the
+  /// field with the name of the set.
+  static void checkCounters(ValidatedField set, String member) {
+    ValidatedField name = set.field(member);
+    if (name.requireNonEmpty()) {
+      DeviceNameRules.checkLabel(name);
+    }
+    ValidatedField counters = set.field("counters");
+    if (counters.requireNonEmpty()) {
+      checkKeys(counters, MAX_COUNTERS, key -> checkCounterName(key, counters));
+    }
+  }
+
+  private static void checkCounterName(String key, ValidatedField counters) {
+    for (String error : NameRules.dnsLabel(key)) {
+      counters.reportInvalid(error, FieldError.quote(key));
+    }
+  }
+
+  private static void checkKeys(ValidatedField map, int maxEntries, Consumer<String> keyRule) {
+    if (map.size() > maxEntries) {
+      map.reportTooMany(maxEntries);
+    } else {
+      new TreeSet<>(map.keys()).forEach(keyRule);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.binnacle.apis.storage;
+
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Validates CSIDrivers, as `ValidateCSIDriver` of Kubernetes 1.36 does.
+final class CsiDriverRules implements KindRules {
+  private static final long MIN_TOKEN_SECONDS = 600;
+  private static final long MAX_TOKEN_SECONDS = 1L << 32;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField spec = object.field("spec");
+    // Upstream's messages misspell the name of this field.
+    requirePresent(spec.field("attachRequired").withPath("spec.attachedRequired"));
+    requirePresent(spec.field("podInfoOnMount"));
+    requirePresent(spec.field("storageCapacity"));
+    ValidatedField policy = spec.field("fsGroupPolicy");
+    if (policy.isPresent()) {
+      policy.requireOneOf(List.of("File", "None", "ReadWriteOnceWithFSType"));
+    }
+    checkTokenRequests(spec.field("tokenRequests"));
+    ValidatedField modes = spec.field("volumeLifecycleModes");
+    modes
+        .items()
+        .forEach(m -> m.withPath(modes.path()).requireOneOf(List.of("Persistent", "Ephemeral")));
+    requirePresent(spec.field("seLinuxMount"));
+    ValidatedField period = spec.field("nodeAllocatableUpdatePeriodSeconds");
+    if (period.isPresent() && period.integer().orElse(0) < 10) {
+      period.reportInvalid("must be greater than or equal to 10 seconds");
+    }
+    ValidatedField secrets = spec.field("serviceAccountTokenInSecrets");
+    if (secrets.isPresent() && spec.field("tokenRequests").size() == 0) {
+      secrets.reportInvalid(
+          "serviceAccountTokenInSecrets is set but no tokenRequests are specified");
+    }
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+    ValidatedField spec = object.field("spec");
+    ValidatedField before = ValidatedField.ignoringErrors(old).field("spec");
+    spec.field("attachRequired")
+        .withPath("spec.attachedRequired")
+        .requireUnchanged(before.field("attachRequired"));
+    spec.field("volumeLifecycleModes").requireUnchanged(before.field("volumeLifecycleModes"));
+  }
+
+  private static void requirePresent(ValidatedField field) {
+    if (!field.isPresent()) {
+      field.reportRequired();
+    }
+  }
+
+  private static void checkTokenRequests(ValidatedField requests) {
+    Set<String> audiences = new HashSet<>();
+    for (ValidatedField request : requests.items()) {
+      ValidatedField audience = request.field("audience");
+      if (!audiences.add(audience.text())) {
+        audience.reportDuplicate();
+        continue;
+      }
+      ValidatedField seconds = request.field("expirationSeconds");
+      if (seconds.integer().orElse(MIN_TOKEN_SECONDS) < MIN_TOKEN_SECONDS) {
+        seconds.reportInvalid("may not specify a duration less than 10 minutes");
+      }
+      if (seconds.integer().orElse(0) > MAX_TOKEN_SECONDS) {
+        seconds.reportInvalid("may not specify a duration larger than 2^32 seconds");
+      }
+    }
+  }
+}

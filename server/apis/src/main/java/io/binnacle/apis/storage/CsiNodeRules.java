@@ -1,0 +1,65 @@
+package io.binnacle.apis.storage;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashSet;
+import java.util.Set;
+
+/// Validates CSINodes, as `ValidateCSINode` of Kubernetes 1.36 does.
+final class CsiNodeRules implements KindRules {
+  private static final int MAX_ID_LENGTH = 256;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    Set<String> names = new HashSet<>();
+    object.field("spec", "drivers").items().forEach(driver -> checkDriver(driver, names));
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+    ValidatedField drivers = object.field("spec", "drivers");
+    for (ValidatedField before :
+        ValidatedField.ignoringErrors(old).field("spec", "drivers").items()) {
+      for (ValidatedField driver : drivers.items()) {
+        ObjectValue withoutAllocatable = driver.object().without("allocatable");
+        if (driver.field("name").is(before.field("name").text())
+            && !withoutAllocatable.equals(before.object().without("allocatable"))) {
+          drivers.reportInvalid(
+              "field is immutable",
+              JsonWriter.text(
+                  GoStruct.of(withoutAllocatable, "name,nodeID,topologyKeys?,allocatable?")));
+        }
+      }
+    }
+  }
+
+  private static void checkDriver(ValidatedField driver, Set<String> names) {
+    ValidatedField name = driver.field("name");
+    CsiDriverNameRules.check(name);
+    ValidatedField id = driver.field("nodeID");
+    if (id.requireNonEmpty() && id.text().length() > MAX_ID_LENGTH) {
+      id.reportInvalid("must be " + MAX_ID_LENGTH + " characters or less");
+    }
+    driver.field("allocatable", "count").requireNotNegative();
+    if (!names.add(name.text())) {
+      name.reportDuplicate();
+    }
+    Set<String> keys = new HashSet<>();
+    for (ValidatedField item : driver.field("topologyKeys").items()) {
+      // Upstream reports errors of a key on the driver.
+      ValidatedField key = item.withPath(driver.path());
+      key.requireNonEmpty();
+      if (!keys.add(key.text())) {
+        key.report(FieldError.duplicate(key.path(), key.goText()));
+      }
+      key.reportErrors(NameRules.labelKey(key.text()));
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.binnacle.apis.storage;
+
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+import static io.binnacle.apis.defaults.TypeDefault.constant;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
+
+import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.apis.warning.NodeLabelWarnings;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind StorageClass of `storage.k8s.io/v1`.
+public final class StorageClassKind {
+  private static final List<String> DEFAULT_CLASS_ANNOTATIONS =
+      List.of(
+          "storageclass.kubernetes.io/is-default-class",
+          "storageclass.beta.kubernetes.io/is-default-class");
+
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("storage.k8s.io/v1", "StorageClass", "storageclasses")
+          .shortNames("sc")
+          .traits(KindTraits.plain().withDeletedObjectReturned())
+          .defaults(
+              constant("storage.v1.StorageClass", "reclaimPolicy", "Delete"),
+              constant("storage.v1.StorageClass", "volumeBindingMode", "Immediate"))
+          .metadataChecks("", AS_NEW, AS_CHANGED)
+          .rules(new StorageClassRules())
+          .warnings(KindWarnings.onCreateAndUpdate(StorageClassKind::checkStorageClass))
+          .table(StorageClassKind.class, StorageClassKind::cells)
+          .build();
+
+  private StorageClassKind() {}
+
+  private static List<Value> cells(PrintedObject o) {
+    boolean isDefault =
+        DEFAULT_CLASS_ANNOTATIONS.stream()
+            .anyMatch(
+                annotation ->
+                    o.child("metadata", "annotations")
+                        .text(annotation)
+                        .filter("true"::equals)
+                        .isPresent());
+    return row(
+        o.name() + (isDefault ? " (default)" : ""),
+        o.text("provisioner"),
+        o.textOr("Delete", "reclaimPolicy"),
+        o.textOr("Immediate", "volumeBindingMode"),
+        o.flag("allowVolumeExpansion"),
+        o.age());
+  }
+
+  private static void checkStorageClass(ValidatedField object, List<String> warnings) {
+    for (ValidatedField topology : object.field("allowedTopologies").items()) {
+      for (ValidatedField expression : topology.field("matchLabelExpressions").items()) {
+        ValidatedField key = expression.field("key");
+        NodeLabelWarnings.deprecation(key.text())
+            .ifPresent(why -> warnings.add(key.path() + ": " + why));
+      }
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.binnacle.apis.storage;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Validates StorageClasses, as `ValidateStorageClass` of Kubernetes 1.36 does.
+final class StorageClassRules implements KindRules {
+  private static final int MAX_PARAMETERS = 512;
+  private static final int MAX_BYTES = 256 * 1024;
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    checkProvisioner(object.field("provisioner"));
+    checkParameters(object.field("parameters"));
+    ValidatedField policy = object.field("reclaimPolicy");
+    if (!policy.isEmpty()) {
+      policy.requireOneOf(List.of("Delete", "Retain"));
+    }
+    ValidatedField mode = object.field("volumeBindingMode");
+    if (mode.isPresent()) {
+      mode.requireOneOf(List.of("Immediate", "WaitForFirstConsumer"));
+    } else {
+      mode.reportRequired();
+    }
+    checkTopologies(object.field("allowedTopologies"));
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+    ValidatedField before = ValidatedField.ignoringErrors(old);
+    for (String member : List.of("parameters", "provisioner")) {
+      object.field(member).requireUnchanged(before.field(member));
+    }
+    for (String member : List.of("reclaimPolicy", "volumeBindingMode")) {
+      object.field(member).requireUnchangedEnum(before.field(member));
+    }
+  }
+
+  /// Validates the name of a provisioner.
+  static void checkProvisioner(ValidatedField name) {
+    if (name.requireNonEmpty()) {
+      String lower = name.text().toLowerCase(Locale.ROOT);
+      NameRules.labelKey(lower)
+          .forEach(error -> name.reportInvalid(error, FieldError.quote(lower)));
+    }
+  }
+
+  static void checkParameters(ValidatedField parameters) {
+    if (parameters.size() > MAX_PARAMETERS) {
+      parameters.reportTooLong(MAX_PARAMETERS);
+      return;
+    }
+    if (parameters.keys().contains("")) {
+      parameters.reportInvalid("field can not be empty.", "\"\"");
+    }
+    if (sizeInBytes(parameters) > MAX_BYTES) {
+      parameters.reportTooLong(MAX_BYTES);
+    }
+  }
+
+  /// Returns the size in bytes of all keys and values of a map.
+  static long sizeInBytes(ValidatedField map) {
+    return map.keys().stream()
+        .map(key -> key + map.entry(key).text())
+        .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
+        .sum();
+  }
+
+  private static void checkTopologies(ValidatedField topologies) {
+    // Upstream begins with one empty term for each topology, so that it reports every empty term as
+    // a duplicate. It never prints the term.
+    List<Map<String, Set<String>>> seen =
+        new ArrayList<>(Collections.nCopies(topologies.size(), Map.of()));
+    for (ValidatedField term : topologies.items()) {
+      ValidatedField expressions = term.field("matchLabelExpressions");
+      Map<String, Set<String>> values = checkTerm(expressions);
+      for (int i = Collections.frequency(seen, values); i > 0; i--) {
+        expressions.report(FieldError.duplicate(expressions.path(), "\"\""));
+      }
+      seen.add(values);
+    }
+  }
+
+  /// Validates the expressions of a topology term and returns their values by key.
+  private static Map<String, Set<String>> checkTerm(ValidatedField expressions) {
+    Map<String, Set<String>> found = new TreeMap<>();
+    for (ValidatedField expression : expressions.items()) {
+      Set<String> values = new TreeSet<>();
+      expression.field("values").requireNonEmpty();
+      for (ValidatedField value : expression.field("values").items()) {
+        if (!values.add(value.text())) {
+          value.reportDuplicate();
+        }
+      }
+      ValidatedField key = expression.field("key");
+      SelectorRules.checkKey(key);
+      if (found.put(key.text(), values) != null) {
+        key.reportDuplicate();
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,41 @@
+package io.binnacle.apis.storage;
+
+import static io.binnacle.apimachinery.table.PrintedObject.row;
+import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
+
+import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
+import io.binnacle.kernel.strategy.KindTraits.StatusRule;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// The kind VolumeAttachment of `storage.k8s.io/v1`.
+public final class VolumeAttachmentKind {
+  public static final KindDefinition DEFINITION =
+      KindDefinition.clusterScoped("storage.k8s.io/v1", "VolumeAttachment", "volumeattachments")
+          .statusSubresource()
+          .traits(
+              KindTraits.plain()
+                  .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+                  .withResourceVersionRequired()
+                  .withDeletedObjectReturned())
+          .metadataChecks("", AS_NEW)
+          .metadataChecks("status", AS_NEW)
+          .rules(new VolumeAttachmentRules())
+          .table(VolumeAttachmentKind.class, VolumeAttachmentKind::cells)
+          .build();
+
+  private VolumeAttachmentKind() {}
+
+  private static List<Value> cells(PrintedObject o) {
+    return row(
+        o.name(),
+        o.text("spec", "attacher"),
+        o.text("spec", "source", "persistentVolumeName"),
+        o.text("spec", "nodeName"),
+        o.flag("status", "attached"),
+        o.age());
+  }
+}

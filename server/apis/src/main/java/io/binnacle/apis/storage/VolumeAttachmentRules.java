@@ -1,0 +1,89 @@
+package io.binnacle.apis.storage;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.core.volume.GoPersistentVolumeSpec;
+import io.binnacle.apis.core.volume.PersistentVolumeRules;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.KindRules;
+import io.binnacle.apis.validation.ValidatedField;
+import io.binnacle.spi.value.ObjectValue;
+
+/// Validates VolumeAttachments, as `ValidateVolumeAttachment` of Kubernetes 1.36 does.
+final class VolumeAttachmentRules implements KindRules {
+  private static final int MAX_METADATA_BYTES = 256 * 1024;
+  private static final int MAX_MESSAGE_LENGTH = 1024;
+  private static final String EXACTLY_ONE_SOURCE =
+      "must specify exactly one of inlineVolumeSpec and persistentVolumeName";
+
+  @Override
+  public void validateCreate(ValidatedField object) {
+    ValidatedField spec = object.field("spec");
+    CsiDriverNameRules.check(spec.field("attacher"));
+    checkSource(spec.field("source"));
+    ValidatedField node = spec.field("nodeName");
+    NameRules.dnsSubdomain(node.text())
+        .forEach(error -> node.reportInvalid(error, FieldError.quote(node.text())));
+    checkStatus(object.field("status"));
+    ValidatedField volume = spec.field("source", "persistentVolumeName");
+    if (volume.isPresent()) {
+      volume.reportErrors(NameRules.dnsSubdomain(volume.text()));
+    }
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+    ValidatedField spec = object.field("spec");
+    if (!spec.value().equals(ValidatedField.ignoringErrors(old).field("spec").value())) {
+      spec.withValue(goStruct(spec)).reportInvalid("field is immutable");
+    }
+  }
+
+  @Override
+  public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
+    validateUpdate(object, old);
+  }
+
+  private static ObjectValue goStruct(ValidatedField spec) {
+    ObjectValue source =
+        GoStruct.of(spec.field("source").shownObject(), "persistentVolumeName?,inlineVolumeSpec?");
+    source = GoStruct.convertMember(source, "InlineVolumeSpec", GoPersistentVolumeSpec::spec);
+    return GoStruct.of(spec.shownObject(), "attacher,source?,nodeName").with("Source", source);
+  }
+
+  private static void checkSource(ValidatedField source) {
+    ValidatedField volume = source.field("persistentVolumeName");
+    ValidatedField inline = source.field("inlineVolumeSpec");
+    if (!inline.isPresent() && !volume.isPresent()) {
+      source.reportRequired(EXACTLY_ONE_SOURCE);
+    } else if (inline.isPresent() && volume.isPresent()) {
+      source.reportForbidden(EXACTLY_ONE_SOURCE);
+    } else if (volume.isPresent()) {
+      volume.requireNonEmpty("must specify non empty persistentVolumeName");
+    } else {
+      PersistentVolumeRules.checkInline(inline);
+    }
+  }
+
+  private static void checkStatus(ValidatedField status) {
+    ValidatedField metadata = status.field("attachmentMetadata");
+    if (StorageClassRules.sizeInBytes(metadata) > MAX_METADATA_BYTES) {
+      metadata.reportTooLong(MAX_METADATA_BYTES);
+    }
+    checkError(status.field("attachError"));
+    checkError(status.field("detachError"));
+  }
+
+  private static void checkError(ValidatedField error) {
+    ValidatedField message = error.field("message");
+    if (message.text().length() > MAX_MESSAGE_LENGTH) {
+      // Upstream's message names the limit for metadata here.
+      message.reportTooLong(MAX_METADATA_BYTES);
+    }
+    if (error.field("errorCode").integer().orElse(0) < 0) {
+      error.field("errorCode").reportInvalid("must be between 0 and 2147483647, inclusive");
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.binnacle.apis.validation;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Validates the conditions of a status: `ValidateConditions` of apimachinery.
+public final class ConditionRules {
+  private static final int LONGEST_REASON = 1024;
+  private static final int LONGEST_MESSAGE = 32 * 1024;
+  private static final String REASON = "[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?";
+  private static final Pattern REASON_PATTERN = Pattern.compile(REASON);
+
+  private ConditionRules() {}
+
+  public static void check(ValidatedField conditions) {
+    Set<String> types = new HashSet<>();
+    for (ValidatedField condition : conditions.items()) {
+      ValidatedField type = condition.field("type");
+      if (!types.add(type.text())) {
+        type.report(FieldError.duplicate(type.path(), FieldError.quote(type.text())));
+      }
+      checkCondition(condition);
+    }
+  }
+
+  private static void checkCondition(ValidatedField condition) {
+    ValidatedField type = condition.field("type");
+    for (String error : NameRules.labelKey(type.text())) {
+      type.reportInvalid(error, FieldError.quote(type.text()));
+    }
+    condition.field("status").requireOneOf(List.of("False", "True", "Unknown"));
+    ValidatedField generation = condition.field("observedGeneration");
+    if (generation.integer().orElse(0) < 0) {
+      generation.reportInvalid("must be greater than or equal to zero");
+    }
+    condition.field("lastTransitionTime").requireNonEmpty();
+    ValidatedField reason = condition.field("reason");
+    if (reason.requireNonEmpty()) {
+      if (!REASON_PATTERN.matcher(reason.text()).matches()) {
+        reason.reportInvalid(
+            "a condition reason must start with alphabetic character, optionally followed by a"
+                + " string of alphanumeric characters or '_,:', and must end with an alphanumeric"
+                + " character or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName',  or"
+                + " 'ReasonA,ReasonB',  or 'ReasonA:ReasonB', regex used for validation is '"
+                + REASON
+                + "')");
+      }
+      checkLength(reason, LONGEST_REASON);
+    }
+    checkLength(condition.field("message"), LONGEST_MESSAGE);
+  }
+
+  private static void checkLength(ValidatedField text, int maxBytes) {
+    if (NameRules.bytes(text.text()) > maxBytes) {
+      text.reportTooLong(maxBytes);
+    }
+  }
+}

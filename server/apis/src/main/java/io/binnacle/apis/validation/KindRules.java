@@ -1,0 +1,28 @@
+package io.binnacle.apis.validation;
+
+import io.binnacle.spi.value.ObjectValue;
+
+/// The validation rules of one kind beyond its schema and its metadata. They report errors on the
+/// [ValidatedField] that they get.
+@FunctionalInterface
+public interface KindRules {
+  /// Validates a new object.
+  void validateCreate(ValidatedField object);
+
+  /// Validates a changed object. Most kinds validate it as a new one and check immutable fields.
+  default void validateUpdate(ValidatedField object, ObjectValue old) {
+    validateCreate(object);
+  }
+
+  /// Validates a change through a subresource, except `scale`, which is validated as an update of
+  /// the object itself.
+  default void validateSubresourceUpdate(
+      String subresource, ValidatedField object, ObjectValue old) {
+    if (subresource.equals("status")) {
+      validateStatusUpdate(object, old);
+    }
+  }
+
+  /// Validates a change through the subresource `status`.
+  default void validateStatusUpdate(ValidatedField object, ObjectValue old) {}
+}

@@ -1,0 +1,445 @@
+package io.binnacle.apis.validation;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// A field that is being validated: its path and its value, if it has one. Validation errors that
+/// are reported on it are collected for the whole object, so that a client gets all of them at
+/// once. Used by one thread.
+///
+/// Error messages may print another value than the one that is validated: the server drops empty
+/// lists and maps that Go omits from JSON, but Go still prints them in messages.
+///
+/// Go prints a value of type `string` by `%q`, but one of a named string type, such as the enum
+/// `v1.Protocol`, as JSON. Names of methods tell the two apart as *string* and *enum*.
+public final class ValidatedField {
+  /// What a message prints as the invalid value where upstream passes an empty string instead.
+  public static final String NO_VALUE = "\"\"";
+
+  private final FieldErrorList errors;
+  private final FieldPath path;
+  private final Optional<Value> value;
+  private final Optional<Value> shown;
+
+  /// Whether messages print the value that is validated, which is usual and saves a second search
+  /// for each member.
+  private final boolean shownAsIs;
+
+  private ValidatedField(FieldErrorList errors, FieldPath path, Optional<Value> value) {
+    this(errors, path, value, value, /* shownAsIs= */ true);
+  }
+
+  private ValidatedField(
+      FieldErrorList errors, FieldPath path, Optional<Value> value, Optional<Value> shown) {
+    this(errors, path, value, shown, /* shownAsIs= */ false);
+  }
+
+  private ValidatedField(
+      FieldErrorList errors,
+      FieldPath path,
+      Optional<Value> value,
+      Optional<Value> shown,
+      boolean shownAsIs) {
+    this.errors = errors;
+    this.path = path;
+    this.value = value;
+    this.shown = shown;
+    this.shownAsIs = shownAsIs;
+  }
+
+  /// The root of an object.
+  ///
+  /// @param errors collects the errors
+  public static ValidatedField root(ObjectValue object, List<FieldError> errors) {
+    return new ValidatedField(new FieldErrorList(errors), FieldPath.ROOT, Optional.of(object));
+  }
+
+  /// The root of an object that error messages print differently.
+  public static ValidatedField root(
+      ObjectValue object, ObjectValue shown, List<FieldError> errors) {
+    return new ValidatedField(
+        new FieldErrorList(errors), FieldPath.ROOT, Optional.of(object), Optional.of(shown));
+  }
+
+  /// An object whose errors are dropped, e.g. the stored one that the new one is compared with.
+  public static ValidatedField ignoringErrors(ObjectValue object) {
+    return root(object, new ArrayList<>());
+  }
+
+  /// The field at a path of names.
+  public ValidatedField field(String... names) {
+    ValidatedField part = this;
+    for (String name : names) {
+      part =
+          part.with(
+              part.path.field(name),
+              member(part.value, name),
+              part.shownAsIs ? Optional.empty() : member(part.shown, name));
+    }
+    return part;
+  }
+
+  /// Returns a part of this value.
+  ///
+  /// @param shownPart ignored if messages print the part itself
+  private ValidatedField with(FieldPath partPath, Optional<Value> part, Optional<Value> shownPart) {
+    return shownAsIs
+        ? new ValidatedField(errors, partPath, part)
+        : new ValidatedField(errors, partPath, part, shownPart);
+  }
+
+  private static Optional<Value> member(Optional<Value> whole, String name) {
+    if (whole.isEmpty() || !(whole.get() instanceof ObjectValue object)) {
+      return Optional.empty();
+    }
+    Optional<Value> member = object.get(name);
+    return member.isPresent() && member.get() instanceof NullValue ? Optional.empty() : member;
+  }
+
+  /// The value that a map has for a key.
+  public ValidatedField entry(String key) {
+    return with(
+        path.entry(key), entryOf(value, key), shownAsIs ? Optional.empty() : entryOf(shown, key));
+  }
+
+  private static Optional<Value> entryOf(Optional<Value> map, String key) {
+    return map.flatMap(v -> v instanceof ObjectValue o ? o.get(key) : Optional.empty());
+  }
+
+  /// The items of a list; none when the list is absent.
+  public List<ValidatedField> items() {
+    List<ValidatedField> items = new ArrayList<>();
+    if (value.orElse(NullValue.NULL) instanceof ListValue list) {
+      ListValue all = shown.orElse(list) instanceof ListValue l ? l : list;
+      for (int i = 0; i < list.size(); i++) {
+        Value item = list.get(i);
+        Value shownItem = all.size() == list.size() ? all.get(i) : item;
+        items.add(with(path.item(i), Optional.of(item), Optional.of(shownItem)));
+      }
+    }
+    return items;
+  }
+
+  /// The keys of a map in their order; none when the map is absent.
+  public List<String> keys() {
+    return value.orElse(NullValue.NULL) instanceof ObjectValue map
+        ? List.copyOf(map.names())
+        : List.of();
+  }
+
+  /// This field with another value for one of its members.
+  public ValidatedField withField(String name, Value newValue) {
+    return new ValidatedField(
+        errors,
+        path,
+        Optional.of(object().with(name, newValue)),
+        Optional.of(shownObject().with(name, newValue)));
+  }
+
+  /// This field with its errors collected in another list.
+  public ValidatedField collectingErrorsIn(List<FieldError> errors) {
+    return new ValidatedField(new FieldErrorList(errors), path, value, shown, shownAsIs);
+  }
+
+  /// This value with another path, on which its errors are reported: upstream does not always
+  /// report an error on the path of the field.
+  public ValidatedField withPath(String otherPath) {
+    return new ValidatedField(errors, FieldPath.of(otherPath), value, shown, shownAsIs);
+  }
+
+  /// This field with another value.
+  public ValidatedField withValue(Value newValue) {
+    return new ValidatedField(errors, path, Optional.of(newValue));
+  }
+
+  public String path() {
+    return path.toString();
+  }
+
+  public Optional<Value> value() {
+    return value;
+  }
+
+  /// Whether the field has a value; an empty one counts unless Go omits it from JSON.
+  public boolean isPresent() {
+    return value.isPresent();
+  }
+
+  /// Whether the field is not nil in Go. Unlike [#isPresent], this is also true for an empty list
+  /// or map that the client sent and Go omits from JSON.
+  public boolean isNotNil() {
+    return shown.isPresent();
+  }
+
+  /// Whether the value is Go's zero value: absent, an empty string, list or map, 0 or false.
+  public boolean isEmpty() {
+    return value.isEmpty()
+        || switch (value.get()) {
+          case TextValue text -> text.text().isEmpty();
+          case ListValue list -> list.isEmpty();
+          case ObjectValue object -> object.isEmpty();
+          case NumberValue number -> number.asDouble() == 0;
+          case BoolValue bool -> bool.equals(BoolValue.FALSE);
+          case NullValue _ -> true;
+        };
+  }
+
+  /// The string; empty when the field is absent or no string.
+  public String text() {
+    return value.orElse(NullValue.NULL) instanceof TextValue text ? text.text() : "";
+  }
+
+  /// Whether the value is this string.
+  public boolean is(String text) {
+    return text().equals(text);
+  }
+
+  public boolean isOneOf(String... texts) {
+    return List.of(texts).contains(text());
+  }
+
+  /// Whether the value is the boolean `true`.
+  public boolean isTrue() {
+    return value.equals(Optional.of(BoolValue.TRUE));
+  }
+
+  public OptionalLong integer() {
+    return value.orElse(NullValue.NULL) instanceof NumberValue.IntegerNumber integer
+        ? OptionalLong.of(integer.number())
+        : OptionalLong.empty();
+  }
+
+  /// The object; an empty one when the field is absent.
+  public ObjectValue object() {
+    return value.orElse(NullValue.NULL) instanceof ObjectValue object
+        ? object
+        : ObjectValue.empty();
+  }
+
+  /// The object that error messages print; an empty one when it is absent.
+  public ObjectValue shownObject() {
+    return shownValue() instanceof ObjectValue object ? object : ObjectValue.empty();
+  }
+
+  /// The value that error messages print; null when it is absent.
+  public Value shownValue() {
+    return shown.orElse(NullValue.NULL);
+  }
+
+  /// The number of items or entries.
+  public int size() {
+    return switch (value.orElse(NullValue.NULL)) {
+      case ListValue list -> list.size();
+      case ObjectValue object -> object.size();
+      default -> 0;
+    };
+  }
+
+  /// The value as Go prints it: strings quoted, objects and lists as JSON, an absent value as
+  /// `null`.
+  public String goText() {
+    return switch (shownValue()) {
+      case TextValue text -> FieldError.quote(text.text());
+      case Value other -> JsonWriter.text(other);
+    };
+  }
+
+  /// The string as JSON, as Go prints an enum; an empty one when the field is absent.
+  public String jsonText() {
+    return jsonText(text());
+  }
+
+  /// A string as JSON, as Go prints an enum.
+  public static String jsonText(String text) {
+    return JsonWriter.text(new TextValue(text));
+  }
+
+  /// Whether a rule finds no errors in this field. Errors are not reported; an absent field passes.
+  public boolean passes(Consumer<ValidatedField> rule) {
+    if (!isPresent()) {
+      return true;
+    }
+    List<FieldError> found = new ArrayList<>();
+    rule.accept(collectingErrorsIn(found));
+    return found.isEmpty();
+  }
+
+  public void report(FieldError error) {
+    errors.add(error);
+  }
+
+  public void reportRequired() {
+    reportRequired("");
+  }
+
+  public void reportRequired(String detail) {
+    report(FieldError.required(path(), detail));
+  }
+
+  /// Checks that the field is not empty, as [#requireNonEmpty(String)] does, without a detail.
+  public boolean requireNonEmpty() {
+    return requireNonEmpty("");
+  }
+
+  /// Checks that the field is not empty, and reports it as required if it is.
+  ///
+  /// @return whether it is not empty
+  public boolean requireNonEmpty(String detail) {
+    if (isEmpty()) {
+      reportRequired(detail);
+      return false;
+    }
+    return true;
+  }
+
+  /// Reports the value as invalid.
+  public void reportInvalid(String detail) {
+    if (errors.hasRoom()) {
+      reportInvalid(detail, goText());
+    }
+  }
+
+  /// Reports the value as invalid.
+  ///
+  /// @param shown the value that the message prints, if [#goText] is not what upstream prints: for
+  ///   an absent string, for example, Go often prints an empty one
+  public void reportInvalid(String detail, String shown) {
+    report(FieldError.invalid(path(), shown, detail));
+  }
+
+  /// Reports the value as invalid, once for each message; not at all if there are none.
+  public void reportErrors(Collection<String> messages) {
+    messages.forEach(this::reportInvalid);
+  }
+
+  public void reportForbidden(String detail) {
+    report(FieldError.forbidden(path(), detail));
+  }
+
+  public void reportDuplicate() {
+    if (errors.hasRoom()) {
+      report(FieldError.duplicate(path(), goText()));
+    }
+  }
+
+  public void reportNotFound() {
+    if (errors.hasRoom()) {
+      report(FieldError.notFound(path(), goText()));
+    }
+  }
+
+  public void reportTooLong(int most) {
+    report(FieldError.tooLong(path(), most));
+  }
+
+  public void reportTooMany(int most) {
+    report(FieldError.tooMany(path(), size(), most));
+  }
+
+  /// Reports a value that is not one of the supported ones. A string is printed like an enum.
+  public void reportNotSupported(List<String> supported) {
+    if (errors.hasRoom()) {
+      boolean text = value.orElse(NullValue.NULL) instanceof TextValue;
+      report(FieldError.notSupported(path(), text ? jsonText() : goText(), supported));
+    }
+  }
+
+  /// Checks that an enum has one of the supported values, which the message lists in this order.
+  public void requireOneOf(List<String> supported) {
+    if (!supported.contains(text())) {
+      report(FieldError.notSupported(path(), jsonText(), supported));
+    }
+  }
+
+  /// Does the same as [#requireOneOf], but prints the value as Go prints a `string`.
+  public void requireOneOfStrings(List<String> supported) {
+    if (!supported.contains(text())) {
+      report(FieldError.notSupported(path(), FieldError.quote(text()), supported));
+    }
+  }
+
+  /// Checks that a number is not negative; an absent one is fine.
+  public void requireNotNegative() {
+    if (integer().orElse(0) < 0) {
+      reportInvalid("must be greater than or equal to 0");
+    }
+  }
+
+  /// Checks that a number is above zero; an absent one is fine.
+  public void requirePositive() {
+    if (integer().orElse(1) <= 0) {
+      reportInvalid("must be greater than 0");
+    }
+  }
+
+  /// Checks that a number is in a range; an absent one is fine.
+  public void requireBetween(long least, long most) {
+    OptionalLong number = integer();
+    if (number.isPresent() && (number.getAsLong() < least || number.getAsLong() > most)) {
+      reportInvalid("must be between " + least + " and " + most + ", inclusive");
+    }
+  }
+
+  /// Checks that the value equals the stored one.
+  public void requireUnchanged(ValidatedField old) {
+    if (!equalsStored(value, old.value)) {
+      reportInvalid("field is immutable");
+    }
+  }
+
+  /// Checks that an enum equals the stored one.
+  public void requireUnchangedEnum(ValidatedField old) {
+    if (!equalsStored(value, old.value)) {
+      reportInvalid("field is immutable", value.isPresent() ? jsonText() : goText());
+    }
+  }
+
+  /// Checks that a `string` equals the stored one. An absent string is treated as an empty one.
+  public void requireUnchangedString(ValidatedField old) {
+    if (!text().equals(old.text())) {
+      reportInvalid("field is immutable", FieldError.quote(text()));
+    }
+  }
+
+  /// Whether a value equals the stored one. An absent value equals an empty list or map, but not
+  /// inside of other values, unlike in `KindTraits.semanticDeepEqual`. That makes no difference for
+  /// immutable fields: they are strings and selectors, which can be written in only one way, or raw
+  /// JSON, which Go compares byte by byte.
+  private static boolean equalsStored(Optional<Value> current, Optional<Value> stored) {
+    return current
+        .filter(v -> !isEmptyCollection(v))
+        .equals(stored.filter(v -> !isEmptyCollection(v)));
+  }
+
+  private static boolean isEmptyCollection(Value value) {
+    return switch (value) {
+      case ObjectValue object -> object.isEmpty();
+      case ListValue list -> list.isEmpty();
+      default -> false;
+    };
+  }
+
+  /// Returns the fields `generateName` and `name` of this object, if they are set, for kinds whose
+  /// own rules validate both.
+  public List<ValidatedField> nameFields() {
+    return Stream.of("generateName", "name")
+        .map(member -> field("metadata", member))
+        .filter(name -> !name.isEmpty())
+        .toList();
+  }
+}

@@ -1,0 +1,6 @@
+/// [ValidatedField], on which the rules of all kinds report errors, and the rules that several API
+/// groups share.
+@NullMarked
+package io.binnacle.apis.validation;
+
+import org.jspecify.annotations.NullMarked;

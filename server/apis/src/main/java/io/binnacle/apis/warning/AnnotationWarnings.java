@@ -1,0 +1,18 @@
+package io.binnacle.apis.warning;
+
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.List;
+
+/// Creates the warnings about deprecated annotations. Pure.
+public final class AnnotationWarnings {
+  public static final String BETA_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
+
+  private AnnotationWarnings() {}
+
+  public static void checkDeprecatedAnnotation(
+      ValidatedField annotations, String key, String why, List<String> warnings) {
+    if (annotations.entry(key).isPresent()) {
+      warnings.add(annotations.entry(key).path() + ": " + why);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.binnacle.apis.warning;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apis.validation.ValidatedField;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Warns of deprecated node labels. Pure.
+public final class NodeLabelWarnings {
+  private static final Map<String, String> DEPRECATED =
+      Map.of(
+          "beta.kubernetes.io/arch",
+          "deprecated since v1.14; use \"kubernetes.io/arch\" instead",
+          "beta.kubernetes.io/os",
+          "deprecated since v1.14; use \"kubernetes.io/os\" instead",
+          "failure-domain.beta.kubernetes.io/region",
+          "deprecated since v1.17; use \"topology.kubernetes.io/region\" instead",
+          "failure-domain.beta.kubernetes.io/zone",
+          "deprecated since v1.17; use \"topology.kubernetes.io/zone\" instead",
+          "beta.kubernetes.io/instance-type",
+          "deprecated since v1.17; use \"node.kubernetes.io/instance-type\" instead",
+          "app.kubernetes.io/created-by",
+          "deprecated since v1.9",
+          "scheduler.alpha.kubernetes.io/preferAvoidPods",
+          "deprecated since v1.22; use Taints and Tolerations instead",
+          "node-role.kubernetes.io/master",
+          "use \"node-role.kubernetes.io/control-plane\" instead");
+
+  private NodeLabelWarnings() {}
+
+  public static Optional<String> deprecation(String label) {
+    return Optional.ofNullable(DEPRECATED.get(label));
+  }
+
+  /// Checks the keys in the expressions of a node affinity term.
+  public static void checkKeys(ValidatedField term, List<String> warnings) {
+    term.field("matchExpressions").items().forEach(expression -> checkKey(expression, warnings));
+  }
+
+  /// Checks the keys and the label values in the expressions of a node affinity term.
+  public static void checkKeysAndValues(ValidatedField term, List<String> warnings) {
+    for (ValidatedField expression : term.field("matchExpressions").items()) {
+      checkKey(expression, warnings);
+      for (ValidatedField value : expression.field("values").items()) {
+        for (String error : NameRules.labelValue(value.text())) {
+          warnings.add(value.path() + ": " + value.text() + " is invalid, " + error);
+        }
+      }
+    }
+  }
+
+  private static void checkKey(ValidatedField expression, List<String> warnings) {
+    ValidatedField key = expression.field("key");
+    deprecation(key.text())
+        .ifPresent(why -> warnings.add(key.path() + ": " + key.text() + " is " + why));
+  }
+
+  /// Checks a label selector for nodes.
+  public static void checkSelector(ValidatedField selector, List<String> warnings) {
+    checkKeys(selector, warnings);
+    ValidatedField labels = selector.field("matchLabels");
+    for (String label : labels.keys()) {
+      deprecation(label).ifPresent(why -> warnings.add(labels.path() + "." + label + ": " + why));
+    }
+  }
+}

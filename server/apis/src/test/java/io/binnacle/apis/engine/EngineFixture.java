@@ -1,0 +1,116 @@
+package io.binnacle.apis.engine;
+
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.apis.kind.ApiDependencies;
+import io.binnacle.apis.proxy.Connections;
+import io.binnacle.apis.review.AccessReviews;
+import io.binnacle.apis.token.TokenRequests;
+import io.binnacle.apis.token.TokenSettings;
+import io.binnacle.apis.token.TokenSigner;
+import io.binnacle.kernel.access.AuthenticationChain;
+import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.TestVerifiers;
+import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.engine.EngineClient;
+import io.binnacle.kernel.engine.ResourceEngine;
+import io.binnacle.kernel.metrics.MetricRegistry;
+import io.binnacle.kernel.metrics.StorageMetrics;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.StoredResource;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.write.AdmissionControl;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.tck.storage.ReferenceStore;
+import io.binnacle.transport.outbound.OutboundClient;
+import io.binnacle.transport.outbound.Proxy;
+import io.binnacle.transport.tls.TestBackendTls;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/// The engine with the built-in kinds, over a store in memory.
+public final class EngineFixture extends EngineClient implements AutoCloseable {
+  public static final ResourceCatalog CATALOG = BuiltInApis.catalog();
+
+  /// The resources that this engine serves.
+  public final LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());
+
+  public final ObjectStore store;
+  public final OperationDispatcher operations;
+
+  private final StorageBackend backend;
+
+  public EngineFixture() throws Exception {
+    this(new OpenAdmission());
+  }
+
+  EngineFixture(AdmissionControl admission) throws Exception {
+    backend = new ReferenceStore(System::nanoTime, Duration.ofMinutes(5));
+    backend.start();
+    store =
+        new ObjectStore(
+            backend,
+            BuiltInApis.storedResources(),
+            new StorageMetrics(new MetricRegistry()),
+            ServerTime.system());
+    store.start();
+    Clock clock = Clock.systemUTC();
+    Random random = new Random(7);
+    TokenSigner signer =
+        new TokenSigner(
+            () -> {
+              throw new AssertionError("the fixture issues no tokens");
+            });
+    operations =
+        BuiltInApis.dispatcher(
+            new ApiDependencies(
+                ResourceEngine.of(
+                    catalog, store, admission, _ -> {}, (_, _) -> Optional.empty(), clock, random),
+                List.of(IpFamily.IPV4),
+                _ -> Optional.empty(),
+                new AccessReviews(
+                    new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of()),
+                    new AuthorizationChain(List.of()),
+                    List.of(),
+                    clock),
+                new TokenRequests(
+                    new TokenSettings(List.of("https://issuer"), List.of("api"), 0),
+                    signer,
+                    new CachedObjectReader(catalog, ServerTime.system()),
+                    clock,
+                    random),
+                new Connections(
+                    new Proxy(new OutboundClient(TestBackendTls.create())),
+                    Connections.USUAL_ADDRESS_TYPES,
+                    _ -> Optional.empty()),
+                Optional::empty,
+                clock,
+                random));
+    String usual = "{'metadata':{'name':'kubernetes'},'spec':{'cidrs':['10.96.0.0/16']}}";
+    send("POST /apis/networking.k8s.io/v1/servicecidrs", usual.replace('\'', '"'));
+  }
+
+  @Override
+  protected OperationDispatcher dispatcher() {
+    return operations;
+  }
+
+  /// Serves custom resources.
+  public void serve(List<? extends ServedResource> customResources) throws Exception {
+    store.serve(customResources.stream().map(StoredResource::of).toList());
+    catalog.replaceCustomResources(customResources);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+    backend.close();
+  }
+}

@@ -1,0 +1,223 @@
+package io.binnacle.server;
+
+import io.binnacle.aggregation.ApiAggregator;
+import io.binnacle.apis.allocation.ServiceIpRange;
+import io.binnacle.apis.token.IssuerDiscovery;
+import io.binnacle.audit.AuditLog;
+import io.binnacle.audit.AuditLogFactory;
+import io.binnacle.discovery.DiscoveryHandler;
+import io.binnacle.discovery.OpenApiHandler;
+import io.binnacle.kernel.access.AuthenticationChain;
+import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.admission.AdmissionChain;
+import io.binnacle.kernel.admission.AdmissionObjectConverter;
+import io.binnacle.kernel.health.HealthCheck;
+import io.binnacle.kernel.health.HealthReporter;
+import io.binnacle.kernel.health.LogHealthCheck;
+import io.binnacle.kernel.metrics.AuthorizationMetrics;
+import io.binnacle.kernel.metrics.HealthcheckMetrics;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.rendering.StatusRendering;
+import io.binnacle.kernel.request.AuditIds;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.kernel.request.RequestPipeline;
+import io.binnacle.kernel.time.VirtualThreadScope;
+import io.binnacle.observability.dashboard.FiguresHandler;
+import io.binnacle.observability.dashboard.PageHandler;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.audit.AuditSink;
+import io.binnacle.transport.tls.ClientCertificates;
+import io.binnacle.transport.webhook.CertificateDefectReporter;
+import io.binnacle.transport.webhook.EndpointServiceResolver;
+import java.net.URI;
+import java.security.cert.X509Certificate;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Wires all that a request passes before it reaches the store, and the paths that the server
+/// answers itself.
+final class RequestComponentsFactory {
+  private final ServerContext server;
+  private final ServerStorage storage;
+  private final ServerKeys keys;
+  private final RequestLimits limits;
+  private final Supplier<URI> address;
+  private final BooleanSupplier memoryIsShort;
+
+  /// @param storage need not be open yet
+  /// @param address returns the current URL of the server
+  RequestComponentsFactory(
+      ServerContext server,
+      ServerStorage storage,
+      ServerKeys keys,
+      Supplier<URI> address,
+      BooleanSupplier memoryIsShort) {
+    this.server = server;
+    this.storage = storage;
+    this.keys = keys;
+    this.address = address;
+    this.memoryIsShort = memoryIsShort;
+    this.limits =
+        new RequestLimits(
+            server.options().flowControl(),
+            new CachedCollectionSizes(server.catalog(), storage::cached),
+            server.featureMetrics().flowControl());
+  }
+
+  /// Opens the audit log, which the caller must close.
+  Optional<AuditLog> openAuditLog() throws SpiException {
+    Map<String, AuditSink> sinks = new LinkedHashMap<>();
+    for (ExtensionChoice choice : server.options().audit().sinks()) {
+      sinks.put(choice.name(), server.extensions().start(ExtensionPoint.AUDIT, choice));
+    }
+    return new AuditLogFactory(
+            server.featureMetrics().audit(),
+            new EndpointServiceResolver(server.client(), server.random()),
+            CertificateDefectReporter.ofWebhooks(server.metrics().kubernetesMeters()),
+            server.random(),
+            server.clock(),
+            System.out)
+        .open(server.options().audit(), sinks);
+  }
+
+  /// Starts the authenticators, authorizers and admission plugins, and returns the components.
+  ///
+  /// @param onClientCertificate is told each verified client certificate
+  /// @param otherPaths answer the paths that no part of the API has
+  RequestComponents create(
+      List<ServiceIpRange> ranges,
+      Optional<AuditLog> auditLog,
+      Consumer<List<X509Certificate>> onClientCertificate,
+      List<PathHandler> otherPaths)
+      throws SpiException {
+    AuthenticationChain authentication =
+        new AuthenticationChain(
+            new ClientCertificates(
+                keys.certificates().clientAuthorities(),
+                server.clock(),
+                server.metrics()::recordClientCertificate,
+                onClientCertificate),
+            server
+                .extensions()
+                .start(ExtensionPoint.AUTHENTICATION, server.options().authenticators()),
+            server.options().tokens().audiences());
+    NodeAuthorization nodes = startAuthorizers();
+    AuthorizationChain authorization =
+        new AuthorizationChain(
+            nodes::authorizers,
+            List.of(new StartupHealthAuthorizer(server.lifecycle()::hasStarted)));
+    AdmissionChain admission =
+        new AdmissionChain(
+            server
+                .extensions()
+                .startAdmission(authorization, storage::runsDefaultControllers, nodes::isEnabled),
+            new AdmissionObjectConverter(
+                server.catalog(), server.objects()::get, server.objects()::getCached),
+            server.metrics().admission());
+    server.hooks().markFinished(PostStartHook.ADMISSION);
+
+    ApiAggregator aggregation =
+        new ApiAggregator(
+            server.catalog(),
+            server.client(),
+            keys.frontProxy(),
+            new EndpointServiceResolver(server.client(), server.random()),
+            CertificateDefectReporter.ofAggregatedApis(server.metrics().kubernetesMeters()),
+            new VirtualThreadScope(server.time()),
+            server.featureMetrics().aggregation(),
+            server.time());
+    RequestPipeline pipeline =
+        new RequestPipeline(
+            authentication,
+            authorization,
+            new MemoryAwareDispatcher(storage::dispatch, memoryIsShort, ServerContext.SELF),
+            List.of(storage::answerJoinRequest),
+            aggregation,
+            Stream.concat(ownPaths(aggregation).stream(), otherPaths.stream()).toList(),
+            server.catalog(),
+            server.metrics(),
+            new AuditIds(server.random()),
+            auditLog,
+            new StatusRendering(server.builtIn().schemas()),
+            limits.limiter(),
+            server.environment().requests(),
+            Tracing.start(
+                server.options().tracingFile(),
+                server.names().serverId(),
+                server.background(),
+                server.clock(),
+                server.random()),
+            server.time());
+    return new RequestComponents(
+        keys,
+        ranges,
+        pipeline,
+        limits,
+        authentication,
+        authorization,
+        nodes,
+        admission,
+        aggregation);
+  }
+
+  private NodeAuthorization startAuthorizers() throws SpiException {
+    AuthorizationMetrics metrics =
+        new AuthorizationMetrics(
+            server.metrics().kubernetesMeters(), server.clock(), server.names().serverId());
+    return new NodeAuthorization(
+        server.options(),
+        ConfiguredAuthorizers.start(
+            server.options(), server.extensions(), server.fileWatcher(), metrics),
+        choice -> ConfiguredAuthorizers.startMode(choice, server.extensions(), metrics));
+  }
+
+  private List<PathHandler> ownPaths(ApiAggregator aggregation) {
+    OpenApiHandler openApi =
+        new OpenApiHandler(
+            server.builtIn(), server.catalog(), aggregation::remoteApis, server.clock());
+    server.background().start("openapi-cache", openApi::run);
+    HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
+    HealthReporter health = new HealthReporter(healthChecks(), sliMetrics);
+    Supplier<String> authority = () -> address.get().getAuthority();
+    return List.of(
+        new HealthAndMetricsHandler(health, server.metrics(), sliMetrics),
+        new PathIndex(server.catalog(), aggregation::remoteApis, health),
+        new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
+        openApi,
+        new IssuerDiscovery(server.options().tokens(), keys.tokenSigner(), authority),
+        new PageHandler(),
+        new FiguresHandler(server.metrics().requests(), storage::objectCounts),
+        request -> limits.answer(request, server.clock()));
+  }
+
+  private List<HealthCheck> healthChecks() {
+    // The log goes to standard error.
+    LogHealthCheck logCheck = new LogHealthCheck(() -> System.err.flush(), System::nanoTime);
+    server.background().start("log-check", logCheck::run);
+    Set<PostStartHook> expected = EnumSet.allOf(PostStartHook.class);
+    if (!server.options().flowControl().isFair()) {
+      expected.remove(PostStartHook.FLOW_CONTROL_CONSUMER);
+      expected.remove(PostStartHook.FLOW_CONTROL_FILTER);
+    }
+    if (!server.extensions().needRoles()) {
+      expected.remove(PostStartHook.ROLES);
+    }
+    return new ServerHealthChecks(
+            storage.etcdChecks(),
+            storage.ownChecks(),
+            logCheck::failure,
+            server.hooks().checks(expected),
+            server.lifecycle()::hasStarted,
+            server.lifecycle()::isStopRequested)
+        .all();
+  }
+}

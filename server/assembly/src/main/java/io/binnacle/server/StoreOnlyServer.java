@@ -1,0 +1,257 @@
+package io.binnacle.server;
+
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.cluster.join.JoinHandler;
+import io.binnacle.cluster.join.StoredJoinTokens;
+import io.binnacle.cluster.maintenance.MembershipHandler;
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.discovery.ServerVersion;
+import io.binnacle.encryption.Encryption;
+import io.binnacle.encryption.StorageResources;
+import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.health.HealthCheck;
+import io.binnacle.kernel.health.HealthReporter;
+import io.binnacle.kernel.health.LogHealthCheck;
+import io.binnacle.kernel.metrics.HealthcheckMetrics;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.transport.http.HttpServer;
+import io.binnacle.transport.http.HttpSettings;
+import io.binnacle.transport.http.HttpTimeouts;
+import io.binnacle.transport.tls.ClientCertificates;
+import io.binnacle.transport.tls.PeerTls;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A server with the store and the etcd endpoint, but without the Kubernetes API. Its HTTPS port is
+/// for operators and for nodes that join. Alone it writes no key by itself.
+final class StoreOnlyServer implements NodeServer {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreOnlyServer.class);
+
+  private final ServerOptions options;
+  private final PluginRegistry plugins;
+  private final ServerNames names;
+  private final ServerEnvironment environment = ServerEnvironment.ofProcess();
+  private final Clock clock = environment.time().clock();
+  private final RandomGenerator random = new SecureRandom();
+  private final Metrics metrics = new Metrics();
+  private final FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
+  private final BackgroundTasks background = new BackgroundTasks();
+  private final List<AutoCloseable> runningParts = new CopyOnWriteArrayList<>();
+  private final ServerLifecycle lifecycle = new ServerLifecycle(this::stopParts);
+
+  /// Part of the context of every plugin. It never has objects here.
+  private final CachedObjectReader objects =
+      new CachedObjectReader(BuiltInApis::catalog, environment.time());
+
+  private final Extensions extensions;
+  private volatile Optional<StorageBackend> startedStore = Optional.empty();
+  private volatile Map<String, URI> endpointAddresses = Map.of();
+  private volatile BooleanSupplier memoryIsShort = () -> false;
+  private volatile URI address;
+
+  private StoreOnlyServer(ServerOptions options, PluginRegistry plugins) {
+    this.options = options;
+    this.plugins = plugins;
+    this.names = new ServerNames(options);
+    this.address = names.url(options.securePort());
+    this.extensions =
+        new Extensions(
+            options,
+            plugins,
+            environment,
+            random,
+            metrics,
+            new LoopbackClient(objects),
+            fileWatcher,
+            lifecycle::fail);
+    metrics.showVersion(ServerVersion.labels());
+    var _ = FeatureMetrics.register(metrics);
+  }
+
+  /// See [NodeServer#begin].
+  static StoreOnlyServer begin(
+      ServerOptions options, PluginRegistry plugins, PathHandler processPaths)
+      throws StartException {
+    StoreOnlyServer server = new StoreOnlyServer(options, plugins);
+    server.lifecycle.begin(() -> server.listen(processPaths));
+    return server;
+  }
+
+  /// Listens before the store starts: a node whose port is in use must not become a member.
+  private void listen(PathHandler processPaths) throws SpiException {
+    ServerKeys keys = ServerKeys.open(options, names.certificateNames(), clock, fileWatcher);
+    Optional<PeerTls> peers = extensions.openPeers();
+    EtcdEndpointLifecycle etcd = EtcdEndpointLifecycle.open(options, clock, fileWatcher);
+    runningParts.add(etcd);
+    ServerCertificates.reloadOnChange(keys.outboundTls(), keys.frontProxy(), peers, fileWatcher);
+    runningParts.add(CertificateRenewalTask.start(options, metrics.meters("certificate")));
+    background.start("file-watcher", fileWatcher::run);
+
+    StorageBackend backend = createStore();
+    ServerCertificates certificates = keys.certificates();
+    ServerRotation rotation = new ServerRotation(backend, options.dataDirectory(), clock);
+    HealthcheckMetrics sliMetrics = new HealthcheckMetrics();
+    StoreOnlyRequests requests =
+        new StoreOnlyRequests(
+            new ClientCertificates(
+                certificates.clientAuthorities(),
+                clock,
+                metrics::recordClientCertificate,
+                rotation::noteClient),
+            new HealthAndMetricsHandler(
+                new HealthReporter(healthChecks(backend), sliMetrics), metrics, sliMetrics),
+            processPaths,
+            new StartupErrors(backend, System::nanoTime));
+    HttpServer http =
+        HttpServer.start(
+            new HttpSettings(
+                options.bindAddress(),
+                options.securePort(),
+                certificates.serving(),
+                certificates.clientAuthorities(),
+                HttpSettings.LARGEST_BODY,
+                HttpTimeouts.defaults()),
+            requests);
+    runningParts.add(http);
+    address = names.url(http.address().getPort());
+    lifecycle.finishInBackground(
+        () -> startStoreAndDependents(backend, keys, etcd, rotation, requests));
+  }
+
+  private StorageBackend createStore() throws SpiException {
+    Class<? extends Record> configType =
+        plugins.factory(ExtensionPoint.STORAGE, options.storage()).configType();
+    return extensions.create(
+        ExtensionPoint.STORAGE, StoreOnlyHistory.ofAnyAge(options.storage(), configType));
+  }
+
+  private List<HealthCheck> healthChecks(StorageBackend backend) {
+    LogHealthCheck logCheck = new LogHealthCheck(() -> System.err.flush(), System::nanoTime);
+    background.start("log-check", logCheck::run);
+    StorageHealthChecks store = new StorageHealthChecks(backend, () -> startedStore.isPresent());
+    return new ServerHealthChecks(
+            store.etcdChecks(),
+            store.ownChecks(),
+            logCheck::failure,
+            /* hooks= */ List.of(),
+            lifecycle::hasStarted,
+            lifecycle::isStopRequested)
+        .all();
+  }
+
+  private void startStoreAndDependents(
+      StorageBackend backend,
+      ServerKeys keys,
+      EtcdEndpointLifecycle etcd,
+      ServerRotation rotation,
+      StoreOnlyRequests requests)
+      throws SpiException, InterruptedException {
+    Path data = options.dataDirectory();
+    try (StartProgress progress =
+        new StartProgress(
+            "starting the store", () -> StorageHealthChecks.quorumFailure(backend.health()))) {
+      extensions.startStore(backend);
+      startedStore = Optional.of(backend);
+      SharedStoreAuthority.enforce(backend, data, background);
+      if (!StoreOnlyData.isMarked(data)) {
+        StoreOnlyData.requireNoObjects(backend.store(), data);
+        StoreOnlyData.mark(data);
+      }
+      etcd.start(backend, Optional.empty(), () -> memoryIsShort.getAsBoolean(), metrics, random);
+      endpointAddresses = etcd.addresses();
+      StoreMaintenance maintenance =
+          new StoreMaintenance(
+              backend,
+              options,
+              /* etcd= */ Optional.empty(),
+              () -> Encryption.none(new StorageResources(Map.of())),
+              ServerStorage.identity(backend, options),
+              clock,
+              random,
+              metrics);
+      StoredJoinTokens tokens = new StoredJoinTokens(backend.store(), clock);
+      requests.open(
+          List.of(
+              JoinHandler.ofStoreOnlyNode(
+                  backend.membership(),
+                  backend.leadership().map(Leadership::cluster),
+                  tokens,
+                  data.resolve("pki"),
+                  clock),
+              tokens,
+              maintenance.requestHandler(),
+              rotation.requestHandler(random),
+              new MembershipHandler(backend)));
+      // Before the quorum, so that the command `status` can tell what the node waits for.
+      keys.writeAdminKubeconfig(options, address);
+      progress.enter("waiting for a quorum");
+      var _ =
+          StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
+      runningParts.add(StoreRetries.whileUnavailable(maintenance::start));
+      // Without the API there is no ConfigMap in which to publish authorities.
+      rotation.start(background, fileWatcher, _ -> {});
+    }
+    LOG.atInfo().addKeyValue("address", address).log("serving health checks and commands");
+  }
+
+  @Override
+  public boolean awaitReady() throws StartException, InterruptedException {
+    return lifecycle.awaitReady();
+  }
+
+  @Override
+  public URI address() {
+    return address;
+  }
+
+  @Override
+  public Map<String, URI> endpointAddresses() {
+    return endpointAddresses;
+  }
+
+  @Override
+  public long dataBytes() {
+    return startedStore.map(store -> ServerStorage.dataBytes(store)).orElse(0L);
+  }
+
+  @Override
+  public void refuseDataWhen(BooleanSupplier memoryShortage) {
+    memoryIsShort = memoryShortage;
+  }
+
+  @Override
+  public boolean awaitStop() throws InterruptedException {
+    return lifecycle.awaitStop();
+  }
+
+  @Override
+  public void close() {
+    lifecycle.stop();
+  }
+
+  private void stopParts() {
+    ServerLifecycle.close(background);
+    List.copyOf(runningParts).reversed().forEach(ServerLifecycle::close);
+    ServerLifecycle.close(objects);
+    extensions.close();
+    metrics.close();
+  }
+}

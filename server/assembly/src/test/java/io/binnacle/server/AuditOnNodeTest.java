@@ -1,0 +1,50 @@
+package io.binnacle.server;
+
+import static io.binnacle.server.SharedStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.audit.AuditOptions;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AuditOnNodeTest {
+  private static final String POLICY =
+      """
+      apiVersion: audit.k8s.io/v1
+      kind: Policy
+      rules: [{level: Metadata, users: [admin]}]
+      """;
+
+  @TempDir private Path directory;
+
+  @Test
+  void theSinkOfAPluginGetsWhatThePolicySelects() throws Exception {
+    AuditOptions audit =
+        new AuditOptions(
+            Optional.of(Files.writeString(directory.resolve("policy.yaml"), POLICY)),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(ExtensionChoice.of(ExtensionPoint.AUDIT, "ledger", "test")));
+    String id;
+    try (SharedStore store = new SharedStore();
+        Node node =
+            new Node(
+                store.member("a"),
+                directory,
+                ControllerOptions.none(),
+                EncryptionOptions.NONE,
+                audit)) {
+      id = node.ready().get("/api/v1/namespaces/default").header("Audit-Id");
+      eventually("two events", () -> NodesPlugin.AUDIT_EVENTS.size() >= 2);
+    }
+    assertThat(NodesPlugin.AUDIT_EVENTS)
+        .map(event -> event.text("auditID").orElse("") + " " + event.text("stage").orElse(""))
+        .containsExactly(id + " RequestReceived", id + " ResponseComplete");
+  }
+}

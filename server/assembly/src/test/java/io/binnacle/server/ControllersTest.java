@@ -1,0 +1,159 @@
+package io.binnacle.server;
+
+import static io.binnacle.server.SharedStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.spi.value.ObjectValue;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ControllersTest {
+  private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+  private static final String LEASE =
+      "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + MarkingController.LEASE;
+
+  private final SharedStore store = new SharedStore();
+  private final List<Node> nodes = new ArrayList<>();
+  @TempDir private Path scratch;
+
+  @AfterEach
+  void stop() {
+    nodes.reversed().forEach(Node::close);
+    store.close();
+  }
+
+  private void start(String... names) throws Exception {
+    ControllerOptions controllers =
+        new ControllerOptions(
+            List.of(ExtensionChoice.of(ExtensionPoint.CONTROLLERS, "marking", "test")),
+            List.of(),
+            List.of());
+    for (String name : names) {
+      nodes.add(
+          new Node(store.member(name), Files.createTempDirectory(scratch, name), controllers));
+    }
+    for (Node node : nodes) {
+      node.ready();
+    }
+  }
+
+  private void create(String name) {
+    assertThat(
+            nodes
+                .getLast()
+                .send("POST " + MAPS, "{\"metadata\":{\"name\":\"%s\"}}".formatted(name))
+                .code())
+        .isEqualTo(201);
+  }
+
+  private ObjectValue get(String path) {
+    return nodes.getLast().get(path).body();
+  }
+
+  /// Which server has counted, and how far.
+  private String mark(String name) {
+    ObjectValue map = get(MAPS + "/" + name);
+    return map.text("data", "server").orElse("") + map.text("data", "count").orElse("");
+  }
+
+  @Test
+  void besideControllersAPolicyWithoutErrorsGetsAStatus() throws Exception {
+    String policies = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies";
+    String policy =
+        """
+        {"metadata": {"name": "right"}, "spec": {"validations": [{"expression": "has(object.data)"}],
+          "matchConstraints": {"resourceRules": [{"apiGroups": [""], "apiVersions": ["v1"],
+            "operations": ["CREATE"], "resources": ["configmaps"]}]}}}
+        """;
+    start("a");
+
+    assertThat(nodes.getLast().send("POST " + policies, policy).code()).isEqualTo(201);
+
+    eventually(
+        "the types are checked",
+        () -> get(policies + "/right").object("status", "typeChecking").isPresent());
+    assertThat(get(policies + "/right").items("status", "typeChecking", "expressionWarnings"))
+        .isEmpty();
+  }
+
+  private String holder() {
+    return get(LEASE).text("spec", "holderIdentity").orElse("none");
+  }
+
+  @Test
+  void theServerThatLeadsTheStoreRunsThem() throws Exception {
+    start("a", "b");
+    create("first");
+    eventually("a counts to three", () -> mark("first").equals("a3"));
+    assertThat(holder()).startsWith("binnacle_a_");
+    eventually(
+        "its Event has been written",
+        () ->
+            get("/api/v1/namespaces/default/events").items("items").stream()
+                .map(ObjectValue.class::cast)
+                .filter(event -> event.text("reason").equals(Optional.of("Counted")))
+                .anyMatch(event -> event.integer("count").equals(Optional.of(3L))));
+    assertThat(nodes.getFirst().get("/metrics").text())
+        .contains("leader_election_master_status{name=\"test-controllers\"} 1.0");
+    eventually(
+        "the queue is empty",
+        () ->
+            nodes
+                .getFirst()
+                .get("/metrics")
+                .text()
+                .contains("workqueue_depth{name=\"marking\"} 0.0"));
+
+    store.leader = Optional.of("b");
+    eventually("b has taken over", () -> holder().startsWith("binnacle_b_"));
+    create("second");
+    eventually("b counts to three", () -> mark("second").equals("b3"));
+    assertThat(mark("first")).isEqualTo("a3");
+  }
+
+  @Test
+  void anotherProgramGetsTheLeaseThatItAsksFor() throws Exception {
+    start("a", "b");
+    eventually("the controllers run", () -> holder().startsWith("binnacle_a_"));
+    readAs("kubectl/v1.36.3");
+    create("first");
+    eventually("they still run", () -> mark("first").equals("a3"));
+
+    readAs("kube-controller-manager/v1.36.3 (linux/amd64) kubernetes/abc/leader-election");
+    eventually("the Lease is free", () -> holder().isEmpty());
+    create("second");
+    for (int i = 0; i < 50; i++) {
+      assertThat(mark("second")).as("the controllers have ended").isEmpty();
+    }
+    assertThat(holder()).isEmpty();
+  }
+
+  /// Reads the Lease at the server that does not hold it.
+  private void readAs(String userAgent) {
+    RawRequest request =
+        new RawRequest(
+            "GET",
+            LEASE,
+            Query.none(),
+            new Headers(
+                Map.of("authorization", List.of("Bearer admin"), "user-agent", List.of(userAgent))),
+            RequestBody.none(),
+            InetAddress.getLoopbackAddress(),
+            List.of());
+    assertThat(nodes.getLast().server.handle(request).status()).isEqualTo(200);
+  }
+}

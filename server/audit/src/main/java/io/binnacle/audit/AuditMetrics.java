@@ -1,0 +1,56 @@
+package io.binnacle.audit;
+
+import io.binnacle.kernel.metrics.MetricRegistry;
+import io.prometheus.metrics.core.metrics.Counter;
+
+/// The metrics of the audit log, with kube-apiserver's names and labels. Thread-safe.
+public final class AuditMetrics {
+  private final Counter events;
+  private final Counter errors;
+  private final Counter levels;
+  private final Counter rejectedRequests;
+
+  public AuditMetrics(MetricRegistry registry) {
+    events =
+        registry.counter(
+            "apiserver_audit_event_total",
+            "Counter of audit events generated and sent to the audit backend.");
+    errors =
+        registry.counter(
+            "apiserver_audit_error_total",
+            "Counter of audit events that failed to be audited properly. Plugin identifies the"
+                + " plugin affected by the error.",
+            "plugin");
+    levels =
+        registry.counter(
+            "apiserver_audit_level_total",
+            "Counter of policy levels for audit events (1 per request).",
+            "level");
+    rejectedRequests =
+        registry.counter(
+            "apiserver_audit_requests_rejected_total",
+            "Counter of apiserver requests rejected due to an error in audit logging backend.");
+  }
+
+  /// Counts an event that is handed to the backends.
+  void countEvent() {
+    events.inc();
+  }
+
+  /// Counts events that were lost.
+  ///
+  /// @param plugin which part lost them: `log`, `webhook`, `buffered`, `truncate` or a sink's name
+  void countLost(String plugin, int lost) {
+    errors.labelValues(plugin).inc(lost);
+  }
+
+  /// Counts a request by the level of its policy rule.
+  void countLevel(String level) {
+    levels.labelValues(level).inc();
+  }
+
+  /// Counts a request that was refused because it could not be recorded.
+  void countRejectedRequest() {
+    rejectedRequests.inc();
+  }
+}

@@ -1,0 +1,60 @@
+package io.binnacle.cli;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.CommandLineInterface;
+import io.binnacle.cli.command.ExitStatus;
+import io.binnacle.cli.command.KernelServer;
+import io.binnacle.cli.jvm.CacheTraining;
+import io.binnacle.cli.jvm.JvmReplacement;
+import io.binnacle.cli.jvm.ServerPreload;
+import io.binnacle.cli.logging.ErrorStreamLogging;
+import io.binnacle.cli.logging.LogLevelHandler;
+import io.binnacle.cli.process.HeapMonitor;
+import io.binnacle.cli.process.JarLocation;
+import io.binnacle.cli.process.UncaughtErrorHandler;
+import io.binnacle.launcher.ServerJvm;
+import io.binnacle.server.NodeServer;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Optional;
+
+/// Runs the command line. The jar's main class is the launcher, which starts this class on Java 25.
+public final class Main {
+  private Main() {}
+
+  public static void main(String[] arguments) {
+    JvmReplacement.replaceIfUseful(arguments);
+    Optional<ServerPreload> preload =
+        ServerJvm.isServer(arguments) ? Optional.of(ServerPreload.start()) : Optional.empty();
+    HeapMonitor heap = HeapMonitor.start();
+    UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
+    Thread.setDefaultUncaughtExceptionHandler(errorHandler);
+    ErrorStreamLogging.onFullHeap(heap::endProcess);
+    CommandEnvironment environment =
+        new CommandEnvironment(
+            new PrintStream(System.out, true, StandardCharsets.UTF_8),
+            new PrintStream(System.err, true, StandardCharsets.UTF_8),
+            System.getenv(),
+            JarLocation.folder());
+    CommandLineInterface commands =
+        new CommandLineInterface(
+            environment,
+            (options, plugins) -> {
+              preload.ifPresent(ServerPreload::await);
+              NodeServer server = NodeServer.begin(options, plugins, LogLevelHandler.ofProcess());
+              heap.includeDataSize(server::dataBytes);
+              server.refuseDataWhen(heap::isFullOfLiveObjects);
+              return new KernelServer(
+                  server, () -> CacheTraining.startIfNeeded(Clock.systemUTC(), arguments));
+            });
+    int status = ExitStatus.FAILURE;
+    try {
+      status = commands.run(arguments);
+    } catch (RuntimeException | Error e) {
+      // The launcher would wrap the exception.
+      errorHandler.uncaughtException(Thread.currentThread(), e);
+    }
+    System.exit(status);
+  }
+}

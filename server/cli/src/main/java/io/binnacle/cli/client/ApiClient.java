@@ -1,0 +1,185 @@
+package io.binnacle.cli.client;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// A client of one API server, configured by a kubeconfig. Thread-safe.
+///
+/// The methods return an error response like any other, and throw only when there is no response.
+/// [#stream] also throws for an error response.
+public final class ApiClient implements AutoCloseable {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+
+  private final Kubeconfig kubeconfig;
+  private final HttpClient http;
+
+  private ApiClient(Kubeconfig kubeconfig, HttpClient http) {
+    this.kubeconfig = kubeconfig;
+    this.http = http;
+  }
+
+  /// A client for the current context of a kubeconfig. It connects on the first request.
+  ///
+  /// @throws SpiException naming the file, when it is no valid kubeconfig
+  public static ApiClient of(Path kubeconfig) throws SpiException {
+    return of(Kubeconfig.read(kubeconfig));
+  }
+
+  /// A client for the current context of several merged files, as in `KUBECONFIG`.
+  ///
+  /// @throws SpiException naming the file, when it is no valid kubeconfig
+  public static ApiClient of(List<Path> kubeconfigs) throws SpiException {
+    return of(Kubeconfig.readMerged(kubeconfigs));
+  }
+
+  /// A client without credentials.
+  ///
+  /// @param server the URL
+  /// @param authority the only trusted CA, as PEM
+  public static ApiClient withoutCredentials(String server, String authority) throws SpiException {
+    return of(Kubeconfig.withoutCredentials(server, authority));
+  }
+
+  private static ApiClient of(Kubeconfig kubeconfig) {
+    HttpClient.Builder http =
+        HttpClient.newBuilder().sslContext(kubeconfig.tls()).connectTimeout(CONNECT_TIMEOUT);
+    kubeconfig.proxy().ifPresent(proxy -> http.proxy(ProxySelector.of(proxy)));
+    return new ApiClient(kubeconfig, http.build());
+  }
+
+  /// Returns a client with the same credentials for another server of the cluster. The caller
+  /// closes both.
+  public ApiClient at(String server) {
+    return of(
+        new Kubeconfig(
+            server,
+            kubeconfig.proxy(),
+            kubeconfig.tls(),
+            kubeconfig.authority(),
+            kubeconfig.credentials()));
+  }
+
+  /// The trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted.
+  public Optional<String> authority() {
+    return kubeconfig.authority();
+  }
+
+  /// The server's URL.
+  public String server() {
+    return kubeconfig.server();
+  }
+
+  /// @param path with its query, beginning with a slash
+  public ApiResponse get(String path) throws ClientException {
+    return sendForText(request(path).timeout(RESPONSE_TIMEOUT).GET());
+  }
+
+  /// @param path with its query, beginning with a slash
+  public ApiResponse post(String path, ObjectValue body) throws ClientException {
+    return sendForText(
+        request(path)
+            .timeout(RESPONSE_TIMEOUT)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofByteArray(JsonWriter.write(body))));
+  }
+
+  /// @param path with its query, beginning with a slash
+  public ApiResponse delete(String path) throws ClientException {
+    return sendForText(request(path).timeout(RESPONSE_TIMEOUT).DELETE());
+  }
+
+  /// @param path with its query, beginning with a slash
+  /// @param contentType the format of the body
+  public ApiResponse send(String method, String path, String contentType, String body)
+      throws ClientException {
+    return sendForText(
+        request(path)
+            .timeout(RESPONSE_TIMEOUT)
+            .header("Content-Type", contentType)
+            .method(method, BodyPublishers.ofString(body)));
+  }
+
+  /// Streams the body of a response of any length; the caller closes it. The time limit only
+  /// applies to the response's headers.
+  ///
+  /// @param path with its query, beginning with a slash
+  /// @throws ClientException with the server's message when the request failed
+  public InputStream stream(String path) throws ClientException {
+    HttpResponse<InputStream> response =
+        send(request(path).timeout(RESPONSE_TIMEOUT).GET(), BodyHandlers.ofInputStream());
+    if (response.statusCode() / 100 == 2) {
+      return response.body();
+    }
+    try (InputStream body = response.body()) {
+      throw new ClientException(
+          new ApiResponse(
+                  response.statusCode(), new String(body.readAllBytes(), StandardCharsets.UTF_8))
+              .message());
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
+  }
+
+  private ApiResponse sendForText(HttpRequest.Builder request) throws ClientException {
+    HttpResponse<String> response = send(request, BodyHandlers.ofString());
+    return new ApiResponse(response.statusCode(), response.body());
+  }
+
+  private HttpRequest.Builder request(String path) throws ClientException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(kubeconfig.server() + path))
+            .header("Accept", "application/json");
+    try {
+      kubeconfig
+          .credentials()
+          .headers()
+          .forEach(header -> request.header(header.name(), header.value()));
+    } catch (SpiException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
+    } catch (IllegalArgumentException e) {
+      throw new ClientException(
+          kubeconfig.server()
+              + ": the kubeconfig's credentials contain characters that no HTTP header allows",
+          e);
+    }
+    return request;
+  }
+
+  private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> handler)
+      throws ClientException {
+    try {
+      return http.send(request.build(), handler);
+    } catch (IOException e) {
+      throw unreachable(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClientException(kubeconfig.server() + ": interrupted", e);
+    }
+  }
+
+  private ClientException unreachable(IOException cause) {
+    String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    return new ClientException(kubeconfig.server() + ": cannot be reached: " + why, cause);
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+}

@@ -1,0 +1,49 @@
+package io.binnacle.cli.command;
+
+import io.binnacle.files.PathParser;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The values of a command's own [Parameter]s.
+///
+/// @param values the values, or defaults, by parameter name
+/// @param explicitFlags the names of the flags that the command line contains, even if their values
+///   equal the defaults
+record Arguments(Map<String, String> values, Set<String> explicitFlags) {
+  Arguments {
+    values = Map.copyOf(values);
+    explicitFlags = Set.copyOf(explicitFlags);
+  }
+
+  /// The value of a parameter, or its default.
+  String get(String name) {
+    String value = values.get(name);
+    if (value == null) {
+      throw new IllegalArgumentException("the command has no parameter " + name);
+    }
+    return value;
+  }
+
+  /// Returns the values of a flag that may be given several times; a comma separates them too.
+  List<String> list(String name) {
+    return Stream.of(get(name).split(",", -1))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty())
+        .toList();
+  }
+
+  /// Returns the value of a parameter as a path.
+  ///
+  /// @throws ConfigurationException when no file can have that name
+  Path path(String name) throws ConfigurationException {
+    try {
+      return PathParser.parse(get(name));
+    } catch (IllegalArgumentException e) {
+      throw new ConfigurationException(name, String.valueOf(e.getMessage()));
+    }
+  }
+}

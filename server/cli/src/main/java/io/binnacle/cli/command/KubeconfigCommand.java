@@ -1,0 +1,37 @@
+package io.binnacle.cli.command;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.files.FileErrors;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/// Prints the admin kubeconfig that the server wrote.
+final class KubeconfigCommand {
+  private KubeconfigCommand() {}
+
+  static int run(Configuration configuration, CommandEnvironment environment)
+      throws StartException {
+    Path file = Path.of(configuration.text(Setting.DATA_DIR)).resolve(ServerRun.KUBECONFIG_FILE);
+    try {
+      environment.out().print(Files.readString(file));
+      environment.out().flush();
+      return ExitStatus.CLEAN;
+    } catch (NoSuchFileException e) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          configuration.sourceOf(Setting.DATA_DIR)
+              + ": there is no "
+              + file
+              + "; a server makes it at its first start",
+          e);
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, file + ": cannot be read: " + FileErrors.reason(e), e);
+    }
+  }
+}

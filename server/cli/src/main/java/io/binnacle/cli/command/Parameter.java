@@ -1,0 +1,55 @@
+package io.binnacle.cli.command;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A parameter of a single command, besides the settings: a flag with a value, or a positional
+/// argument.
+///
+/// @param name the flag, such as `--ttl`, or the placeholder of an argument, such as `FILE`
+/// @param label the placeholder for a flag's value; empty for an argument
+/// @param defaultValue the default, or `NO_DEFAULT`; an argument without a default is required
+/// @param repeatable whether the flag may be given several times
+/// @param shortName another name of the flag, such as `-o`
+record Parameter(
+    String name,
+    String label,
+    String description,
+    String defaultValue,
+    boolean repeatable,
+    Optional<String> shortName) {
+  static final String NO_DEFAULT = "";
+
+  Parameter(
+      String name, String label, String description, String defaultValue, boolean repeatable) {
+    this(name, label, description, defaultValue, repeatable, Optional.empty());
+  }
+
+  static Parameter flag(String name, String label, String description, String defaultValue) {
+    return new Parameter(name, label, description, defaultValue, /* repeatable= */ false);
+  }
+
+  /// Returns a flag that may be given several times. [Arguments#list] returns its values.
+  static Parameter repeatable(String name, String label, String description) {
+    return new Parameter(name, label, description, NO_DEFAULT, /* repeatable= */ true);
+  }
+
+  /// Returns a required positional argument. Its position follows from the order of the parameters.
+  static Parameter positional(String name, String description) {
+    String noLabel = "";
+    return new Parameter(name, noLabel, description, NO_DEFAULT, /* repeatable= */ false);
+  }
+
+  Parameter withShortName(String other) {
+    return new Parameter(name, label, description, defaultValue, repeatable, Optional.of(other));
+  }
+
+  /// Returns the names of a flag, the short one first.
+  List<String> names() {
+    return shortName.map(other -> List.of(other, name)).orElse(List.of(name));
+  }
+
+  boolean isFlag() {
+    return name.startsWith("--");
+  }
+}

@@ -1,0 +1,44 @@
+package io.binnacle.cli.command;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.spi.SpiException;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Chooses the server that a command sends its requests to: the one in the file that `--kubeconfig`
+/// names, else the one that owns the data directory, else the one in the files that the variable
+/// `KUBECONFIG` names, as for kubectl.
+final class TargetServer {
+  private static final String VARIABLE = "KUBECONFIG";
+
+  private TargetServer() {}
+
+  static ApiClient client(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    Optional<Path> kubeconfig = configuration.path(Setting.KUBECONFIG);
+    if (kubeconfig.isPresent()) {
+      return ApiClient.of(kubeconfig.get());
+    }
+    Path ownKubeconfig =
+        Path.of(configuration.text(Setting.DATA_DIR)).resolve(ServerRun.KUBECONFIG_FILE);
+    List<Path> kubeconfigsFromVariable =
+        Stream.of(
+                environment
+                    .variables()
+                    .getOrDefault(VARIABLE, "")
+                    .split(Pattern.quote(File.pathSeparator)))
+            .filter(name -> !name.isEmpty())
+            .map(Path::of)
+            .toList();
+    return Files.exists(ownKubeconfig) || kubeconfigsFromVariable.isEmpty()
+        ? ApiClient.of(ownKubeconfig)
+        : ApiClient.of(kubeconfigsFromVariable);
+  }
+}

@@ -1,0 +1,26 @@
+package io.binnacle.cli.configuration;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Finds what copying from a web page leaves in YAML. The parser's errors for it name no cause, and
+/// often another line.
+final class PastedText {
+  private static final char NO_BREAK_SPACE = '\u00a0';
+
+  private PastedText() {}
+
+  /// Describes the first such line; empty if there is none.
+  static Optional<String> findLeftover(String text) {
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).startsWith("```")) {
+        return Optional.of("line " + (i + 1) + " is a code fence of Markdown");
+      }
+      if (lines.get(i).indexOf(NO_BREAK_SPACE) >= 0) {
+        return Optional.of("line " + (i + 1) + " has a no-break space, which is no space to YAML");
+      }
+    }
+    return Optional.empty();
+  }
+}

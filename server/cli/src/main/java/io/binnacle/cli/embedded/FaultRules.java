@@ -1,0 +1,111 @@
+package io.binnacle.cli.embedded;
+
+import io.binnacle.embedded.Fault;
+import io.binnacle.embedded.Fault.Effect;
+import io.binnacle.embedded.FaultHandle;
+import io.binnacle.embedded.RequestMatch;
+import io.binnacle.kernel.request.RequestInfo;
+import io.binnacle.kernel.request.RequestInfo.PathInfo;
+import io.binnacle.kernel.request.RequestInfo.ResourceInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// The faults that a program has injected, the newest first. Thread-safe.
+final class FaultRules {
+  /// The user of the server's own requests. A fault only matches them if it names this user.
+  static final String SERVER = "system:apiserver";
+
+  private final List<Rule> rules = new CopyOnWriteArrayList<>();
+
+  /// The properties of a request or of a webhook call that a [RequestMatch] is compared with.
+  record Subject(String verb, String resource, String namespace, String name, String user) {
+    static final String WEBHOOK = "webhook";
+
+    static Subject of(String user, RequestInfo info) {
+      return switch (info) {
+        case PathInfo path -> new Subject(path.verbWord(), path.path(), "", "", user);
+        case ResourceInfo resource ->
+            new Subject(
+                resource.verbWord(),
+                resource.resource().qualifiedResource()
+                    + (resource.subresource().isEmpty() ? "" : "/" + resource.subresource()),
+                resource.namespace(),
+                resource.name().isEmpty() ? resource.selectedName() : resource.name(),
+                user);
+      };
+    }
+
+    static Subject ofWebhook(String name) {
+      return new Subject(WEBHOOK, name, "", "", "");
+    }
+
+    private boolean isMatchedBy(Fault fault) {
+      RequestMatch match = fault.requests();
+      boolean isPossible =
+          switch (fault.effect()) {
+            case Effect.DropWatch _, Effect.DelayEvents _, Effect.ExpireWatch _ ->
+                verb.equals("watch");
+            case Effect.Refuse _, Effect.FailAfterCommit _, Effect.Delay _ ->
+                // A fault for all requests does not apply to calls of webhooks.
+                !verb.equals(WEBHOOK) || match.verb().equals(WEBHOOK);
+          };
+      return isPossible
+          && (match.user().isEmpty() ? !user.equals(SERVER) : match.user().equals(user))
+          && matches(match.verb(), verb)
+          && matches(match.resource(), resource)
+          && matches(match.namespace(), namespace)
+          && matches(match.name(), name);
+    }
+
+    private static boolean matches(String wanted, String actual) {
+      return wanted.isEmpty() || wanted.equals("*") || wanted.equals(actual);
+    }
+  }
+
+  private final class Rule implements FaultHandle {
+    private final Fault fault;
+    private final AtomicInteger matched = new AtomicInteger();
+
+    Rule(Fault fault) {
+      this.fault = fault;
+    }
+
+    /// Whether the fault applies to a request. Counts the request, up to the number of times that
+    /// the fault is to occur.
+    boolean match(Subject subject) {
+      return subject.isMatchedBy(fault)
+          && matched.getAndUpdate(count -> Math.min(count + 1, fault.times())) < fault.times();
+    }
+
+    @Override
+    public int matched() {
+      return matched.get();
+    }
+
+    @Override
+    public void close() {
+      rules.remove(this);
+    }
+  }
+
+  FaultHandle add(Fault fault) {
+    Rule rule = new Rule(fault);
+    rules.addFirst(rule);
+    return rule;
+  }
+
+  /// Returns the effect of the newest fault that matches a request, and counts the request for it.
+  Optional<Effect> match(Subject subject) {
+    return rules.stream()
+        .filter(rule -> rule.match(subject))
+        .findFirst()
+        .map(rule -> rule.fault.effect());
+  }
+
+  /// Whether there are no faults, so that requests need not be compared.
+  boolean isEmpty() {
+    return rules.isEmpty();
+  }
+}

@@ -1,0 +1,19 @@
+package io.binnacle.cli.embedded;
+
+import io.binnacle.cli.command.EmbeddedSettings;
+import io.binnacle.cli.process.JarLocation;
+import io.binnacle.embedded.ControlPlaneProvider;
+import io.binnacle.embedded.EmbeddedControlPlane;
+import java.util.List;
+
+/// Starts control planes for the program that has this class on its class path, or in a class
+/// loader of its own.
+public final class ServerProvider implements ControlPlaneProvider {
+  @Override
+  public EmbeddedControlPlane start(List<String> arguments) {
+    return SeparateThread.call(
+        () ->
+            EmbeddedServer.start(
+                EmbeddedSettings.of(arguments, JarLocation.folder(), MemoryDirectory.create())));
+  }
+}

@@ -1,0 +1,93 @@
+package io.binnacle.cli.envtest;
+
+import io.binnacle.cli.Main;
+import io.binnacle.cli.envtest.ApiServerFlags.Translation;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// The main class of the program `kube-apiserver` in the folder for envtest. It passes its flags to
+/// the process [Etcd], which runs the API server, and ends when that server has stopped.
+public final class ApiServer {
+  private static final int FAILURE = 1;
+  private static final long STOP_SECONDS = 15;
+
+  private ApiServer() {}
+
+  public static void main(String[] arguments) {
+    Translation translation;
+    try {
+      translation =
+          ApiServerFlags.translate(
+              ParsedFlags.parse(KnownFlags.ofApiServer(), List.of(arguments)), System.getenv());
+    } catch (SpiException e) {
+      System.err.println("Error: " + e.getMessage());
+      System.exit(FAILURE);
+      return;
+    }
+    translation.warnings().forEach(ApiServer::warn);
+    Optional<EtcdConnection> etcd;
+    try {
+      etcd = EtcdConnection.open(translation.etcd());
+    } catch (IOException e) {
+      System.err.println(
+          "Error: --etcd-servers: no etcd at " + translation.etcd() + ": " + e.getMessage());
+      System.exit(FAILURE);
+      return;
+    }
+    if (etcd.isPresent()) {
+      System.exit(runInEtcd(etcd.get(), translation.arguments()));
+    }
+    runInThisProcess(translation);
+  }
+
+  private static int runInEtcd(EtcdConnection etcd, List<String> flags) {
+    CountDownLatch ended = new CountDownLatch(1);
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(etcd, ended), "shutdown"));
+    try (etcd) {
+      return etcd.run(flags, System.err);
+    } catch (IOException e) {
+      System.err.println(
+          "Error: the process etcd no longer runs the server; see what etcd printed");
+      return FAILURE;
+    } finally {
+      ended.countDown();
+    }
+  }
+
+  /// The shutdown hook. After a signal, stops the server and ends this process with status 0
+  /// instead of 143; when the server has ended by itself, does nothing.
+  private static void stop(EtcdConnection etcd, CountDownLatch ended) {
+    if (ended.getCount() == 0) {
+      return;
+    }
+    try {
+      etcd.stop();
+      boolean clean = ended.await(STOP_SECONDS, TimeUnit.SECONDS);
+      Runtime.getRuntime().halt(clean ? 0 : FAILURE);
+    } catch (IOException gone) {
+      Runtime.getRuntime().halt(0);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Runs the server in this process, for tests that use another etcd than this folder's.
+  private static void runInThisProcess(Translation translation) {
+    URI etcd = translation.etcd();
+    warn(etcd + " is not the etcd of this folder: the objects are kept in this process instead");
+    ParentProcessMonitor.start();
+    List<String> flags = new ArrayList<>(List.of("dev", "--ephemeral"));
+    flags.addAll(translation.arguments());
+    Main.main(flags.toArray(String[]::new));
+  }
+
+  private static void warn(String message) {
+    System.err.println("binnacle: warning: " + message);
+  }
+}

@@ -1,0 +1,238 @@
+package io.binnacle.cli.join;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.client.ClientException;
+import io.binnacle.cluster.join.JoinHandler;
+import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.FileErrors;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.transport.tls.AuthorityDiscovery;
+import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.transport.tls.SharedPkiFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/// Makes a node a member of a cluster at its first start.
+///
+/// The response of the server that accepted the node is kept in a file. If the node stops before it
+/// has received the cluster's data, it reads the members from that file at its next start, because
+/// its token may have expired by then.
+public final class ClusterJoin {
+  private static final String FILE = "entrance.json";
+  private static final String KEY_FILE = "join.key";
+
+  /// The files of a data directory that belong to a join.
+  public static final List<String> FILES = List.of(FILE, KEY_FILE);
+
+  private static final int KEY_BYTES = 32;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final Path data;
+  private final RandomGenerator random;
+
+  /// @param data the data directory
+  /// @param random a cryptographically strong source
+  public ClusterJoin(Path data, RandomGenerator random) {
+    this.data = data;
+    this.random = random;
+  }
+
+  /// The node that wants to join.
+  ///
+  /// @param learner whether it stays a learner
+  /// @param storeOnly whether it runs without the Kubernetes API
+  public record Applicant(
+      String token, String name, String peerAddress, boolean learner, boolean storeOnly) {
+    /// Without the token, which must not be logged.
+    @Override
+    public String toString() {
+      return "Applicant[" + name + " at " + peerAddress + "]";
+    }
+  }
+
+  /// Whether the store has files, so that the node has joined or started a cluster before.
+  public boolean isMember() throws StartException {
+    return OfflineStore.exists(data);
+  }
+
+  /// Whether a cluster has accepted the node of a data directory, whose store may still be empty.
+  public static boolean hasRecord(Path data) {
+    return Files.exists(data.resolve(FILE));
+  }
+
+  /// Returns how this node became a member: by joining, if there is a record of that, or by
+  /// starting the cluster.
+  public Entrance recordedEntrance() throws JoinException {
+    Path file = data.resolve(FILE);
+    if (!Files.exists(file)) {
+      return new Entrance.Init();
+    }
+    try {
+      if (JsonReader.read(Files.readAllBytes(file)) instanceof ObjectValue saved) {
+        return entrance(saved, saved.flag("learner"));
+      }
+      throw new JoinException(file + ": is not the record of a join");
+    } catch (MalformedException e) {
+      throw new JoinException(file + ": cannot be read: " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new JoinException(file + ": cannot be read: " + FileErrors.reason(e), e);
+    }
+  }
+
+  /// Joins the cluster of a server with the expected CA: stores the files that all nodes share, and
+  /// returns the members. If the server refuses the token of a node that it has accepted before,
+  /// returns the members from the earlier response.
+  ///
+  /// @param authorityHash the hash of the expected CA
+  /// @throws SpiException when the server has another CA or rejects the node
+  public Entrance join(JoinTarget target, String authorityHash, Applicant applicant)
+      throws SpiException {
+    String authority =
+        AuthorityDiscovery.fetchAuthority(target.host(), target.port(), authorityHash, TIMEOUT);
+    ApiResponse response = sendRequest(target, authority, applicant, nodeKey());
+    if (refusesToken(response) && wasAccepted(authorityHash)) {
+      return recordedEntrance();
+    }
+    ObjectValue responseBody = requireAccepted(response, target);
+    Map<String, String> files = texts(responseBody, "files");
+    if (!AuthorityHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(authorityHash)) {
+      throw new JoinException("--join: " + target.url() + " sent another CA than in its handshake");
+    }
+    if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
+      // Servers of earlier releases do not refuse store-only nodes.
+      throw new JoinException("--join: " + JoinHandler.otherSort(!applicant.storeOnly()));
+    }
+    Entrance.Join entrance = entrance(responseBody, applicant.learner());
+    SharedPkiFiles.write(data.resolve("pki"), files);
+    saveRecord(
+        ObjectValue.builder()
+            .put("cluster", entrance.cluster())
+            .put("members", responseBody.object("members").orElse(ObjectValue.empty()))
+            .put("learner", applicant.learner())
+            .build());
+    return entrance;
+  }
+
+  /// Returns a random key that only this node has. With it, the server accepts a token that this
+  /// node has used before, in case the first attempt failed halfway.
+  private String nodeKey() throws JoinException {
+    Path file = data.resolve(KEY_FILE);
+    try {
+      if (Files.exists(file)) {
+        return Files.readString(file, StandardCharsets.US_ASCII).strip();
+      }
+      byte[] key = new byte[KEY_BYTES];
+      random.nextBytes(key);
+      DurableDirectory.make(data, ReadAccess.OWNER);
+      DurableFile.write(file, ReadAccess.OWNER, HexFormat.of().formatHex(key));
+      return HexFormat.of().formatHex(key);
+    } catch (IOException e) {
+      throw new JoinException(file + ": cannot be read or written: " + FileErrors.reason(e), e);
+    }
+  }
+
+  private static boolean refusesToken(ApiResponse response) {
+    return response.status() == 401 || response.status() == 403;
+  }
+
+  /// Returns whether a server of the cluster with this CA has accepted this node.
+  private boolean wasAccepted(String authorityHash) throws SpiException {
+    Path authority = data.resolve("pki").resolve("ca.crt");
+    try {
+      return Files.exists(data.resolve(FILE))
+          && AuthorityHash.ofAll(Files.readString(authority, StandardCharsets.ISO_8859_1))
+              .contains(authorityHash);
+    } catch (IOException e) {
+      throw new JoinException(authority + ": cannot be read: " + FileErrors.reason(e), e);
+    }
+  }
+
+  private static ApiResponse sendRequest(
+      JoinTarget target, String authority, Applicant applicant, String nodeKey)
+      throws SpiException {
+    try (ApiClient client = ApiClient.withoutCredentials(target.url(), authority)) {
+      return client.post(
+          JoinHandler.PATH,
+          ObjectValue.builder()
+              .put("token", applicant.token())
+              .put("name", applicant.name())
+              .put("peerAddress", applicant.peerAddress())
+              .put("nodeKey", nodeKey)
+              .put("storeOnly", applicant.storeOnly())
+              .put(
+                  "features",
+                  new ListValue(
+                      ThisRelease.get().features().stream().<Value>map(Value::of).toList()))
+              .build());
+    } catch (ClientException e) {
+      throw new JoinException("--join: " + e.getMessage(), e);
+    }
+  }
+
+  /// Returns the response of a server that accepts the node.
+  private static ObjectValue requireAccepted(ApiResponse response, JoinTarget target)
+      throws JoinException {
+    if (refusesToken(response)) {
+      throw new JoinException(
+          "--token: "
+              + target.url()
+              + " refuses it; see its log. The token may have expired or be"
+              + " from another release: make a new one with \"binnacle member token\"");
+    }
+    try {
+      return response.object();
+    } catch (ClientException e) {
+      throw new JoinException("--join: " + e.getMessage(), e);
+    }
+  }
+
+  private static Entrance.Join entrance(ObjectValue responseBody, boolean learner)
+      throws JoinException {
+    Map<String, String> members = texts(responseBody, "members");
+    String cluster = responseBody.text("cluster").orElse("");
+    // The list of members is empty if the servers share a store.
+    if (cluster.isEmpty() || responseBody.object("members").isEmpty()) {
+      throw new JoinException("--join: the response names no cluster or no members");
+    }
+    return new Entrance.Join(cluster, members, learner);
+  }
+
+  private static Map<String, String> texts(ObjectValue responseBody, String key) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    ObjectValue object = responseBody.object(key).orElse(ObjectValue.empty());
+    for (String name : object.names()) {
+      texts.put(name, object.text(name).orElse(""));
+    }
+    return texts;
+  }
+
+  private void saveRecord(ObjectValue entrance) throws JoinException {
+    Path file = data.resolve(FILE);
+    try {
+      DurableFile.write(file, ReadAccess.OWNER, JsonWriter.text(entrance));
+    } catch (IOException e) {
+      throw new JoinException(file + ": cannot be written: " + FileErrors.reason(e), e);
+    }
+  }
+}

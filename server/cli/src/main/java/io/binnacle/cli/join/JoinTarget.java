@@ -1,0 +1,37 @@
+package io.binnacle.cli.join;
+
+import java.net.URI;
+import java.util.Optional;
+
+/// The API server that a node joins through.
+///
+/// @param host a host name or IP address; an IPv6 address without brackets
+public record JoinTarget(String host, int port) {
+  private static final int DEFAULT_PORT = 443;
+
+  /// @param url `https://HOST[:PORT]`
+  /// @return empty for any other text
+  public static Optional<JoinTarget> parse(String url) {
+    try {
+      URI uri = URI.create(url);
+      boolean hasOnlyHostAndPort =
+          (uri.getPath() == null || uri.getPath().isEmpty() || uri.getPath().equals("/"))
+              && uri.getQuery() == null
+              && uri.getUserInfo() == null;
+      if (!"https".equals(uri.getScheme()) || uri.getHost() == null || !hasOnlyHostAndPort) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new JoinTarget(
+              uri.getHost().replaceAll("[\\[\\]]", ""),
+              uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort()));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /// The URL of the server.
+  public String url() {
+    return "https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+  }
+}

@@ -1,0 +1,136 @@
+package io.binnacle.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.CommandLineInterface;
+import io.binnacle.cli.command.ServerStarter;
+import io.binnacle.cli.command.ServerStarter.RunningServer;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.server.BinnacleServer;
+import io.binnacle.server.StartException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// The command `dev` in this process, which spares the start of a JVM.
+public final class ServerHere implements AutoCloseable {
+  private static final long PATIENCE_SECONDS = 60;
+
+  private final RunningServer server;
+  private final CompletableFuture<Integer> ended;
+  private final ApiClient admin;
+
+  private ServerHere(RunningServer server, CompletableFuture<Integer> ended, ApiClient admin) {
+    this.server = server;
+    this.ended = ended;
+    this.admin = admin;
+  }
+
+  /// Runs a command that ends by itself, which it must do well.
+  public static String run(String... arguments) {
+    return run(0, arguments);
+  }
+
+  /// Runs a command that ends by itself with a status, and returns what it has printed.
+  public static String run(int expectedStatus, String... arguments) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    int status =
+        command(
+            out,
+            (options, plugins) -> {
+              throw new AssertionError("a server was started");
+            },
+            arguments);
+    String text = out.toString(StandardCharsets.UTF_8);
+    assertThat(status).as(text).isEqualTo(expectedStatus);
+    return text;
+  }
+
+  /// Returns when the server is ready.
+  public static ServerHere start(Path data, String... arguments) throws Exception {
+    List<String> words =
+        new ArrayList<>(List.of("dev", "--secure-port", "0", "--data-dir", data.toString()));
+    words.addAll(List.of(arguments));
+    CompletableFuture<RunningServer> ready = new CompletableFuture<>();
+    CompletableFuture<Integer> ended = new CompletableFuture<>();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Thread.ofVirtual()
+        .start(
+            () -> {
+              ended.complete(
+                  command(
+                      out,
+                      (options, plugins) -> new Told(BinnacleServer.begin(options, plugins), ready),
+                      words.toArray(String[]::new)));
+              ready.completeExceptionally(new AssertionError(out.toString(StandardCharsets.UTF_8)));
+            });
+    RunningServer server = ready.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return new ServerHere(server, ended, ApiClient.of(data.resolve("admin.kubeconfig")));
+  }
+
+  private static int command(ByteArrayOutputStream out, ServerStarter starter, String... words) {
+    PrintStream both = new PrintStream(out, true, StandardCharsets.UTF_8);
+    return new CommandLineInterface(
+            new CommandEnvironment(both, both, Map.of(), Path.of("no-such-folder")), starter)
+        .run(words);
+  }
+
+  /// Tells when the server is ready.
+  private record Told(BinnacleServer server, CompletableFuture<RunningServer> ready)
+      implements RunningServer {
+    @Override
+    public boolean awaitReady() throws StartException, InterruptedException {
+      boolean is = server.awaitReady();
+      ready.complete(this);
+      return is;
+    }
+
+    @Override
+    public URI address() {
+      return server.address();
+    }
+
+    @Override
+    public boolean awaitStop() throws InterruptedException {
+      return server.awaitStop();
+    }
+
+    @Override
+    public void stop() {
+      server.close();
+    }
+  }
+
+  public ApiClient admin() {
+    return admin;
+  }
+
+  /// Handles a request as if it had come over the network.
+  public Response handle(RawRequest request) {
+    return server instanceof Told(BinnacleServer running, var _)
+        ? running.handle(request)
+        : failed();
+  }
+
+  private static Response failed() {
+    throw new IllegalStateException("the server runs elsewhere");
+  }
+
+  /// Stops it as a signal would.
+  @Override
+  public void close() {
+    admin.close();
+    server.stop();
+    assertThat(ended.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join()).isZero();
+  }
+}

@@ -1,0 +1,163 @@
+package io.binnacle.cli.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.http.HttpServer;
+import io.binnacle.transport.http.HttpSettings;
+import io.binnacle.transport.http.HttpTimeouts;
+import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.transport.tls.FrontProxyTls;
+import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.transport.tls.PeerTls;
+import io.binnacle.transport.tls.Pki;
+import io.binnacle.transport.tls.ServingCertificates;
+import io.binnacle.transport.tls.ServingIdentity;
+import io.binnacle.transport.tls.SharedPkiFiles;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Nodes that ask a server of the cluster to let them in.
+@Timeout(60)
+class ClusterJoinTest {
+  private static final String CLUSTER = "0b7f3a52-6a0e-4f0b-9f0e-3d1f6c1f5a11";
+
+  @TempDir private Path directory;
+
+  private HttpServer server;
+  private volatile boolean tokenHasExpired;
+
+  @BeforeEach
+  void serve() throws Exception {
+    Path keys = keys();
+    Pki pki = Pki.open(keys, List.of(), Clock.systemUTC());
+    FrontProxyTls.open(keys, Clock.systemUTC());
+    PeerTls.open(
+        keys,
+        new PeerSettings(
+            "a",
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 2380),
+            "127.0.0.1",
+            new Entrance.Init()),
+        Clock.systemUTC());
+    start(ServingCertificates.of(pki.readServing()));
+  }
+
+  private void start(ServingCertificates certificates) throws Exception {
+    server =
+        HttpServer.start(
+            new HttpSettings(
+                "127.0.0.1",
+                0,
+                certificates,
+                List::of,
+                HttpSettings.LARGEST_BODY,
+                HttpTimeouts.defaults()),
+            this::answer);
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private Path keys() {
+    return directory.resolve("server");
+  }
+
+  private Response answer(RawRequest request) {
+    if (tokenHasExpired) {
+      return new Response.Content(401, "application/json", new byte[0]);
+    }
+    ObjectValue.Builder files = ObjectValue.builder();
+    try {
+      SharedPkiFiles.read(keys()).forEach(files::put);
+    } catch (SpiException e) {
+      throw new AssertionError(e);
+    }
+    return new Response.Content(
+        200,
+        "application/json",
+        JsonWriter.write(
+            ObjectValue.builder()
+                .put("cluster", CLUSTER)
+                .put("members", ObjectValue.builder().put("a", "127.0.0.1:2380").build())
+                .put("files", files.build())
+                .build()));
+  }
+
+  private Entrance join(String node) throws Exception {
+    return join(node, /* storeOnly= */ false);
+  }
+
+  private Entrance join(String node, boolean storeOnly) throws Exception {
+    return new ClusterJoin(directory.resolve(node), new Random(1))
+        .join(
+            new JoinTarget("127.0.0.1", server.address().getPort()),
+            AuthorityHash.of(Files.readString(keys().resolve("ca.crt"))),
+            new ClusterJoin.Applicant(
+                "abcdef.0123456789abcdef", node, "127.0.0.1:2381", true, storeOnly));
+  }
+
+  @Test
+  void aStoreOnlyNodeKeepsNothingOfAServerThatDoesNotKnowOfSuchNodes() {
+    assertThatThrownBy(() -> join("b", /* storeOnly= */ true))
+        .hasMessageEndingWith("join without --store-only");
+    assertThat(directory.resolve("b/pki")).doesNotExist();
+  }
+
+  /// With `--tls-cert-file` clients get another certificate unless they ask for the cluster's own.
+  @Test
+  void aServerMayHaveACertificateOfAnotherAuthority() throws Exception {
+    ServingIdentity other =
+        Pki.open(directory.resolve("elsewhere"), List.of(), Clock.systemUTC()).readServing();
+    ServingIdentity own =
+        Pki.open(keys(), List.of(ServingCertificates.OWN_NAME), Clock.systemUTC()).readServing();
+    server.close();
+    start(new ServingCertificates(() -> other, List.of(), () -> own));
+    assertThat(join("b")).isInstanceOf(Entrance.Join.class);
+  }
+
+  /// It may have been killed before its store wrote anything.
+  @Test
+  void aNodeThatWasLetInNeedsNoTokenAgain() throws Exception {
+    Entrance entrance = join("b");
+    assertThat(entrance).isEqualTo(new Entrance.Join(CLUSTER, Map.of("a", "127.0.0.1:2380"), true));
+
+    tokenHasExpired = true;
+    assertThat(join("b")).isEqualTo(entrance);
+    assertThatThrownBy(() -> join("c")).hasMessageStartingWith("--token: ");
+  }
+
+  @Test
+  void aNodeOfAnotherClusterNeedsAToken() throws Exception {
+    join("b");
+    Path authority = directory.resolve("b").resolve("pki").resolve("ca.crt");
+    Pki.open(directory.resolve("other"), List.of(), Clock.systemUTC());
+    Files.copy(
+        directory.resolve("other").resolve("ca.crt"),
+        authority,
+        StandardCopyOption.REPLACE_EXISTING);
+
+    tokenHasExpired = true;
+    assertThatThrownBy(() -> join("b")).hasMessageStartingWith("--token: ");
+  }
+}

@@ -1,0 +1,56 @@
+package io.binnacle.cluster.backup;
+
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.ReadAccess;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Writes and opens backup files. A file exists only when it is complete and on disk, and only its
+/// owner can read it, since it contains all Secrets.
+public final class BackupFile {
+  /// The suffix of a file that is still being written.
+  public static final String UNFINISHED_SUFFIX = ".tmp";
+
+  private BackupFile() {}
+
+  /// Writes the content of a backup.
+  @FunctionalInterface
+  public interface Contents extends DurableFile.Contents {}
+
+  /// Writes a file, replacing an existing one when the new one is complete.
+  public static void write(Path file, Contents contents) throws IOException {
+    Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED_SUFFIX);
+    DurableFile.write(file, unfinished, ReadAccess.OWNER, contents);
+  }
+
+  /// Reads the header of a backup file, which needs no key. The rest of the file is not checked.
+  public static BackupHeader readHeader(Path file) throws IOException {
+    return parseHeader(file).header();
+  }
+
+  /// Returns whether a backup file is encrypted.
+  public static boolean isEncrypted(Path file) throws IOException {
+    return parseHeader(file).encryption().isPresent();
+  }
+
+  private static BackupHeader.ParsedHeader parseHeader(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return BackupHeader.read(in, new Sha256Checksum());
+    }
+  }
+
+  /// Opens a backup file.
+  public static BackupInput open(Path file, Optional<BackupKey> key) throws IOException {
+    InputStream in = new BufferedInputStream(Files.newInputStream(file), BackupOutput.CHUNK_BYTES);
+    try {
+      return new BackupInput(in, key);
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+  }
+}

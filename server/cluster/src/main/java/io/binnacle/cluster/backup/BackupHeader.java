@@ -1,0 +1,150 @@
+package io.binnacle.cluster.backup;
+
+import io.binnacle.spi.value.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/// The header of a backup: what is known about it before its snapshot is read.
+///
+/// @param created when the backup was begun
+/// @param revision the store's revision at that time; the snapshot has this or a later one, which
+///   is in the last frame
+/// @param store the name of the store whose snapshot it contains
+/// @param version the version of the server that wrote it
+/// @param cluster the ID of the cluster whose schedule created it; empty for a backup on request,
+///   and for one of release 0.2.0 or earlier
+public record BackupHeader(
+    Instant created, long revision, String store, String version, Optional<String> cluster) {
+  /// The format version that this program writes, and the only one that it reads.
+  public static final int FORMAT_VERSION = 1;
+
+  private static final byte[] MAGIC = "BNCLBKUP".getBytes(StandardCharsets.US_ASCII);
+  private static final int FIXED_BYTES = 12;
+  private static final int MAX_REST_BYTES = 1024;
+  private static final int PLAIN = 0;
+  private static final int ENCRYPTED = 1;
+
+  public BackupHeader {
+    // The header stores milliseconds.
+    created = Instant.ofEpochMilli(created.toEpochMilli());
+  }
+
+  /// Creates a header without the ID of a cluster.
+  public BackupHeader(Instant created, long revision, String store, String version) {
+    this(created, revision, store, version, Optional.empty());
+  }
+
+  /// A header that was read, with the data for checking the frames after it.
+  ///
+  /// @param encryption checks the key; empty for a backup that is not encrypted
+  /// @param digest the SHA-256 of the header's bytes
+  record ParsedHeader(BackupHeader header, Optional<KeyCheck> encryption, Bytes digest) {}
+
+  byte[] encode(Optional<KeyCheck> encryption) throws IOException {
+    ByteArrayOutputStream rest = new ByteArrayOutputStream();
+    DataOutputStream data = new DataOutputStream(rest);
+    data.writeLong(created.toEpochMilli());
+    data.writeLong(revision);
+    data.writeByte(encryption.isPresent() ? ENCRYPTED : PLAIN);
+    writeText(store, data);
+    writeText(version, data);
+    if (encryption.isPresent()) {
+      data.write(encryption.get().salt().toArray());
+      data.write(encryption.get().checkValue().toArray());
+    }
+    // Last, where earlier releases ignore it.
+    if (cluster.isPresent()) {
+      writeText(cluster.get(), data);
+    }
+    ByteBuffer encoded = ByteBuffer.allocate(FIXED_BYTES + rest.size() + Integer.BYTES);
+    encoded
+        .put(MAGIC)
+        .putShort((short) FORMAT_VERSION)
+        .putShort((short) (rest.size() + Integer.BYTES));
+    encoded.put(rest.toByteArray());
+    encoded.putInt(crc(encoded.array(), encoded.position()));
+    return encoded.array();
+  }
+
+  static ParsedHeader read(InputStream in, Sha256Checksum checksum) throws IOException {
+    byte[] fixed = in.readNBytes(FIXED_BYTES);
+    if (fixed.length < FIXED_BYTES
+        || !Arrays.equals(fixed, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+      throw BackupException.damaged("it is not a backup of Binnacle");
+    }
+    ByteBuffer numbers = ByteBuffer.wrap(fixed, MAGIC.length, 4);
+    int formatVersion = Short.toUnsignedInt(numbers.getShort());
+    if (formatVersion != FORMAT_VERSION) {
+      throw BackupException.damaged(
+          "its format version is "
+              + formatVersion
+              + "; this version of Binnacle reads "
+              + FORMAT_VERSION);
+    }
+    int length = Short.toUnsignedInt(numbers.getShort());
+    if (length < Integer.BYTES || length > MAX_REST_BYTES) {
+      throw damagedHeader();
+    }
+    byte[] whole = Arrays.copyOf(fixed, FIXED_BYTES + length);
+    if (in.readNBytes(whole, FIXED_BYTES, length) < length) {
+      throw BackupException.damaged("it ends within its header");
+    }
+    int sum = ByteBuffer.wrap(whole).getInt(whole.length - Integer.BYTES);
+    if (sum != crc(whole, whole.length - Integer.BYTES)) {
+      throw damagedHeader();
+    }
+    checksum.add(whole, 0, whole.length);
+    return parse(
+        new DataInputStream(new ByteArrayInputStream(whole, FIXED_BYTES, length - Integer.BYTES)),
+        whole);
+  }
+
+  private static ParsedHeader parse(DataInputStream data, byte[] whole) throws IOException {
+    Instant created = Instant.ofEpochMilli(data.readLong());
+    long revision = data.readLong();
+    int encryptionKind = data.readUnsignedByte();
+    String store = readText(data);
+    String version = readText(data);
+    if (encryptionKind != PLAIN && encryptionKind != ENCRYPTED) {
+      throw BackupException.damaged("its kind of encryption is unknown to this version");
+    }
+    Optional<KeyCheck> keyCheck =
+        encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyCheck.read(data));
+    Optional<String> cluster =
+        data.available() == 0 ? Optional.empty() : Optional.of(readText(data));
+    return new ParsedHeader(
+        new BackupHeader(created, revision, store, version, cluster),
+        keyCheck,
+        Sha256Checksum.sha256(whole));
+  }
+
+  private static IOException damagedHeader() {
+    return BackupException.damaged("its header is damaged");
+  }
+
+  private static int crc(byte[] bytes, int length) {
+    CRC32C sum = new CRC32C();
+    sum.update(bytes, 0, length);
+    return (int) sum.getValue();
+  }
+
+  private static void writeText(String text, DataOutputStream data) throws IOException {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    data.writeShort(bytes.length);
+    data.write(bytes);
+  }
+
+  private static String readText(DataInputStream data) throws IOException {
+    return new String(data.readNBytes(data.readUnsignedShort()), StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,183 @@
+package io.binnacle.cluster.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// Reads the snapshot from a backup and verifies each frame before it returns the content. The
+/// stream ends only if the backup is complete. Confined to one thread.
+///
+/// All failures are thrown as [IOException]; [BackupException#of] distinguishes a damaged backup
+/// from a disk that cannot be read.
+public final class BackupInput extends InputStream {
+  private final InputStream in;
+  private final BackupHeader header;
+  private final FrameSeal seal;
+  private final Sha256Checksum checksum = new Sha256Checksum();
+  private byte[] chunk = new byte[0];
+  private int position;
+  private long index;
+  private long length;
+
+  /// The revision of the snapshot; negative until the end has been read.
+  private long revision = -1;
+
+  /// Opens a backup and reads its header.
+  ///
+  /// @param in the source, closed by [#close]
+  /// @param key the encryption key; empty for a backup that is not encrypted
+  public BackupInput(InputStream in, Optional<BackupKey> key) throws IOException {
+    this.in = in;
+    BackupHeader.ParsedHeader parsed = BackupHeader.read(in, checksum);
+    this.header = parsed.header();
+    this.seal = seal(parsed, key);
+  }
+
+  private static FrameSeal seal(BackupHeader.ParsedHeader parsed, Optional<BackupKey> key)
+      throws IOException {
+    if (parsed.encryption().isEmpty()) {
+      if (key.isPresent()) {
+        // Otherwise an attacker could replace the file by one that is not encrypted.
+        throw BackupException.asIoException(
+            BackupException.keyError("it is not encrypted, and a key was given"));
+      }
+      return new FrameSeal.Plain(parsed.digest());
+    }
+    KeyCheck keyCheck = parsed.encryption().get();
+    if (key.isEmpty()) {
+      throw BackupException.asIoException(
+          BackupException.keyError("it is encrypted; its key is needed"));
+    }
+    if (!key.get().matches(keyCheck)) {
+      throw BackupException.asIoException(
+          BackupException.keyError("the key is not the one that it was encrypted with"));
+    }
+    return new FrameSeal.Encrypted(parsed.digest(), key.get().contentKey(keyCheck.salt()));
+  }
+
+  public BackupHeader header() {
+    return header;
+  }
+
+  /// Returns the revision of the snapshot, which is known at the end of the stream.
+  public long revision() {
+    if (revision < 0) {
+      throw new IllegalStateException("the end has not been read");
+    }
+    return revision;
+  }
+
+  /// Returns the number of bytes read from the snapshot.
+  public long length() {
+    return length;
+  }
+
+  /// Reads and verifies the rest of the backup.
+  public void verifyRest() throws IOException {
+    while (hasMore()) {
+      position = chunk.length;
+    }
+  }
+
+  @Override
+  public int read() throws IOException {
+    return hasMore() ? Byte.toUnsignedInt(chunk[position++]) : -1;
+  }
+
+  @Override
+  public int read(byte[] bytes, int from, int count) throws IOException {
+    if (count == 0) {
+      return 0;
+    }
+    if (!hasMore()) {
+      return -1;
+    }
+    int available = Math.min(count, chunk.length - position);
+    System.arraycopy(chunk, position, bytes, from, available);
+    position += available;
+    return available;
+  }
+
+  private boolean hasMore() throws IOException {
+    while (position == chunk.length) {
+      if (revision >= 0) {
+        return false;
+      }
+      readFrame();
+    }
+    return true;
+  }
+
+  private void readFrame() throws IOException {
+    String name = "chunk " + index;
+    byte[] frameHeader = in.readNBytes(1 + Integer.BYTES);
+    if (frameHeader.length == 0) {
+      throw BackupException.damaged("it ends before its last chunk: it was cut off");
+    }
+    byte[] sealed = readSealed(name, frameHeader);
+    int kind = frameHeader[0];
+    byte[] content =
+        seal.open(index, kind, sealed)
+            .orElseThrow(() -> BackupException.damaged(name + " is damaged"));
+    index++;
+    checksum.add(frameHeader, 0, frameHeader.length);
+    checksum.add(sealed, 0, sealed.length);
+    if (kind == BackupOutput.DATA_FRAME) {
+      chunk = content;
+      position = 0;
+      length += content.length;
+    } else {
+      verifyEnd(content);
+    }
+  }
+
+  private byte[] readSealed(String name, byte[] frameHeader) throws IOException {
+    if (frameHeader.length < 1 + Integer.BYTES) {
+      throw cutOff(name);
+    }
+    int size = ByteBuffer.wrap(frameHeader).getInt(1);
+    boolean isKnownKind =
+        frameHeader[0] == BackupOutput.DATA_FRAME || frameHeader[0] == BackupOutput.END_FRAME;
+    if (!isKnownKind || size < 0 || size > BackupOutput.CHUNK_BYTES + FrameSeal.OVERHEAD) {
+      throw BackupException.damaged(name + " is damaged");
+    }
+    byte[] sealed = in.readNBytes(size);
+    if (sealed.length < size) {
+      throw cutOff(name);
+    }
+    return sealed;
+  }
+
+  private static IOException cutOff(String name) {
+    return BackupException.damaged("it ends within " + name + ": it was cut off");
+  }
+
+  private void verifyEnd(byte[] content) throws IOException {
+    if (content.length != BackupOutput.END_BYTES) {
+      throw BackupException.damaged("its end is damaged");
+    }
+    ByteBuffer numbers = ByteBuffer.wrap(content);
+    long endRevision = numbers.getLong();
+    if (numbers.getLong() != length) {
+      throw BackupException.damaged("its length differs from the one in its last frame");
+    }
+    byte[] sum = in.readNBytes(Sha256Checksum.LENGTH);
+    if (sum.length < Sha256Checksum.LENGTH) {
+      throw BackupException.damaged("it ends within its checksum: it was cut off");
+    }
+    if (!Arrays.equals(sum, checksum.sum())) {
+      throw BackupException.damaged("its checksum is wrong");
+    }
+    if (in.read() >= 0) {
+      throw BackupException.damaged("something follows its end");
+    }
+    revision = endRevision;
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

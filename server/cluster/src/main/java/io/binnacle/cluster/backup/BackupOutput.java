@@ -1,0 +1,92 @@
+package io.binnacle.cluster.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Writes a snapshot as a backup, one frame at a time. Without [#finish] the backup is incomplete,
+/// which readers notice. Confined to one thread.
+public final class BackupOutput extends OutputStream {
+  static final int DATA_FRAME = 0;
+  static final int END_FRAME = 1;
+  static final int CHUNK_BYTES = 256 << 10;
+  static final int END_BYTES = 2 * Long.BYTES;
+
+  private final OutputStream out;
+  private final FrameSeal seal;
+  private final Sha256Checksum checksum = new Sha256Checksum();
+  private final byte[] chunk = new byte[CHUNK_BYTES];
+  private int chunkLength;
+  private long index;
+  private long snapshotLength;
+
+  /// Begins a backup with its header.
+  ///
+  /// @param out the destination, which is not closed
+  /// @param key the encryption key; empty for none
+  public BackupOutput(
+      OutputStream out, BackupHeader header, Optional<BackupKey> key, RandomGenerator random)
+      throws IOException {
+    this.out = out;
+    Optional<KeyCheck> keyCheck = key.map(known -> known.newKeyCheck(random));
+    byte[] encoded = header.encode(keyCheck);
+    var digest = Sha256Checksum.sha256(encoded);
+    this.seal =
+        key.isPresent() && keyCheck.isPresent()
+            ? new FrameSeal.Encrypted(digest, key.get().contentKey(keyCheck.get().salt()))
+            : new FrameSeal.Plain(digest);
+    send(encoded);
+  }
+
+  @Override
+  public void write(int b) throws IOException {
+    write(new byte[] {(byte) b}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int from, int count) throws IOException {
+    for (int done = 0; done < count; ) {
+      int copied = Math.min(count - done, CHUNK_BYTES - chunkLength);
+      System.arraycopy(bytes, from + done, chunk, chunkLength, copied);
+      chunkLength += copied;
+      done += copied;
+      if (chunkLength == CHUNK_BYTES) {
+        writeFrame();
+      }
+    }
+    snapshotLength += count;
+  }
+
+  /// Completes the backup.
+  ///
+  /// @param revision the revision of the snapshot
+  public void finish(long revision) throws IOException {
+    if (chunkLength > 0) {
+      writeFrame();
+    }
+    writeFrame(
+        END_FRAME,
+        ByteBuffer.allocate(END_BYTES).putLong(revision).putLong(snapshotLength).array(),
+        END_BYTES);
+    out.write(checksum.sum());
+    out.flush();
+  }
+
+  private void writeFrame() throws IOException {
+    writeFrame(DATA_FRAME, chunk, chunkLength);
+    chunkLength = 0;
+  }
+
+  private void writeFrame(int kind, byte[] content, int count) throws IOException {
+    byte[] sealed = seal.seal(index++, kind, content, count);
+    send(ByteBuffer.allocate(1 + Integer.BYTES).put((byte) kind).putInt(sealed.length).array());
+    send(sealed);
+  }
+
+  private void send(byte[] bytes) throws IOException {
+    checksum.add(bytes, 0, bytes.length);
+    out.write(bytes);
+  }
+}

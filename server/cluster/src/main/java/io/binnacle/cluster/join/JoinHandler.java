@@ -1,0 +1,297 @@
+package io.binnacle.cluster.join;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.audit.AuditTrail;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.kernel.request.SelfAuthenticatingHandler;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.tls.SharedPkiFiles;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Handles `/binnacle/join`, where a new node asks to join the cluster. A node with a valid token
+/// receives the cluster's id, the members and the files that all nodes share. The node becomes a
+/// member when its store starts; a shared store has no members. Thread-safe.
+///
+/// A token is valid for one node. Before the response, the node's name is written into the token's
+/// Secret, and only if the Secret is unchanged: if several nodes use a token at the same time, only
+/// one can join. That node may repeat the request, since its first attempt may have failed halfway.
+/// Its node key identifies it.
+///
+/// The token, which is in the body, is all that authenticates the request.
+public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler {
+  public static final String PATH = "/binnacle/join";
+
+  private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
+
+  /// The body must be small, since the client is not authenticated yet.
+  private static final int LARGEST_BODY = 16 << 10;
+
+  private static final int MAX_CONCURRENT_JOINS = 4;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+  private static final String NODE_ANNOTATION = "binnacle.io/joining-node";
+  private static final int RETRY_SECONDS = 1;
+
+  /// The maximum number of attempts to update the token's Secret when there are conflicts.
+  private static final int MAX_ATTEMPTS = 5;
+
+  private final Optional<Membership> membership;
+  private final Optional<String> cluster;
+  private final FeaturesInUse features;
+  private final JoinTokenStore store;
+  private final boolean storeOnly;
+  private final JoinTokenSecrets tokens;
+  private final Path certificates;
+  private final JoinLimiter limiter = new JoinLimiter(MAX_CONCURRENT_JOINS, MAX_WAIT);
+
+  /// Returns the ids of the features that a node must know to join.
+  @FunctionalInterface
+  public interface FeaturesInUse {
+    List<String> get() throws StorageException;
+  }
+
+  /// @param membership the store's members; empty for a store that is not replicated
+  /// @param cluster the id of the store, which counts if it has no members; empty for a store that
+  ///   only one server can use
+  /// @param client reads and writes objects with the server's own permissions
+  /// @param certificates `DATA/pki`
+  public JoinHandler(
+      Optional<Membership> membership,
+      Optional<String> cluster,
+      FeaturesInUse features,
+      ControllerClient client,
+      Path certificates,
+      Clock clock) {
+    this(
+        membership,
+        cluster,
+        features,
+        new ApiJoinTokens(client),
+        /* storeOnly= */ false,
+        certificates,
+        clock);
+  }
+
+  /// Returns the handler of a node without the Kubernetes API, which admits only such nodes.
+  public static JoinHandler ofStoreOnlyNode(
+      Optional<Membership> membership,
+      Optional<String> cluster,
+      StoredJoinTokens tokens,
+      Path certificates,
+      Clock clock) {
+    return new JoinHandler(
+        membership, cluster, List::of, tokens, /* storeOnly= */ true, certificates, clock);
+  }
+
+  private JoinHandler(
+      Optional<Membership> membership,
+      Optional<String> cluster,
+      FeaturesInUse features,
+      JoinTokenStore store,
+      boolean storeOnly,
+      Path certificates,
+      Clock clock) {
+    this.membership = membership;
+    this.cluster = cluster;
+    this.features = features;
+    this.store = store;
+    this.storeOnly = storeOnly;
+    this.tokens = new JoinTokenSecrets(clock);
+    this.certificates = certificates;
+  }
+
+  /// Handles a request on a store-only node, which has no audit log.
+  @Override
+  public Optional<Response> answer(RawRequest request) {
+    return answer(request, AuditTrail.NONE);
+  }
+
+  @Override
+  public Optional<Response> answer(RawRequest request, AuditTrail audit) {
+    if (!request.path().equals(PATH)) {
+      return Optional.empty();
+    }
+    if (!request.method().equals("POST")) {
+      throw new ApiException(
+          Status.failure(
+              405, "MethodNotAllowed", PATH + " accepts only POST, from a joining node"));
+    }
+    // Read first, so that a client that sends slowly does not hold up other joins.
+    byte[] body = request.body().read(LARGEST_BODY);
+    return Optional.of(limiter.run(() -> handle(JoinRequest.read(body), request, audit)));
+  }
+
+  private Response handle(JoinRequest join, RawRequest request, AuditTrail audit) {
+    if (MemberName.isWellFormed(join.name())) {
+      audit.annotate(NODE_ANNOTATION, join.name());
+    }
+    // An invalid token is reported before other errors.
+    UserInfo user = JoinTokenSecrets.userOf(authenticate(join, request));
+    if (!audit.authenticated(user)) {
+      throw ApiErrors.internal("failed to store audit event");
+    }
+    join.check();
+    if (join.storeOnly() != storeOnly) {
+      throw new ApiException(Status.failure(409, "Conflict", otherSort(storeOnly)));
+    }
+    String clusterId =
+        membership
+            .map(Membership::cluster)
+            .or(() -> cluster)
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        Status.failure(
+                            404,
+                            "NotFound",
+                            "the store of this server is not replicated: there is no cluster to"
+                                + " join")));
+    try {
+      requireFeatures(join);
+      return admit(join, clusterId, request);
+    } catch (StorageException e) {
+      throw ApiErrors.unavailable("cannot read the members now: " + e.getMessage(), RETRY_SECONDS);
+    } catch (SpiException e) {
+      throw ApiErrors.internal(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private void requireFeatures(JoinRequest join) throws StorageException {
+    List<String> unknown =
+        features.get().stream().filter(feature -> !join.features().contains(feature)).toList();
+    if (!unknown.isEmpty()) {
+      throw new ApiException(
+          Status.failure(
+              409,
+              "Conflict",
+              "the cluster uses features that the release of this node does not know ("
+                  + String.join(", ", unknown)
+                  + "): join with the release of the other nodes"));
+    }
+  }
+
+  /// Returns why a node cannot join a cluster of the other sort.
+  public static String otherSort(boolean clusterIsStoreOnly) {
+    return clusterIsStoreOnly
+        ? "the nodes of this cluster serve the store alone: join with --store-only"
+        : "the nodes of this cluster serve the Kubernetes API: join without --store-only";
+  }
+
+  private JoinTokenSecrets.ValidToken authenticate(JoinRequest join, RawRequest request) {
+    JoinTokenSecrets.Verification result;
+    try {
+      result = tokens.verify(join.token(), store);
+    } catch (SpiException e) {
+      throw ApiErrors.unavailable("cannot verify the token now: " + e.getMessage(), RETRY_SECONDS);
+    }
+    return switch (result) {
+      case JoinTokenSecrets.ValidToken valid -> valid;
+      case JoinTokenSecrets.InvalidToken invalid -> {
+        logRefusal(join, request, invalid.reason());
+        throw ApiErrors.unauthorized();
+      }
+    };
+  }
+
+  private static void logRefusal(JoinRequest join, RawRequest request, String reason) {
+    LOG.atWarn()
+        .addKeyValue("address", request.remoteAddress().getHostAddress())
+        .addKeyValue("name", MemberName.isWellFormed(join.name()) ? join.name() : "?")
+        .addKeyValue("reason", reason)
+        .log("refused a joining node");
+  }
+
+  /// Binds the token to the joining node.
+  ///
+  /// @throws ApiException 409 when another node joined with it
+  private void bindToken(JoinRequest join, RawRequest request) throws SpiException {
+    for (int i = 0; i < MAX_ATTEMPTS; i++) {
+      JoinTokenSecrets.ValidToken token = authenticate(join, request);
+      String node = JoinTokenSecrets.joinedNode(token);
+      if (JoinTokenSecrets.wasUsedBy(token, join)) {
+        return;
+      }
+      if (!node.isEmpty()) {
+        logRefusal(join, request, "the token was used by node \"" + node + "\"");
+        throw conflict(
+            "the token was used by node \""
+                + node
+                + "\" already; it is for one node: make another with \"binnacle member token\"");
+      }
+      try {
+        if (store.replace(JoinTokenSecrets.bindToNode(token, join))) {
+          return;
+        }
+      } catch (ControllerClient.ApiFailure | StorageException e) {
+        throw ApiErrors.unavailable(
+            "cannot mark the token as used now: " + e.getMessage(), RETRY_SECONDS);
+      }
+    }
+    throw ApiErrors.unavailable("too many conflicting updates of the token", RETRY_SECONDS);
+  }
+
+  private Response admit(JoinRequest join, String clusterId, RawRequest request)
+      throws SpiException {
+    List<Member> members = membership.isPresent() ? membership.get().members() : List.of();
+    ObjectValue.Builder addresses = ObjectValue.builder();
+    for (Member member : members) {
+      if (member.id().equals(join.name())) {
+        throw conflict(
+            "there already is a member \""
+                + member.id()
+                + "\" at "
+                + member.address()
+                + ": choose another --name, or, if that member is lost, remove it with \"binnacle"
+                + " member remove "
+                + member.id()
+                + "\" first");
+      }
+      if (member.address().equals(join.peerAddress())) {
+        throw conflict(
+            "member \""
+                + member.id()
+                + "\" already has the peer address "
+                + member.address()
+                + ": choose another --peer-port or --advertise-address");
+      }
+      addresses.put(member.id(), member.address());
+    }
+    ObjectValue.Builder files = ObjectValue.builder();
+    SharedPkiFiles.read(certificates).forEach(files::put);
+    bindToken(join, request);
+    LOG.atInfo()
+        .addKeyValue("name", join.name())
+        .addKeyValue("peerAddress", join.peerAddress())
+        .log("admitted a joining node");
+    return new Response.Content(
+        200,
+        "application/json",
+        JsonWriter.write(
+            ObjectValue.builder()
+                .put("cluster", clusterId)
+                .put("members", addresses.build())
+                .put("files", files.build())
+                .put("storeOnly", storeOnly)
+                .build()));
+  }
+
+  private static ApiException conflict(String message) {
+    return new ApiException(Status.failure(409, "AlreadyExists", message));
+  }
+}

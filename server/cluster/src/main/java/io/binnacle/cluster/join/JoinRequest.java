@@ -1,0 +1,64 @@
+package io.binnacle.cluster.join;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The request of a node that wants to join.
+///
+/// @param token a bootstrap token
+/// @param name the node's name
+/// @param peerAddress the address for other members, `host:port`
+/// @param nodeKey a secret of the node, by which it is recognized when it repeats the request;
+///   empty for nodes of earlier releases
+/// @param storeOnly whether the node runs without the Kubernetes API
+/// @param features the ids of the features that the node's release knows
+record JoinRequest(
+    String token,
+    String name,
+    String peerAddress,
+    String nodeKey,
+    boolean storeOnly,
+    List<String> features) {
+  private static final Pattern ADDRESS =
+      Pattern.compile("([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+]):[1-9][0-9]{0,4}");
+
+  static JoinRequest read(byte[] body) {
+    try {
+      if (JsonReader.read(body) instanceof ObjectValue object) {
+        return new JoinRequest(
+            object.text("token").orElse(""),
+            object.text("name").orElse(""),
+            object.text("peerAddress").orElse(""),
+            object.text("nodeKey").orElse(""),
+            object.flag("storeOnly"),
+            object.items("features").stream()
+                .flatMap(item -> item instanceof TextValue id ? Stream.of(id.text()) : Stream.of())
+                .toList());
+      }
+    } catch (MalformedException e) {
+      throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());
+    }
+    throw ApiErrors.badRequest("the body must be an object with token, name and peerAddress");
+  }
+
+  void check() {
+    if (!MemberName.isWellFormed(name)) {
+      throw ApiErrors.badRequest("name: " + MemberName.RULE);
+    }
+    if (!ADDRESS.matcher(peerAddress).matches()) {
+      throw ApiErrors.badRequest("peerAddress: must be HOST:PORT");
+    }
+  }
+
+  /// Omits the token and the key, so that they are not logged.
+  @Override
+  public String toString() {
+    return "JoinRequest[" + name + " at " + peerAddress + "]";
+  }
+}

@@ -1,0 +1,144 @@
+package io.binnacle.cluster.join;
+
+import io.binnacle.apimachinery.token.BootstrapTokenSecret;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/// Verifies the tokens with which nodes join the cluster, by the Secrets that store them, and binds
+/// each token to the node that uses it. Thread-safe.
+final class JoinTokenSecrets {
+  private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
+
+  /// The key under which earlier releases stored the secret part in plain text.
+  private static final String PLAIN_SECRET = "token-secret";
+
+  private static final String NODE = "joined-node";
+  private static final String NODE_KEY = "joined-node-key-sha256";
+
+  private final Clock clock;
+
+  JoinTokenSecrets(Clock clock) {
+    this.clock = clock;
+  }
+
+  /// The result of verifying a token.
+  sealed interface Verification {}
+
+  /// The token is valid.
+  ///
+  /// @param secret the Secret as it was read
+  record ValidToken(ObjectValue secret) implements Verification {}
+
+  /// The token is invalid.
+  ///
+  /// @param reason the reason, for the log only; does not contain the token's secret part
+  record InvalidToken(String reason) implements Verification {}
+
+  /// @throws SpiException when the store is unavailable
+  Verification verify(String text, JoinTokenStore store) throws SpiException {
+    Optional<JoinToken> token = JoinToken.parse(text);
+    if (token.isEmpty()) {
+      return new InvalidToken("malformed token");
+    }
+    Optional<ObjectValue> secret = store.find(token.get());
+    if (secret.isEmpty()) {
+      return new InvalidToken("no such token: " + token.get().id());
+    }
+    return reasonForRefusal(secret.get(), token.get())
+        .<Verification>map(InvalidToken::new)
+        .orElseGet(() -> new ValidToken(secret.get()));
+  }
+
+  private Optional<String> reasonForRefusal(ObjectValue secret, JoinToken token) {
+    String id = token.id();
+    if (value(secret, JoinToken.HASH).isEmpty() && !value(secret, PLAIN_SECRET).isEmpty()) {
+      return Optional.of(
+          "token "
+              + id
+              + " was made by an earlier release: make another with \"binnacle member"
+              + " token\" of this release");
+    }
+    if (!token.hasHash(value(secret, JoinToken.HASH))) {
+      return Optional.of("wrong secret for token " + id);
+    }
+    if (!secret.text("type").orElse("").equals(JoinToken.TYPE)
+        || !value(secret, JoinToken.ID).equals(id)) {
+      return Optional.of("the Secret of token " + id + " is not a bootstrap token");
+    }
+    if (secret.at("metadata", "deletionTimestamp").isPresent()) {
+      return Optional.of("token " + id + " is being deleted");
+    }
+    if (hasExpired(secret)) {
+      return Optional.of("token " + id + " has expired");
+    }
+    if (!value(secret, JoinToken.USAGE).equals("true")) {
+      return Optional.of("token " + id + " lacks " + JoinToken.USAGE);
+    }
+    return Optional.empty();
+  }
+
+  /// Returns the user of a token, named like the user of any bootstrap token.
+  static UserInfo userOf(ValidToken token) {
+    return UserInfo.of(
+        "system:bootstrap:" + value(token.secret(), JoinToken.ID),
+        "system:bootstrappers",
+        UserInfo.ALL_AUTHENTICATED);
+  }
+
+  /// Returns the name of the node that joined with the token; empty if the token is unused.
+  static String joinedNode(ValidToken token) {
+    return value(token.secret(), NODE);
+  }
+
+  /// Returns whether the node in a request is the one that joined with the token: it has the same
+  /// name and the same key. If the name were enough, anybody else who has the token could join too.
+  static boolean wasUsedBy(ValidToken token, JoinRequest join) {
+    return joinedNode(token).equals(join.name())
+        && !join.nodeKey().isEmpty()
+        && MessageDigest.isEqual(
+            JoinToken.hash(join.nodeKey()).getBytes(StandardCharsets.US_ASCII),
+            value(token.secret(), NODE_KEY).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// Returns the token's Secret bound to the node in the request, so that no other node can join
+  /// with it.
+  static ObjectValue bindToNode(ValidToken token, JoinRequest join) {
+    ObjectValue secret = token.secret().withAt(encodeBase64(join.name()), "data", NODE);
+    return join.nodeKey().isEmpty()
+        ? secret
+        : secret.withAt(encodeBase64(JoinToken.hash(join.nodeKey())), "data", NODE_KEY);
+  }
+
+  /// Returns the Secrets of expired join tokens.
+  ///
+  /// @throws SpiException when the store is unavailable
+  List<ObjectValue> expiredSecrets(ObjectReader objects) throws SpiException {
+    return objects.list(SECRETS, JoinToken.NAMESPACE).stream()
+        .filter(secret -> secret.text("type").orElse("").equals(JoinToken.TYPE))
+        .filter(secret -> value(secret, JoinToken.USAGE).equals("true"))
+        .filter(this::hasExpired)
+        .toList();
+  }
+
+  boolean hasExpired(ObjectValue secret) {
+    return new BootstrapTokenSecret(secret).hasExpired(clock.instant());
+  }
+
+  static Value encodeBase64(String text) {
+    return Value.of(Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  static String value(ObjectValue secret, String key) {
+    return new BootstrapTokenSecret(secret).data(key);
+  }
+}

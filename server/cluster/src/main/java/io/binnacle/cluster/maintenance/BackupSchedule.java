@@ -1,0 +1,31 @@
+package io.binnacle.cluster.maintenance;
+
+import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.StorageException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The settings for scheduled backups.
+///
+/// @param directory the directory for them; created when it is missing
+/// @param interval the time between two backups
+/// @param keep how many backups to keep
+/// @param key the encryption key; empty for unencrypted backups
+/// @param snapshots reads the snapshots in backups that do not name their cluster
+public record BackupSchedule(
+    Path directory,
+    Duration interval,
+    int keep,
+    Optional<BackupKey> key,
+    SnapshotFormat snapshots) {
+  /// Reads the entries of a snapshot, whose format the kernel does not know.
+  @FunctionalInterface
+  public interface SnapshotFormat {
+    /// @throws StorageException if the snapshot is damaged or has another format
+    void readEntries(InputStream snapshot, Consumer<Entry> consumer) throws StorageException;
+  }
+}

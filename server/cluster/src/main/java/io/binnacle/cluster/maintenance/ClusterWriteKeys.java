@@ -1,0 +1,159 @@
+package io.binnacle.cluster.maintenance;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.encryption.Encryption;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks that all servers encrypt with the same keys. A server requests their keys by writing to
+/// the store, and each responds by writing a key of its own. So a response is never older than the
+/// request, and shared stores need no connections between their servers. Thread-safe.
+public final class ClusterWriteKeys {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterWriteKeys.class);
+  private static final Bytes REQUEST = Bytes.utf8("/binnacle/write-keys");
+  private static final Duration REQUEST_POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration RESPONSE_POLL_INTERVAL = Duration.ofMillis(100);
+
+  private final StorageBackend storage;
+  private final String node;
+  private final Supplier<Encryption> encryption;
+  private final Duration timeout;
+
+  /// @param node the name of this server
+  /// @param timeout how long to wait for the other servers
+  public ClusterWriteKeys(
+      StorageBackend storage, String node, Supplier<Encryption> encryption, Duration timeout) {
+    this.storage = storage;
+    this.node = node;
+    this.encryption = encryption;
+    this.timeout = timeout;
+  }
+
+  /// Returns the keys that all servers encrypt with, by resource.
+  ///
+  /// @throws ApiException 409 naming a server that has other keys or does not report its keys
+  ObjectValue requireSame() throws StorageException, InterruptedException {
+    ObjectValue own = freshKeys();
+    List<String> others = servers().stream().filter(server -> !server.equals(node)).toList();
+    if (others.isEmpty()) {
+      return own;
+    }
+    long request = write(REQUEST, node);
+    Deadline deadline = Deadline.after(timeout);
+    for (String server : others) {
+      ObjectValue keys = awaitKeys(server, request, deadline);
+      if (!keys.equals(own)) {
+        throw conflict(
+            ("node %s encrypts %s, but node %s encrypts %s; put the same key first on all nodes,"
+                    + " then run the command again")
+                .formatted(server, describe(keys), node, describe(own)));
+      }
+    }
+    return own;
+  }
+
+  private List<String> servers() throws StorageException {
+    if (storage.membership().isPresent()) {
+      return storage.membership().get().members().stream().map(Member::id).toList();
+    }
+    List<String> servers = storage.leadership().map(Leadership::servers).orElse(List.of(node));
+    if (servers.isEmpty()) {
+      throw conflict(
+          "the store does not list its servers now, so their encryption keys are unknown; try"
+              + " again later");
+    }
+    return servers;
+  }
+
+  private ObjectValue awaitKeys(String server, long request, Deadline deadline)
+      throws StorageException, InterruptedException {
+    while (true) {
+      ObjectValue response = responseOf(server);
+      if (response.integer("request").orElse(0L) >= request) {
+        return response.object("keys").orElseThrow();
+      }
+      if (deadline.passed()) {
+        throw conflict(
+            "node "
+                + server
+                + " does not report its encryption keys, so it may still write with an old"
+                + " key: it is down, unreachable, or runs release 0.2.0 or earlier. Start,"
+                + " upgrade or remove it, then run the command again");
+      }
+      Thread.sleep(RESPONSE_POLL_INTERVAL);
+    }
+  }
+
+  /// Responds to the requests of other servers, until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      try {
+        respondIfRequested();
+      } catch (StorageException | RuntimeException e) {
+        LOG.atDebug().setCause(e).log("cannot report the encryption keys; trying again");
+      }
+      Thread.sleep(REQUEST_POLL_INTERVAL);
+    }
+  }
+
+  void respondIfRequested() throws StorageException {
+    long request = read(REQUEST).map(Entry::modRevision).orElse(0L);
+    if (request > 0 && request > responseOf(node).integer("request").orElse(0L)) {
+      ObjectValue response =
+          ObjectValue.builder().put("request", request).put("keys", freshKeys()).build();
+      var _ = write(responseKey(node), JsonWriter.text(response));
+    }
+  }
+
+  /// Key services are otherwise checked only once a minute.
+  private ObjectValue freshKeys() {
+    Encryption current = encryption.get();
+    current.checkKeyServices();
+    return current.writeKeys();
+  }
+
+  private static String describe(ObjectValue keys) {
+    return keys.isEmpty() ? "nothing" : String.join(" and ", Encryption.describe(keys));
+  }
+
+  private static ApiException conflict(String message) {
+    return new ApiException(Status.failure(409, "Conflict", message));
+  }
+
+  private static Bytes responseKey(String server) {
+    return Bytes.utf8(REQUEST.utf8() + "/" + server);
+  }
+
+  private ObjectValue responseOf(String server) throws StorageException {
+    return read(responseKey(server))
+        .map(entry -> JsonReader.readStored(entry.value().unsafeArray()))
+        .orElse(ObjectValue.empty());
+  }
+
+  private Optional<Entry> read(Bytes key) throws StorageException {
+    return storage.store().read(key, ReadOptions.local()).entry();
+  }
+
+  private long write(Bytes key, String value) throws StorageException {
+    Change put = new Change.Put(key, Bytes.utf8(value), 0);
+    return storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual())).revision();
+  }
+}

@@ -1,0 +1,125 @@
+package io.binnacle.cluster.maintenance;
+
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes every server remove the history from its own files. A purge is requested by writing a key
+/// to the store, so servers that are down see it later. Each server confirms its purge by writing a
+/// key of its own. Thread-safe.
+public final class HistoryPurge {
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryPurge.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+  private static final Bytes REQUEST = Bytes.utf8("/binnacle/history-purge");
+
+  private final StorageBackend storage;
+  private final String node;
+
+  /// @param node the name of this server
+  public HistoryPurge(StorageBackend storage, String node) {
+    this.storage = storage;
+    this.node = node;
+  }
+
+  /// Compacts the history up to now, and requests that all servers remove it from their files.
+  ///
+  /// @return the number of the request
+  long request() throws StorageException {
+    long revision = storage.store().revision(Consistency.LINEARIZABLE);
+    // Compacts before it writes the request, so that no snapshot for the purge has the history.
+    storage.maintenance().compact(revision);
+    write(REQUEST, revision);
+    return revision;
+  }
+
+  /// How far the servers are with a request.
+  ///
+  /// @param waitingFor the servers that have not done it yet
+  /// @param uncertain those that have done what they can, but whose store does not promise that the
+  ///   history is gone
+  record Progress(List<String> waitingFor, List<String> uncertain) {}
+
+  Progress progress(long request) throws StorageException {
+    List<String> servers = new ArrayList<>();
+    if (storage.membership().isPresent()) {
+      storage.membership().get().members().stream().map(Member::id).forEach(servers::add);
+    } else {
+      servers.add(node);
+    }
+    List<String> waiting = new ArrayList<>();
+    List<String> uncertain = new ArrayList<>();
+    for (String server : servers) {
+      if (read(doneBy(server)) < request) {
+        (read(triedBy(server)) < request ? waiting : uncertain).add(server);
+      }
+    }
+    return new Progress(waiting, uncertain);
+  }
+
+  /// Does what is requested, until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      try {
+        purgeIfRequested();
+        Thread.sleep(POLL_INTERVAL);
+      } catch (StorageException | RuntimeException e) {
+        LOG.atWarn()
+            .addKeyValue("cause", e.getMessage())
+            .log("cannot remove the history from the files of the store; trying again");
+        Thread.sleep(RETRY_DELAY);
+      }
+    }
+  }
+
+  void purgeIfRequested() throws StorageException {
+    long request = read(REQUEST);
+    if (request <= read(doneBy(node)) || request <= read(triedBy(node))) {
+      return;
+    }
+    try {
+      storage.maintenance().purgeHistory();
+    } catch (StorageException e) {
+      if (e.reason() != StorageException.Code.UNSUPPORTED) {
+        throw e;
+      }
+      storage.maintenance().defragment();
+      write(triedBy(node), request);
+      LOG.atWarn().log("defragmented the store, but its files may still have the history");
+      return;
+    }
+    write(doneBy(node), request);
+    LOG.atInfo().log("removed the history from the files of the store");
+  }
+
+  private static Bytes triedBy(String server) {
+    return Bytes.utf8(REQUEST.utf8() + "-tried/" + server);
+  }
+
+  private static Bytes doneBy(String server) {
+    return Bytes.utf8(REQUEST.utf8() + "/" + server);
+  }
+
+  private long read(Bytes key) throws StorageException {
+    Optional<Entry> entry = storage.store().read(key, ReadOptions.local()).entry();
+    return entry.map(found -> Long.parseLong(found.value().utf8())).orElse(0L);
+  }
+
+  private void write(Bytes key, long number) throws StorageException {
+    Change put = new Change.Put(key, Bytes.utf8(Long.toString(number)), 0);
+    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+  }
+}

@@ -1,0 +1,29 @@
+package io.binnacle.cluster.maintenance;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// Builds JSON responses.
+final class JsonResponses {
+  private static final byte[] LINE_BREAK = {'\n'};
+
+  private JsonResponses() {}
+
+  static Response of(ObjectValue value) {
+    return new Response.Content(
+        200, "application/json", List.of(), List.of(JsonWriter.write(value), LINE_BREAK));
+  }
+
+  /// A Status `Success`, for requests that return no object.
+  static Response success() {
+    return of(
+        ObjectValue.builder()
+            .put("kind", "Status")
+            .put("apiVersion", "v1")
+            .put("metadata", ObjectValue.empty())
+            .put("status", "Success")
+            .build());
+  }
+}

@@ -1,0 +1,178 @@
+package io.binnacle.cluster.maintenance;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.CommitResult;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.ReadResult;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.storage.Subscription;
+import io.binnacle.spi.storage.WatchOptions;
+import io.binnacle.spi.value.Bytes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/// A store that enforces the storage quota. When the quota is reached, it refuses writes that add
+/// data, except for those that free space or that keep the cluster running.
+///
+/// The exceptions are deletions, updates that do not enlarge an object, small updates of objects
+/// that are being deleted, such as namespaces, and the Leases of controllers, nodes and servers.
+///
+/// Thread-safe.
+public final class QuotaStore implements Store {
+  /// The keys that controllers, nodes and servers write to show that they run.
+  private static final List<String> PRESENCE =
+      List.of(
+          "/registry/leases/",
+          "/registry/services/endpoints/default/kubernetes",
+          "/registry/endpointslices/default/kubernetes");
+
+  /// The most by which a write that uses the reserve may enlarge an object.
+  private static final int MAX_GROWTH = 16 << 10;
+
+  /// The size is measured again when one eighth of the remaining space has been written. Other
+  /// servers of the cluster may write as much in the meantime.
+  private static final int REMAINING_SPACE_PARTS = 8;
+
+  /// The maximum age of the measured size, while the data is below the quota and when it has
+  /// reached it.
+  private static final long MAX_AGE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final long MAX_AGE_WHEN_FULL_NANOS = Duration.ofMillis(100).toNanos();
+
+  private final StorageBackend storage;
+  private final Store store;
+  private final StorageQuota quota;
+  private final LongSupplier nanoTime;
+
+  /// The bytes written through this server since the size was measured.
+  private final AtomicLong writtenBytes = new AtomicLong();
+
+  /// The size of the data when it was last measured. It begins above every quota, so that it is
+  /// measured before the first write.
+  private volatile long usedBytes = Long.MAX_VALUE;
+
+  private volatile long measuredAt;
+
+  public QuotaStore(StorageBackend storage, StorageQuota quota, LongSupplier nanoTime) {
+    this.storage = storage;
+    this.store = storage.store();
+    this.quota = quota;
+    this.nanoTime = nanoTime;
+    this.measuredAt = nanoTime.getAsLong() - MAX_AGE_NANOS;
+  }
+
+  @Override
+  public CommitResult commit(Commit commit) throws StorageException {
+    long limit = quota.bytes();
+    boolean hasPuts = commit.changes().stream().anyMatch(change -> change instanceof Change.Put);
+    if (limit > 0 && hasPuts && isFull(limit) && !mayUseReserve(commit)) {
+      throw new StorageException(
+          StorageException.Code.NO_SPACE,
+          "the store holds " + usedBytes + " bytes; its quota is " + limit);
+    }
+    CommitResult result = store.commit(commit);
+    writtenBytes.addAndGet(size(commit.changes()));
+    return result;
+  }
+
+  private static long size(List<Change> changes) {
+    long size = 0;
+    for (Change change : changes) {
+      size +=
+          switch (change) {
+            case Change.Put put -> put.key().length() + put.value().length();
+            case Change.Delete delete -> delete.key().length();
+          };
+    }
+    return size;
+  }
+
+  private boolean isFull(long limit) {
+    long now = nanoTime.getAsLong();
+    long age = now - measuredAt;
+    long remaining = limit - usedBytes;
+    if (writtenBytes.get() < remaining / REMAINING_SPACE_PARTS && age < MAX_AGE_NANOS) {
+      return false;
+    }
+    if (writtenBytes.get() > 0 || age >= MAX_AGE_WHEN_FULL_NANOS) {
+      try {
+        writtenBytes.set(0);
+        usedBytes = quota.usedBytes(storage.maintenance().status());
+        measuredAt = now;
+      } catch (StorageException unavailable) {
+        // The commit will fail too, or the store's own limit holds.
+        return false;
+      }
+    }
+    return usedBytes >= limit;
+  }
+
+  private boolean mayUseReserve(Commit commit) throws StorageException {
+    for (Change change : commit.changes()) {
+      if (change instanceof Change.Put put && !mayUseReserve(put, commit.deadline())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean mayUseReserve(Change.Put put, Deadline deadline) throws StorageException {
+    ReadOptions newest = new ReadOptions(Consistency.LOCAL, OptionalLong.empty(), deadline);
+    Optional<Entry> replaced = store.read(put.key(), newest).entry();
+    int growth = put.value().length() - replaced.map(entry -> entry.value().length()).orElse(0);
+    if (replaced.isPresent() && growth <= 0) {
+      return true;
+    }
+    String key = put.key().utf8();
+    return growth <= MAX_GROWTH
+        && (PRESENCE.stream().anyMatch(key::startsWith) || isBeingDeleted(put.value()));
+  }
+
+  private static boolean isBeingDeleted(Bytes object) {
+    return JsonReader.readStored(object.unsafeArray())
+        .at("metadata", "deletionTimestamp")
+        .isPresent();
+  }
+
+  @Override
+  public ReadResult read(Bytes key, ReadOptions options) throws StorageException {
+    return store.read(key, options);
+  }
+
+  @Override
+  public Page list(KeyRange range, ListOptions options) throws StorageException {
+    return store.list(range, options);
+  }
+
+  @Override
+  public long count(KeyRange range, ReadOptions options) throws StorageException {
+    return store.count(range, options);
+  }
+
+  @Override
+  public Subscription watch(
+      KeyRange range, long after, WatchOptions options, ChangeListener listener)
+      throws StorageException {
+    return store.watch(range, after, options, listener);
+  }
+
+  @Override
+  public long revision(Consistency consistency) throws StorageException {
+    return store.revision(consistency);
+  }
+}

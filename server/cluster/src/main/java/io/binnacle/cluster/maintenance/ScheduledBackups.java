@@ -1,0 +1,155 @@
+package io.binnacle.cluster.maintenance;
+
+import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.cluster.maintenance.BackupDirectory.OwnBackup;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes backups on a schedule and removes this cluster's old ones. Only the leader does so.
+///
+/// The file names contain the times of the backups, so that the schedule survives restarts.
+/// Confined to one thread: backups do not overlap.
+public final class ScheduledBackups {
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(10);
+
+  private final BackupSchedule schedule;
+  private final StorageBackend storage;
+  private final StoreBackup backup;
+  private final BackupDirectory directory;
+  private final Clock clock;
+  private final Meters.Counter successes;
+  private final Meters.Counter failures;
+  private final AtomicLong newestSeconds = new AtomicLong();
+
+  public ScheduledBackups(
+      BackupSchedule schedule,
+      StorageBackend storage,
+      StoreBackup backup,
+      BackupIdentity identity,
+      Clock clock,
+      Meters meters) {
+    this.schedule = schedule;
+    this.storage = storage;
+    this.backup = backup;
+    this.directory = new BackupDirectory(schedule, storage, identity);
+    this.clock = clock;
+    this.successes = meters.counter("runs", "result", "success");
+    this.failures = meters.counter("runs", "result", "failure");
+    meters.gauge("newest_timestamp_seconds", newestSeconds::get);
+  }
+
+  /// Runs until interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      Thread.sleep(backUpIfNeeded());
+    }
+  }
+
+  /// Makes a backup if the newest one is older than the interval.
+  ///
+  /// @return how long to wait before the next call
+  Duration backUpIfNeeded() {
+    if (!StoreMetrics.isLeader(storage)) {
+      return capAtInterval(LEADER_CHECK_INTERVAL);
+    }
+    try {
+      DurableDirectory.make(schedule.directory(), ReadAccess.OWNER);
+      Instant now = clock.instant();
+      Optional<Instant> newest = newestBackupTime(now);
+      newest.ifPresent(time -> newestSeconds.set(time.getEpochSecond()));
+      if (newest.isPresent() && now.isBefore(newest.get().plus(schedule.interval()))) {
+        return Duration.between(now, newest.get().plus(schedule.interval()));
+      }
+      makeBackup(now);
+      removeOld(now);
+      return schedule.interval();
+    } catch (IOException | StorageException e) {
+      failures.increment();
+      LOG.atError()
+          .setCause(e)
+          .addKeyValue("directory", schedule.directory())
+          .log("scheduled backup failed");
+      return capAtInterval(RETRY_INTERVAL);
+    }
+  }
+
+  private Duration capAtInterval(Duration wait) {
+    return wait.compareTo(schedule.interval()) < 0 ? wait : schedule.interval();
+  }
+
+  private void makeBackup(Instant now) throws IOException, StorageException {
+    Path file = directory.newFile(now);
+    Optional<String> cluster = Optional.of(directory.cluster());
+    long[] revision = new long[1];
+    try {
+      BackupFile.write(
+          file,
+          out -> {
+            try {
+              revision[0] = backup.write(out, schedule.key(), cluster);
+            } catch (StorageException e) {
+              throw new IOException(e.getMessage(), e);
+            }
+          });
+    } catch (IOException e) {
+      if (e.getCause() instanceof StorageException storageFailure) {
+        throw storageFailure;
+      }
+      throw e;
+    }
+    successes.increment();
+    newestSeconds.set(now.getEpochSecond());
+    LOG.atInfo()
+        .addKeyValue("file", file)
+        .addKeyValue("revision", revision[0])
+        .addKeyValue("bytes", Files.size(file))
+        .log("made a backup");
+  }
+
+  /// Returns the time of the newest backup. Ignores times in the future, which come from a clock
+  /// that was ahead.
+  private Optional<Instant> newestBackupTime(Instant now) throws IOException, StorageException {
+    return directory.ownBackups().stream()
+        .filter(OwnBackup::isFinished)
+        .map(OwnBackup::time)
+        .filter(time -> !time.isAfter(now))
+        .max(Comparator.naturalOrder());
+  }
+
+  /// Removes old backups, and unfinished ones that a crash left.
+  private void removeOld(Instant now) throws IOException, StorageException {
+    List<Path> finished = new ArrayList<>();
+    List<OwnBackup> backups = new ArrayList<>(directory.ownBackups());
+    // Backups with a time in the future, from a clock that was ahead, count as the oldest.
+    backups.sort(Comparator.comparing(own -> !own.time().isAfter(now)));
+    for (OwnBackup own : backups) {
+      if (own.isFinished()) {
+        finished.add(own.file());
+      } else {
+        Files.delete(own.file());
+      }
+    }
+    for (Path old : finished.subList(0, Math.max(0, finished.size() - schedule.keep()))) {
+      Files.delete(old);
+      LOG.atInfo().addKeyValue("file", old).log("removed an old backup");
+    }
+  }
+}

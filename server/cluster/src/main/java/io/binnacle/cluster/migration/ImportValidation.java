@@ -1,0 +1,87 @@
+package io.binnacle.cluster.migration;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.metadata.ObjectMetaRules;
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.kind.ClusterLookups;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.structural.StructuralSchema;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+
+/// Validates stored objects by the rules for new ones, without those about other objects or about
+/// who writes. Confined to one thread.
+final class ImportValidation {
+  private final Instant now;
+  private final Map<GroupVersionResource, Strategy> strategies = new HashMap<>();
+
+  /// By the name of the definition and the version.
+  private final Map<List<String>, StructuralSchema> schemas = new HashMap<>();
+
+  ImportValidation(Instant now, RandomGenerator random) {
+    this.now = now;
+    ClusterLookups lookups = ClusterLookups.permissive(random);
+    for (KindDefinition kind : BuiltInApis.kinds()) {
+      strategies.put(kind.resource().address(), kind.strategy().apply(lookups));
+    }
+  }
+
+  List<FieldError> ofBuiltIn(ServedResource resource, ObjectValue stored) {
+    // A Pod gets these only after its creation.
+    ObjectValue object = stored.withoutAt("spec", "ephemeralContainers");
+    WriteContext context =
+        new WriteContext(
+            new UserInfo("", "", List.of(), Map.of()),
+            "create",
+            new ObjectKey(
+                object.text("metadata", "namespace").orElse(""),
+                object.text("metadata", "name").orElse("")),
+            now,
+            /* dryRun= */ true,
+            _ -> {},
+            ObjectValue.empty());
+    Strategy strategy = Objects.requireNonNull(strategies.get(resource.definition().address()));
+    List<FieldError> errors =
+        resource.validateCreate(object, object, strategy.validate(object, context));
+    return errors.isEmpty() ? resource.validateNameAfterOtherRules(object) : errors;
+  }
+
+  List<FieldError> ofCustom(ObjectValue definition, ObjectValue object) {
+    String apiVersion = object.text("apiVersion").orElse("");
+    String group = definition.text("spec", "group").orElse("");
+    boolean isNamespaced = !definition.text("spec", "scope").orElse("").equals("Cluster");
+    for (Value value : definition.items("spec", "versions")) {
+      if (value instanceof ObjectValue version
+          && apiVersion.equals(group + "/" + version.text("name").orElse(""))) {
+        StructuralSchema schema =
+            schemas.computeIfAbsent(
+                List.of(definition.text("metadata", "name").orElse(""), apiVersion),
+                _ ->
+                    StructuralSchema.of(
+                        version.object("schema", "openAPIV3Schema").orElse(ObjectValue.empty()),
+                        definition.flag("spec", "preserveUnknownFields")));
+        List<FieldError> errors =
+            new ArrayList<>(
+                ObjectMetaRules.errorsOnCreate(ObjectNameRule.PATH_SEGMENT, isNamespaced, object));
+        errors.addAll(schema.validate(schema.decodeStored(object)));
+        return errors;
+      }
+    }
+    return List.of(
+        FieldError.invalid("apiVersion", apiVersion, "the definition has no such version"));
+  }
+}

@@ -1,0 +1,281 @@
+package io.binnacle.cluster.migration;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.allocation.Allocation;
+import io.binnacle.apis.allocation.AllocationObjects;
+import io.binnacle.apis.allocation.ServiceAllocations;
+import io.binnacle.apis.core.service.ServiceKind;
+import io.binnacle.cluster.migration.UpstreamDecoder.BuiltInObject;
+import io.binnacle.cluster.release.ClusterDefault;
+import io.binnacle.encryption.ValueEncryption;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.registry.StorageKeys;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// Converts kube-apiserver's entries to those of this server. Objects keep their keys, revisions
+/// and leases. No value is lost: one that is no object here is set aside as it is. Confined to one
+/// thread.
+public final class ObjectImport {
+  private static final String DEFINITIONS =
+      StorageKeys.ROOT + "apiextensions.k8s.io/customresourcedefinitions/";
+
+  private static final String SERVICES = StorageKeys.ROOT + "services/specs/";
+
+  /// Its address is in the cluster's first range.
+  private static final String API_SERVICE = SERVICES + "default/kubernetes";
+
+  /// By it kube-apiservers agree on which of them compacts.
+  private static final String COMPACTION_KEY = "compact_rev_key";
+
+  private final ValueEncryption encryption;
+  private final ImportValidation validation;
+  private final AllocationObjects allocationObjects;
+
+  /// The built-in resources, by the prefix of their keys.
+  private final Map<String, ServedResource> builtIn = new HashMap<>();
+
+  /// The CustomResourceDefinitions, by the prefix of the keys of their objects.
+  private final Map<String, ObjectValue> definitions = new HashMap<>();
+
+  private final Map<Allocation, ObjectKey> allocations = new LinkedHashMap<>();
+  private final Map<Bytes, Entry> converted = new TreeMap<>();
+  private final List<Finding> findings = new ArrayList<>();
+  private ObjectValue serviceCidr = ObjectValue.empty();
+  private ObjectValue kubeadmConfig = ObjectValue.empty();
+  private String primaryFamily = ServiceUpgrade.IPV4;
+  private int objects;
+
+  /// What has become of an entry that is not simply a valid object now.
+  public enum Outcome {
+    /// It is served, though it would not be accepted as it is.
+    INVALID,
+    /// It is kept, and [ObjectExport] returns it.
+    NOT_SERVED,
+    /// It was the old servers' own.
+    DROPPED
+  }
+
+  /// @param reason may be empty
+  public record Finding(Outcome outcome, String key, String reason) {}
+
+  /// @param entries for the store, in the order of their keys
+  /// @param others the entries of other programs, unchanged
+  /// @param objects how many objects are served
+  public record Result(
+      List<Entry> entries,
+      List<Entry> others,
+      int objects,
+      List<Finding> findings,
+      ClusterSettings settings) {}
+
+  private ObjectImport(ValueEncryption encryption, Clock clock, RandomGenerator random) {
+    ResourceCatalog catalog = BuiltInApis.catalog();
+    this.encryption = encryption;
+    this.validation = new ImportValidation(clock.instant(), random);
+    this.allocationObjects = new AllocationObjects(catalog, clock, random);
+    for (ServedResource resource : catalog.allServed()) {
+      if (resource.definition().isStored()) {
+        builtIn.putIfAbsent(StorageKeys.ROOT + resource.definition().storagePath() + "/", resource);
+      }
+    }
+  }
+
+  /// @param entries all keys of etcd
+  /// @param revision etcd's, which entries get that are made here
+  /// @throws SpiException naming an object that cannot be decrypted and the key that it needs
+  public static Result convert(
+      List<Entry> entries,
+      long revision,
+      ValueEncryption encryption,
+      Clock clock,
+      RandomGenerator random)
+      throws SpiException {
+    return new ObjectImport(encryption, clock, random).convert(entries, revision);
+  }
+
+  private Result convert(List<Entry> entries, long revision) throws SpiException {
+    for (Entry entry : entries) {
+      if (comesFirst(entry.key().utf8())) {
+        add(entry);
+      }
+    }
+    List<Entry> others = new ArrayList<>();
+    for (Entry entry : entries) {
+      String key = entry.key().utf8();
+      if (key.equals(COMPACTION_KEY) || RegistryKeys.isOfServers(key)) {
+        findings.add(new Finding(Outcome.DROPPED, entry.key().toString(), ""));
+      } else if (!key.startsWith(StorageKeys.ROOT)) {
+        others.add(entry);
+      } else if (!comesFirst(key)) {
+        add(entry);
+      }
+    }
+    addMissingAllocations(revision);
+    Entry controllers = ClusterDefault.CONTROLLERS.entry(revision);
+    converted.put(controllers.key(), controllers);
+    return new Result(
+        List.copyOf(converted.values()),
+        others,
+        objects,
+        findings,
+        ClusterSettings.of(serviceCidr, kubeadmConfig));
+  }
+
+  /// Whether the conversion of other objects depends on this one.
+  private static boolean comesFirst(String key) {
+    return key.startsWith(DEFINITIONS) || key.equals(API_SERVICE);
+  }
+
+  private void add(Entry entry) throws SpiException {
+    Optional<ServedResource> resource = find(builtIn, entry);
+    Optional<ObjectValue> definition = find(definitions, entry);
+    try {
+      if (resource.isPresent()) {
+        addBuiltIn(entry, UpstreamDecoder.builtIn(decrypt(entry), resource.get()));
+      } else if (definition.isPresent()) {
+        ObjectValue object = UpstreamDecoder.unstructured(decrypt(entry));
+        validate(entry, () -> validation.ofCustom(definition.get(), object));
+        put(entry, object);
+        objects++;
+      } else {
+        addOfUnknownResource(entry);
+      }
+    } catch (MalformedException e) {
+      setAside(entry, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// The prefix of a resource has one part or two, as in `pods` and `services/specs`.
+  private static <T> Optional<T> find(Map<String, T> byPrefix, Entry entry) {
+    String key = entry.key().utf8();
+    int first = key.indexOf('/', StorageKeys.ROOT.length()) + 1;
+    int second = key.indexOf('/', first) + 1;
+    return Optional.ofNullable(byPrefix.get(key.substring(0, first)))
+        .or(() -> Optional.ofNullable(byPrefix.get(key.substring(0, second))));
+  }
+
+  private void addBuiltIn(Entry entry, BuiltInObject decoded) throws SpiException {
+    ServedResource resource = decoded.resource();
+    String key = entry.key().utf8();
+    ObjectValue object =
+        key.startsWith(SERVICES)
+            ? ServiceUpgrade.withDualStackFields(decoded.object(), primaryFamily)
+            : decoded.object();
+    validate(entry, () -> validation.ofBuiltIn(resource, object));
+    if (!decoded.unknownFields().isEmpty()) {
+      note(Outcome.INVALID, entry, "unknown fields were dropped: " + decoded.unknownFields());
+    }
+    put(entry, resource.storageConversion().toStorage(object));
+    objects++;
+    ObjectKey name =
+        new ObjectKey(
+            object.text("metadata", "namespace").orElse(""),
+            object.text("metadata", "name").orElse(""));
+    if (resource.definition().equals(ServiceKind.DEFINITION.resource())) {
+      ServiceAllocations.of(object).forEach(item -> allocations.putIfAbsent(item, name));
+    }
+    if (key.startsWith(DEFINITIONS)) {
+      String group = object.text("spec", "group").orElse("");
+      String plural = object.text("spec", "names", "plural").orElse("");
+      definitions.put(StorageKeys.ROOT + group + "/" + plural + "/", object);
+    } else if (key.equals(API_SERVICE)) {
+      primaryFamily = ServiceUpgrade.family(object);
+    } else if (key.equals(ClusterSettings.SERVICE_CIDR_KEY)) {
+      serviceCidr = object;
+    } else if (key.equals(ClusterSettings.KUBEADM_KEY)) {
+      kubeadmConfig = object;
+    }
+  }
+
+  /// An object that is JSON stays at its key, where a definition that comes later finds it.
+  private void addOfUnknownResource(Entry entry) throws MalformedException, SpiException {
+    String reason = "its resource is unknown";
+    if (ValueEncryption.isEncrypted(entry.value())) {
+      setAside(entry, reason);
+    } else {
+      put(entry, UpstreamDecoder.unstructured(entry.value()));
+      note(Outcome.NOT_SERVED, entry, reason);
+    }
+  }
+
+  private void setAside(Entry entry, String reason) {
+    Entry kept = RegistryKeys.toUnconverted(entry);
+    converted.put(kept.key(), kept);
+    note(Outcome.NOT_SERVED, entry, reason);
+  }
+
+  /// kube-apiserver has no objects for node ports, and before 1.33 none for addresses.
+  private void addMissingAllocations(long revision) throws SpiException {
+    for (Map.Entry<Allocation, ObjectKey> owned : allocations.entrySet()) {
+      Allocation allocation = owned.getKey();
+      String path = allocationObjects.resource(allocation.type()).storagePath();
+      Bytes key = Bytes.utf8(StorageKeys.ROOT + path + "/" + allocation.item());
+      if (!converted.containsKey(key)) {
+        put(
+            new Entry(key, Bytes.empty(), revision, revision, 1, 0),
+            allocationObjects.object(allocation, owned.getValue()));
+      }
+    }
+  }
+
+  private Bytes decrypt(Entry entry) throws SpiException {
+    Bytes plain;
+    try {
+      plain = encryption.decrypt(entry);
+    } catch (SpiException e) {
+      throw undecryptable(entry, String.valueOf(e.getMessage()));
+    }
+    // AES-CBC does not always notice a wrong key.
+    if (ValueEncryption.isEncrypted(entry.value()) && !UpstreamDecoder.hasKnownEncoding(plain)) {
+      throw undecryptable(entry, ValueEncryption.withKeyName("the key is wrong", entry.value()));
+    }
+    return plain;
+  }
+
+  private static SpiException undecryptable(Entry entry, String reason) {
+    return SpiException.misconfigured(
+        entry.key()
+            + " cannot be decrypted: "
+            + reason
+            + "; --encryption-provider-config must name the cluster's file with that key");
+  }
+
+  private void put(Entry entry, ObjectValue object) throws SpiException {
+    Bytes value = encryption.encrypt(entry.key(), Bytes.wrap(JsonWriter.write(object)));
+    converted.put(entry.key(), RegistryKeys.with(entry, entry.key(), value));
+  }
+
+  private void validate(Entry entry, Supplier<List<FieldError>> rules) {
+    try {
+      List<FieldError> errors = rules.get();
+      if (!errors.isEmpty()) {
+        note(Outcome.INVALID, entry, FieldError.aggregate(errors));
+      }
+    } catch (RuntimeException e) {
+      // The rules expect what a write has prepared, and a schema that is structural.
+      note(Outcome.INVALID, entry, "it cannot be validated: " + e.getMessage());
+    }
+  }
+
+  private void note(Outcome outcome, Entry entry, String reason) {
+    findings.add(new Finding(outcome, entry.key().toString(), reason));
+  }
+}

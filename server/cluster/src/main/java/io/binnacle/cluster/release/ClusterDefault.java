@@ -1,0 +1,55 @@
+package io.binnacle.cluster.release;
+
+import io.binnacle.kernel.registry.StorageKeys;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.value.Bytes;
+import java.util.List;
+
+/// A default that applies only to new clusters, since it would change the behavior of existing
+/// ones. It is recorded in the store, so that joined, restored and recovered nodes follow their
+/// cluster.
+public enum ClusterDefault {
+  /// The controllers, the scheduler and hollow nodes run.
+  CONTROLLERS("/binnacle/controllers-by-default"),
+
+  /// The Node authorizer and the admission plugin NodeRestriction are enabled.
+  NODE_AUTHORIZATION("/binnacle/node-authorization-by-default");
+
+  private static final Bytes ENABLED = Bytes.utf8("true");
+
+  private final String key;
+
+  ClusterDefault(String key) {
+    this.key = key;
+  }
+
+  /// Returns the entry that enables the default in a store that is filled before its first start.
+  public Entry entry(long revision) {
+    return new Entry(Bytes.utf8(key), ENABLED, revision, revision, 1, 0);
+  }
+
+  public boolean isEnabled(Store store) throws StorageException {
+    return store.read(Bytes.utf8(key), ReadOptions.latest()).entry().isPresent();
+  }
+
+  /// Enables the default if the store has no objects yet.
+  ///
+  /// @return whether the default is enabled, now or from before
+  public boolean enableIfNew(Store store) throws StorageException {
+    // Objects first: another server writes the record before its first object.
+    ListOptions first = new ListOptions(ReadOptions.latest(), 1, /* keysOnly= */ true);
+    if (!store.list(KeyRange.prefix(Bytes.utf8(StorageKeys.ROOT)), first).entries().isEmpty()) {
+      return isEnabled(store);
+    }
+    Change put = new Change.Put(Bytes.utf8(key), ENABLED, 0);
+    var _ = store.commit(new Commit(List.of(), List.of(put), ReadOptions.latest().deadline()));
+    return true;
+  }
+}

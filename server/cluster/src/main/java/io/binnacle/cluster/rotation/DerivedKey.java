@@ -1,0 +1,73 @@
+package io.binnacle.cluster.rotation;
+
+import io.binnacle.encryption.SecretsKeyFile;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.transport.tls.AuthorityRotation;
+import io.binnacle.transport.tls.EtcdPki;
+import io.binnacle.transport.tls.RotationPhase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A key that each node computes from `ca.key` when it first needs it, and that must be the same on
+/// all nodes. If one node has it, the others compute it before they give up the old `ca.key`. If
+/// none has it, all will compute it from the new one.
+public enum DerivedKey {
+  /// The authority of the etcd endpoint.
+  ETCD_AUTHORITY("etcd/ca.crt", "--etcd-port"),
+  /// The key for Secrets.
+  SECRETS(SecretsKeyFile.NAME, "--encrypt-secrets");
+
+  private final String file;
+  private final String flag;
+
+  DerivedKey(String file, String flag) {
+    this.file = file;
+    this.flag = flag;
+  }
+
+  /// @param directory `DATA/pki`
+  static Set<DerivedKey> presentIn(Path directory) {
+    return Stream.of(values())
+        .filter(key -> Files.exists(directory.resolve(key.file)))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  void createIfMissing(Path directory) throws SpiException {
+    switch (this) {
+      case ETCD_AUTHORITY -> EtcdPki.createAuthorityIfMissing(directory);
+      case SECRETS -> SecretsKeyFile.create(directory);
+    }
+  }
+
+  /// Checks that a starting node has the key or may compute it. It may not between start and
+  /// switch: it has reported that it has none, and the others may have given up the old `ca.key`.
+  ///
+  /// @param directory `DATA/pki`
+  public void requireAvailable(Path directory) throws SpiException {
+    if (!Files.exists(directory.resolve(file))
+        && AuthorityRotation.read(directory)
+            .filter(rotation -> rotation.phase() == RotationPhase.STARTED)
+            .isPresent()) {
+      throw SpiException.misconfigured(
+          flag
+              + ": cannot be turned on while the authorities are being rotated; start without it,"
+              + " and add it after \"binnacle certs rotate switch\" or \"cancel\"");
+    }
+  }
+
+  static Set<DerivedKey> fromJson(List<Value> files) {
+    return Stream.of(values())
+        .filter(key -> files.contains(Value.of(key.file)))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  static ListValue toJson(Set<DerivedKey> keys) {
+    return new ListValue(keys.stream().sorted().<Value>map(key -> Value.of(key.file)).toList());
+  }
+}

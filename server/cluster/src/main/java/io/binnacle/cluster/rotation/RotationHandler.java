@@ -1,0 +1,210 @@
+package io.binnacle.cluster.rotation;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.plugin.ConfigDuration;
+import io.binnacle.kernel.registry.StorageErrors;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.transport.tls.PkiRotation;
+import io.binnacle.transport.tls.RotationPhase;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// Handles `/binnacle/rotation`, which tells how far a rotation is, and the paths below it, which
+/// order its phases. A phase that comes too early is refused with 409; one that was ordered already
+/// changes nothing. Thread-safe.
+public final class RotationHandler implements PathHandler {
+  public static final String PATH = "/binnacle/rotation";
+
+  /// The parameter of `finish`: for how long no client may have used the old authority.
+  public static final String UNUSED_FOR = "unusedFor";
+
+  /// As long as a watch of client-go lasts at most, so that every client has sent a request.
+  public static final String DEFAULT_UNUSED_FOR = "10m";
+
+  private static final Map<String, RotationPhase> PHASES =
+      Map.of(
+          PATH + "/start", RotationPhase.STARTED,
+          PATH + "/switch", RotationPhase.SWITCHED,
+          PATH + "/finish", RotationPhase.FINISHED,
+          PATH + "/cancel", RotationPhase.CANCELED);
+
+  private final RotationStore store;
+  private final PkiRotation pki;
+  private final OldAuthorityClients oldClients;
+  private final Clock clock;
+  private final RandomGenerator random;
+
+  /// @param random a cryptographically strong source
+  public RotationHandler(
+      RotationStore store,
+      PkiRotation pki,
+      OldAuthorityClients oldClients,
+      Clock clock,
+      RandomGenerator random) {
+    this.store = store;
+    this.pki = pki;
+    this.oldClients = oldClients;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  @Override
+  public Optional<Response> answer(RawRequest request) {
+    Optional<RotationPhase> wanted = Optional.ofNullable(PHASES.get(request.path()));
+    if (wanted.isEmpty() && !request.path().equals(PATH)) {
+      return Optional.empty();
+    }
+    if (!request.method().equals(wanted.isPresent() ? "POST" : "GET")) {
+      throw ApiErrors.methodNotAllowed();
+    }
+    try {
+      if (wanted.isPresent()) {
+        order(wanted.get(), request);
+      }
+      return Optional.of(new Response.Content(200, "application/json", JsonWriter.write(status())));
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    } catch (SpiException e) {
+      String reason = String.valueOf(e.getMessage());
+      throw e.kind() == ErrorKind.CALLER ? refusal(reason) : ApiErrors.internal(reason, e);
+    }
+  }
+
+  private ObjectValue status() throws SpiException {
+    Optional<RotationProgress> progress = RotationProgress.read(store, store.read().record());
+    return progress.isPresent()
+        ? progress.get().toJson()
+        : ObjectValue.of("phase", Value.of("none"));
+  }
+
+  private void order(RotationPhase wanted, RawRequest request) throws SpiException {
+    if (store.hasUnknownServers()) {
+      throw refusal(
+          "authorities cannot be rotated on a shared store: it does not tell which servers must"
+              + " have the new ones");
+    }
+    RotationStore.Stored stored = store.read();
+    Optional<RotationProgress> progress = RotationProgress.read(store, stored.record());
+    if (progress.filter(current -> current.phase() == wanted).isPresent()) {
+      return;
+    }
+    RotationRecord next =
+        switch (wanted) {
+          case STARTED -> start(progress);
+          case SWITCHED -> switchOver(inProgress(progress));
+          case FINISHED -> finish(inProgress(progress), request);
+          case CANCELED -> cancel(inProgress(progress));
+        };
+    if (!store.replace(stored, next)) {
+      throw refusal("somebody else has just changed the rotation");
+    }
+  }
+
+  private RotationRecord start(Optional<RotationProgress> earlier) throws SpiException {
+    if (pki.current().isPresent() && earlier.isEmpty()) {
+      throw refusal("this node's DATA/pki is in a rotation that the cluster does not know");
+    }
+    if (earlier.isPresent()) {
+      if (!earlier.get().phase().hasEnded()) {
+        throw refusal("the last rotation has not ended: \"binnacle certs rotate finish\" ends it");
+      }
+      requireAllNodes(earlier.get(), "these nodes have not ended the last rotation");
+    }
+    return RotationRecord.of(pki.prepare(random), pki, clock.instant());
+  }
+
+  private static RotationProgress inProgress(Optional<RotationProgress> progress) {
+    return progress
+        .filter(current -> !current.phase().hasEnded())
+        .orElseThrow(
+            () -> refusal("there is no rotation: \"binnacle certs rotate start\" begins one"));
+  }
+
+  private RotationRecord switchOver(RotationProgress started) {
+    requireAllNodes(started, "these nodes do not trust the new authorities yet");
+    return started.record().next(RotationPhase.SWITCHED, clock.instant(), started.derivedKeys());
+  }
+
+  private RotationRecord finish(RotationProgress progress, RawRequest request) {
+    Duration unusedFor = unusedFor(request);
+    if (progress.phase() != RotationPhase.SWITCHED) {
+      throw refusal("the old authorities still sign: run \"binnacle certs rotate switch\" first");
+    }
+    requireAllNodes(progress, "these nodes do not use the new authorities yet");
+    if (oldClients.isOld(request.clientCertificates())) {
+      throw refusal(
+          "your own certificate is of the old authority, and would be refused from then on; use"
+              + " the DATA/admin.kubeconfig that a node has now");
+    }
+    if (unusedFor.isPositive()) {
+      requireNoOldClients(progress, unusedFor);
+    }
+    RotationRecord record = progress.record();
+    return record.next(RotationPhase.FINISHED, clock.instant(), record.derivedKeys());
+  }
+
+  private static Duration unusedFor(RawRequest request) {
+    String text = request.query().first(UNUSED_FOR).orElse(DEFAULT_UNUSED_FOR);
+    return ConfigDuration.parse(text)
+        .filter(duration -> !duration.isNegative())
+        .orElseThrow(() -> ApiErrors.badRequest(UNUSED_FOR + ": must be a duration such as 10m"));
+  }
+
+  private void requireNoOldClients(RotationProgress progress, Duration unusedFor) {
+    Instant now = clock.instant();
+    Duration sinceSwitch = Duration.between(progress.record().since(), now);
+    if (sinceSwitch.compareTo(unusedFor) < 0) {
+      throw refusal(
+          "the switch was "
+              + sinceSwitch.toSeconds()
+              + " s ago, too short to know that no client needs the old authority; wait for "
+              + unusedFor.toSeconds()
+              + " s after it, or lower --unused-for");
+    }
+    List<String> clients = progress.oldClientsSince(now.minus(unusedFor));
+    if (!clients.isEmpty()) {
+      throw refusal(
+          "these clients still show certificates of the old authority: "
+              + String.join("; ", clients)
+              + "; give them new ones, or lock them out by --unused-for 0s");
+    }
+  }
+
+  private RotationRecord cancel(RotationProgress progress) {
+    if (progress.phase() != RotationPhase.STARTED) {
+      throw refusal("the old keys are gone since the switch: the rotation can only be finished");
+    }
+    return progress.record().next(RotationPhase.CANCELED, clock.instant(), Set.of());
+  }
+
+  private static void requireAllNodes(RotationProgress progress, String what) {
+    List<String> unready = progress.unreadyNodes();
+    if (!unready.isEmpty()) {
+      throw refusal(
+          what
+              + ": "
+              + String.join(", ", unready)
+              + "; wait for them, or remove a node that is lost by \"binnacle member remove\"");
+    }
+  }
+
+  private static ApiException refusal(String message) {
+    return new ApiException(Status.failure(409, "Conflict", message));
+  }
+}

@@ -1,0 +1,96 @@
+package io.binnacle.cluster.rotation;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.tls.AuthorityRotation;
+import io.binnacle.transport.tls.PemFile;
+import io.binnacle.transport.tls.PkiRotation;
+import io.binnacle.transport.tls.RotationPhase;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/// The cluster's latest rotation, as the store has it.
+///
+/// @param phase the phase that all nodes are to enter
+/// @param since when that phase was ordered
+/// @param oldAuthority the certificate of the old `ca`, as PEM
+/// @param newAuthority that of the new one
+/// @param sealed the new authorities with their keys, encrypted; only until the switch, by when all
+///   nodes have them
+/// @param derivedKeys the keys that must survive the switch
+record RotationRecord(
+    String id,
+    RotationPhase phase,
+    Instant since,
+    String oldAuthority,
+    String newAuthority,
+    Optional<String> sealed,
+    Set<DerivedKey> derivedKeys) {
+  RotationRecord {
+    derivedKeys = Set.copyOf(derivedKeys);
+  }
+
+  static RotationRecord of(AuthorityRotation rotation, PkiRotation pki, Instant now)
+      throws SpiException {
+    return new RotationRecord(
+        rotation.id(),
+        rotation.phase(),
+        now,
+        PemFile.text(rotation.oldAuthority()),
+        PemFile.text(rotation.newAuthority()),
+        rotation.phase() == RotationPhase.STARTED
+            ? Optional.of(pki.seal(rotation))
+            : Optional.empty(),
+        Set.of());
+  }
+
+  /// Returns the record of a later phase.
+  RotationRecord next(RotationPhase later, Instant now, Set<DerivedKey> keysToKeep) {
+    return new RotationRecord(
+        id, later, now, oldAuthority, newAuthority, Optional.empty(), keysToKeep);
+  }
+
+  /// Returns whether a node that is in a rotation can go on to this phase, or is in it.
+  boolean isReachableFrom(AuthorityRotation rotation) {
+    return id.equals(rotation.id()) && rotation.phase().leadsTo(phase);
+  }
+
+  /// Returns the `ca` that signs in this phase, as PEM.
+  String signingAuthority() {
+    return phase.signsWithNew() ? newAuthority : oldAuthority;
+  }
+
+  /// Returns the `ca` that this phase no longer trusts, as PEM.
+  Optional<String> droppedAuthority() {
+    return switch (phase) {
+      case STARTED, SWITCHED -> Optional.empty();
+      case FINISHED -> Optional.of(oldAuthority);
+      case CANCELED -> Optional.of(newAuthority);
+    };
+  }
+
+  static RotationRecord of(ObjectValue json) {
+    return new RotationRecord(
+        json.text("id").orElseThrow(),
+        json.text("phase").flatMap(RotationPhase::parse).orElseThrow(),
+        Instant.parse(json.text("since").orElseThrow()),
+        json.text("oldAuthority").orElseThrow(),
+        json.text("newAuthority").orElseThrow(),
+        json.text("sealed"),
+        DerivedKey.fromJson(json.items("derivedKeys")));
+  }
+
+  ObjectValue toJson() {
+    ObjectValue.Builder json =
+        ObjectValue.builder()
+            .put("id", id)
+            .put("phase", phase.text())
+            .put("since", since.toString())
+            .put("oldAuthority", oldAuthority)
+            .put("newAuthority", newAuthority)
+            .put("derivedKeys", DerivedKey.toJson(derivedKeys));
+    sealed.ifPresent(text -> json.put("sealed", text));
+    return json.build();
+  }
+}

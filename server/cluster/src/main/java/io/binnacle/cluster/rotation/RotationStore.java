@@ -1,0 +1,109 @@
+package io.binnacle.cluster.rotation;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.CommitResult;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The keys of the store by which nodes agree on a rotation. No client can reach them, and a
+/// cluster that never rotated has none. Thread-safe.
+public final class RotationStore {
+  private static final Bytes RECORD = Bytes.utf8("/binnacle/rotation");
+
+  private final StorageBackend storage;
+  private final Supplier<String> nameWithoutMembers;
+
+  /// @param nameWithoutMembers returns the name of this node if the store is not replicated
+  public RotationStore(StorageBackend storage, Supplier<String> nameWithoutMembers) {
+    this.storage = storage;
+    this.nameWithoutMembers = nameWithoutMembers;
+  }
+
+  /// @param record empty if there never was a rotation
+  /// @param revision that of the record's last change; 0 without one
+  record Stored(Optional<RotationRecord> record, long revision) {}
+
+  /// A node that must take part in a rotation: every member, learners too.
+  record Node(String name, boolean reachable) {}
+
+  String self() {
+    return storage.membership().map(Membership::self).orElseGet(nameWithoutMembers);
+  }
+
+  /// Returns whether other servers may use the store that [#nodes] cannot name.
+  boolean hasUnknownServers() {
+    return storage.leadership().isPresent() && storage.membership().isEmpty();
+  }
+
+  List<Node> nodes() throws StorageException {
+    Optional<Membership> membership = storage.membership();
+    if (membership.isEmpty()) {
+      return List.of(new Node(self(), /* reachable= */ true));
+    }
+    return membership.get().members().stream()
+        .map(member -> new Node(member.id(), member.reachable()))
+        .sorted(Comparator.comparing(Node::name))
+        .toList();
+  }
+
+  /// Returns the revision of the record as this member knows it, without asking others.
+  long localRevision() throws StorageException {
+    return revision(storage.store().read(RECORD, ReadOptions.local()).entry());
+  }
+
+  Stored read() throws StorageException {
+    Optional<Entry> entry = storage.store().read(RECORD, ReadOptions.latest()).entry();
+    return new Stored(entry.map(RotationStore::json).map(RotationRecord::of), revision(entry));
+  }
+
+  /// @return false if the record has changed since it was read
+  boolean replace(Stored earlier, RotationRecord record) throws StorageException {
+    Commit commit = Commit.replace(RECORD, earlier.revision(), bytes(record.toJson()));
+    return storage.store().commit(commit) instanceof CommitResult.Committed;
+  }
+
+  /// Returns what a node has reported about the record's phase.
+  Optional<RotationReport> report(String node, RotationRecord record) throws StorageException {
+    return storage
+        .store()
+        .read(reportKey(node), ReadOptions.latest())
+        .entry()
+        .map(RotationStore::json)
+        .map(RotationReport::of)
+        .filter(report -> report.answers(record));
+  }
+
+  void writeOwnReport(RotationReport report) throws StorageException {
+    Change put = new Change.Put(reportKey(self()), bytes(report.toJson()), 0);
+    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+  }
+
+  private static Bytes reportKey(String node) {
+    return Bytes.utf8(RECORD.utf8() + "/" + node);
+  }
+
+  private static long revision(Optional<Entry> entry) {
+    return entry.map(Entry::modRevision).orElse(0L);
+  }
+
+  private static ObjectValue json(Entry entry) {
+    return JsonReader.readStored(entry.value().unsafeArray());
+  }
+
+  private static Bytes bytes(ObjectValue json) {
+    return Bytes.wrap(JsonWriter.write(json));
+  }
+}

@@ -1,0 +1,168 @@
+package io.binnacle.cluster.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.cluster.migration.ObjectImport.Finding;
+import io.binnacle.cluster.migration.ObjectImport.Outcome;
+import io.binnacle.encryption.Encryption;
+import io.binnacle.encryption.StorageResources;
+import io.binnacle.encryption.ValueEncryption;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Clock;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What only older or unusual clusters have. `EtcdSnapshotCommandsTest` has a real one.
+class ObjectImportTest {
+  private static Entry entry(String key, String value) {
+    return new Entry(
+        Bytes.utf8("/registry/" + key), Bytes.utf8(value.replace('\'', '"')), 2, 3, 2, 0);
+  }
+
+  private static ObjectImport.Result convert(Entry... entries) throws Exception {
+    return ObjectImport.convert(
+        List.of(entries),
+        9,
+        new ValueEncryption(Encryption.none(new StorageResources(Map.of()))),
+        Clock.systemUTC(),
+        new Random(1));
+  }
+
+  private static ObjectValue object(ObjectImport.Result result, String key) {
+    return result.entries().stream()
+        .filter(entry -> entry.key().utf8().equals("/registry/" + key))
+        .map(entry -> JsonReader.readStored(entry.value().toArray()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aServiceGetsTheAllocationsThatWereBitmaps() throws Exception {
+    ObjectImport.Result result =
+        convert(
+            entry("ranges/serviceips", "a bitmap"),
+            entry(
+                "services/specs/shop/web",
+                """
+                {'apiVersion': 'v1', 'kind': 'Service', 'metadata': {'name': 'web', 'namespace': 'shop'},
+                 'spec': {'type': 'NodePort', 'clusterIP': '10.96.0.7', 'clusterIPs': ['10.96.0.7'],
+                  'ports': [{'port': 80, 'nodePort': 30080}]}}\
+                """));
+
+    assertThat(object(result, "ipaddresses/10.96.0.7").text("spec", "parentRef", "name"))
+        .contains("web");
+    assertThat(object(result, "nodeports/30080").text("spec", "parentRef", "name")).contains("web");
+    assertThat(object(result, "services/specs/shop/web").text("spec", "sessionAffinity"))
+        .as("a default")
+        .contains("None");
+  }
+
+  private static Entry oldService(String namespace, String name, String spec) {
+    return entry(
+        "services/specs/" + namespace + "/" + name,
+        "{'apiVersion': 'v1', 'kind': 'Service', 'metadata': {'name': '"
+            + name
+            + "', 'namespace': '"
+            + namespace
+            + "'}, 'spec': {'ports': [{'port': 80}], "
+            + spec
+            + "}}");
+  }
+
+  @Test
+  void servicesFromBeforeDualStackGetTheirFamilies() throws Exception {
+    ObjectImport.Result result =
+        convert(
+            oldService("a", "headless", "'clusterIP': 'None', 'selector': {'app': 'a'}"),
+            oldService("a", "manual", "'clusterIP': 'None'"),
+            oldService("default", "kubernetes", "'clusterIP': 'fd00::1'"));
+
+    assertThat(result.findings()).isEmpty();
+    assertThat(List.of("a/headless", "a/manual", "default/kubernetes"))
+        .map(name -> object(result, "services/specs/" + name).items("spec", "ipFamilies"))
+        .containsExactly(
+            List.of(Value.of("IPv6")),
+            List.of(Value.of("IPv6"), Value.of("IPv4")),
+            List.of(Value.of("IPv6")));
+    assertThat(object(result, "ipaddresses/fd00::1").text("spec", "parentRef", "name"))
+        .contains("kubernetes");
+  }
+
+  @Test
+  void anotherServedVersionBecomesTheStoredOne() throws Exception {
+    String key = "horizontalpodautoscalers/shop/web";
+
+    ObjectImport.Result result =
+        convert(
+            entry(
+                key,
+                """
+                {'apiVersion': 'autoscaling/v1', 'kind': 'HorizontalPodAutoscaler',
+                 'metadata': {'name': 'web', 'namespace': 'shop', 'resourceVersion': '3'},
+                 'spec': {'maxReplicas': 3, 'targetCPUUtilizationPercentage': 70,
+                  'scaleTargetRef': {'apiVersion': 'apps/v1', 'kind': 'Deployment', 'name': 'web'}}}\
+                """));
+
+    assertThat(result.findings()).isEmpty();
+    assertThat(object(result, key).text("apiVersion")).contains("autoscaling/v2");
+    assertThat(object(result, key).items("spec", "metrics")).hasSize(1);
+    assertThat(object(result, key).at("metadata", "resourceVersion")).isEmpty();
+  }
+
+  @Test
+  void cborWithoutADefinitionStaysAtItsKeyAsJson() throws Exception {
+    byte[] cbor = HexFormat.of().parseHex("d9d9f7a1486d65746164617461a1446e616d654161");
+
+    ObjectImport.Result result =
+        convert(
+            new Entry(Bytes.utf8("/registry/example.com/things/a"), Bytes.wrap(cbor), 2, 2, 1, 0));
+
+    assertThat(object(result, "example.com/things/a").text("metadata", "name")).contains("a");
+    assertThat(result.findings()).extracting(Finding::outcome).containsExactly(Outcome.NOT_SERVED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "text",
+        "k8s\0\n\177",
+        "{'apiVersion': 'v1', 'kind': 'Pod', 'metadata': {}}",
+        "{'apiVersion': 'networking.k8s.io/v1beta1', 'kind': 'Ingress', 'metadata': {}}",
+        "{'apiVersion': 'networking.k8s.io/v1', 'kind': 'Ingress', 'metadata': {}, 'spec': 1}"
+      })
+  void whatIsNoObjectHereIsSetAsideAndComesBack(String value) throws Exception {
+    Entry entry = entry("ingress/shop/web", value);
+
+    ObjectImport.Result result = convert(entry);
+
+    assertThat(result.findings()).extracting(Finding::outcome).containsExactly(Outcome.NOT_SERVED);
+    assertThat(result.entries()).noneMatch(stored -> stored.key().utf8().startsWith("/registry/"));
+    assertThat(ObjectExport.objects(result.entries())).containsExactly(entry);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{service-account-issuer: issuer}",
+        "[{name: service-account-issuer, value: issuer}]"
+      })
+  void kubeadmsConfigurationHasTheFlags(String arguments) {
+    String yaml =
+        "networking: {serviceSubnet: 10.0.0.0/16}\napiServer: {extraArgs: " + arguments + "}";
+    ObjectValue configMap =
+        ObjectValue.empty().withAt(Value.of(yaml), "data", "ClusterConfiguration");
+
+    assertThat(ClusterSettings.of(ObjectValue.empty(), configMap))
+        .isEqualTo(new ClusterSettings(List.of("10.0.0.0/16"), List.of("issuer"), List.of()));
+  }
+}

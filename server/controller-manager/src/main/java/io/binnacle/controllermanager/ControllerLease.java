@@ -1,0 +1,202 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/// The Lease for a group of controllers, which run on the server that holds it. Has the same fields
+/// as Leases of client-go's leader election. Reads come from the cache. Thread-safe.
+final class ControllerLease {
+  static final String NAMESPACE = "kube-system";
+
+  /// How long another program waits for a renewal before it takes the Lease.
+  static final Duration DURATION = Duration.ofSeconds(15);
+
+  /// The time for which no Binnacle server takes a Lease after another program has asked for it.
+  private static final Duration RESERVATION = Duration.ofSeconds(15);
+
+  private static final GroupVersionResource LEASES =
+      new GroupVersionResource("coordination.k8s.io", "v1", "leases");
+  private static final String REQUESTED_AT = "binnacle.io/requested-at";
+  private static final String SERVER_PREFIX = "binnacle_";
+  private static final DateTimeFormatter MICRO_TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
+
+  private final String name;
+  private final String identity;
+  private final ControllerClient client;
+  private final Clock clock;
+
+  /// @param identity the identity of this server, which stays the same when it restarts
+  ControllerLease(String name, String identity, ControllerClient client, Clock clock) {
+    this.name = name;
+    this.identity = SERVER_PREFIX + identity;
+    this.client = client;
+    this.clock = clock;
+  }
+
+  /// The state of the Lease.
+  ///
+  /// @param object empty if there is no Lease
+  record State(Optional<ObjectValue> object) {
+    String holder() {
+      return text("holderIdentity");
+    }
+
+    /// Changes with each renewal.
+    String renewTime() {
+      return text("renewTime");
+    }
+
+    private String text(String field) {
+      return object.flatMap(lease -> lease.text("spec", field)).orElse("");
+    }
+
+    boolean isHeldByServer() {
+      return holder().startsWith(SERVER_PREFIX);
+    }
+
+    Duration duration() {
+      return Duration.ofSeconds(
+          object.flatMap(lease -> lease.integer("spec", "leaseDurationSeconds")).orElse(0L));
+    }
+
+    Optional<Instant> requestedAt() {
+      return object
+          .flatMap(lease -> lease.text("metadata", "annotations", REQUESTED_AT))
+          .flatMap(State::parse);
+    }
+
+    private static Optional<Instant> parse(String time) {
+      try {
+        return Optional.of(Instant.parse(time));
+      } catch (DateTimeParseException malformed) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  String name() {
+    return name;
+  }
+
+  State read() throws SpiException {
+    // A list is answered from the cache without asking the store.
+    return new State(
+        client.list(LEASES, NAMESPACE).stream()
+            .filter(lease -> lease.text("metadata", "name").equals(Optional.of(name)))
+            .findFirst());
+  }
+
+  boolean isOwn(State state) {
+    return state.holder().equals(identity);
+  }
+
+  /// Whether another program has asked for the Lease and may still take it.
+  boolean isReserved(State state) {
+    return state
+        .requestedAt()
+        .filter(time -> Duration.between(time, clock.instant()).abs().compareTo(RESERVATION) < 0)
+        .isPresent();
+  }
+
+  /// Takes the Lease.
+  ///
+  /// @param state what was read before
+  /// @return false if the Lease has changed since it was read
+  boolean tryAcquire(State state) throws SpiException {
+    Instant now = clock.instant();
+    long transitions =
+        state.object().flatMap(lease -> lease.integer("spec", "leaseTransitions")).orElse(0L);
+    boolean changesHolder = state.object().isPresent() && !isOwn(state);
+    ObjectValue spec =
+        ObjectValue.builder()
+            .put("holderIdentity", identity)
+            .put("leaseDurationSeconds", DURATION.toSeconds())
+            .put("acquireTime", MICRO_TIME.format(now))
+            .put("renewTime", MICRO_TIME.format(now))
+            .put("leaseTransitions", changesHolder ? transitions + 1 : transitions)
+            .build();
+    return write(state, spec);
+  }
+
+  /// Renews the Lease.
+  ///
+  /// @return false if the Lease has changed since it was read
+  boolean renew(State state) throws SpiException {
+    return write(
+        state, specOf(state).with("renewTime", Value.of(MICRO_TIME.format(clock.instant()))));
+  }
+
+  /// Gives the Lease back, so that others need not wait until it expires.
+  void release() throws SpiException {
+    State state = read();
+    if (isOwn(state)) {
+      String now = MICRO_TIME.format(clock.instant());
+      var _ =
+          write(
+              state,
+              specOf(state)
+                  .with("holderIdentity", Value.of(""))
+                  .with("leaseDurationSeconds", Value.of(1))
+                  .with("acquireTime", Value.of(now))
+                  .with("renewTime", Value.of(now)));
+    }
+  }
+
+  private static ObjectValue specOf(State state) {
+    return state.object().flatMap(lease -> lease.object("spec")).orElse(ObjectValue.empty());
+  }
+
+  private boolean write(State state, ObjectValue spec) throws SpiException {
+    try {
+      if (state.object().isPresent()) {
+        var _ = client.update(LEASES, "", state.object().get().with("spec", spec));
+      } else {
+        var _ =
+            client.create(
+                LEASES,
+                NAMESPACE,
+                ObjectValue.builder()
+                    .put("kind", "Lease")
+                    .put("apiVersion", LEASES.apiVersion())
+                    .put(
+                        "metadata",
+                        ObjectValue.builder().put("name", name).put("namespace", NAMESPACE).build())
+                    .put("spec", spec)
+                    .build());
+      }
+      return true;
+    } catch (ControllerClient.ApiFailure e) {
+      if (e.kind() == ErrorKind.CONFLICT) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /// Asks the server that holds the Lease to release it to another program. Does nothing if no
+  /// Binnacle server holds it, or if one has been asked already. Thread-safe.
+  void requestRelease() throws SpiException {
+    State state = read();
+    if (state.isHeldByServer() && !isReserved(state)) {
+      ObjectValue change =
+          ObjectValue.empty()
+              .withAt(
+                  Value.of(clock.instant().toString()), "metadata", "annotations", REQUESTED_AT);
+      var _ = client.patch(LEASES, new ObjectKey(NAMESPACE, name), "", Patch.merge(change));
+    }
+  }
+}

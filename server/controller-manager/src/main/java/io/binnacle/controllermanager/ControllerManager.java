@@ -1,0 +1,202 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.SpiException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the enabled controllers while this server holds their Leases. Thread-safe.
+public final class ControllerManager {
+  private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(10);
+  private static final String LEASE_PATH =
+      "/apis/coordination.k8s.io/v1/namespaces/" + ControllerLease.NAMESPACE + "/leases/";
+
+  private final ControllerDependencies dependencies;
+  private final StoreLeadership leadership;
+  private final Map<String, List<EnabledController>> controllersByLease = new LinkedHashMap<>();
+  private final Map<String, ControllerLease> leases = new LinkedHashMap<>();
+  private final Map<String, ControllerRunner> runnersByName = new ConcurrentHashMap<>();
+  private final SharedInformerFactory informers;
+  private final EventRecorder events;
+
+  /// @param identity this server's name in Leases, which stays the same when it restarts
+  public ControllerManager(
+      List<EnabledController> controllers,
+      ControllerDependencies dependencies,
+      StoreLeadership leadership,
+      String identity) {
+    this.dependencies = dependencies;
+    this.leadership = leadership;
+    this.informers = new SharedInformerFactory(dependencies.informerSource());
+    this.events = new EventRecorder(dependencies.time());
+    for (EnabledController controller : controllers) {
+      controllersByLease
+          .computeIfAbsent(controller.leaseName(), _ -> new ArrayList<>())
+          .add(controller);
+      leases.computeIfAbsent(
+          controller.leaseName(),
+          name ->
+              new ControllerLease(
+                  name, identity, dependencies.self(), dependencies.time().clock()));
+    }
+  }
+
+  /// Whether this server is about to run the controllers of a cluster that has never had any. To be
+  /// called before [#run].
+  public boolean isFirstRun() {
+    if (!leadership.isLeader()) {
+      return false;
+    }
+    try {
+      for (ControllerLease lease : leases.values()) {
+        if (lease.read().object().isPresent()) {
+          return false;
+        }
+      }
+      return true;
+    } catch (SpiException e) {
+      // The election reads the Leases too, and logs why it cannot.
+      return false;
+    }
+  }
+
+  /// Waits until each controller runs here and has been idle once. One that takes longer than
+  /// [#IDLE_TIMEOUT] is named in the log.
+  public void awaitIdle() throws InterruptedException {
+    long deadline = System.nanoTime() + IDLE_TIMEOUT.toNanos();
+    for (List<EnabledController> controllers : controllersByLease.values()) {
+      for (EnabledController controller : controllers) {
+        while (!isIdle(controller)) {
+          if (System.nanoTime() - deadline >= 0) {
+            LOG.atInfo()
+                .addKeyValue("controller", controller.name())
+                .log("a controller is still at its first work; no longer waiting for it");
+            return;
+          }
+          Thread.sleep(IDLE_POLL_INTERVAL);
+        }
+      }
+    }
+  }
+
+  private boolean isIdle(EnabledController controller) throws InterruptedException {
+    ControllerRunner runner = runnersByName.get(controller.name());
+    return runner != null && runner.isIdle();
+  }
+
+  /// Runs the controllers of each Lease whenever this server holds it, until interrupted.
+  public void run() throws InterruptedException {
+    List<Thread> threads = new ArrayList<>();
+    events.writers().forEach(writer -> threads.add(startThread("event-writer", writer::run)));
+    leases.forEach(
+        (name, lease) ->
+            threads.add(
+                startThread(
+                    "lease-" + name,
+                    () -> runElection(lease, controllersByLease.getOrDefault(name, List.of())))));
+    try {
+      for (Thread thread : threads) {
+        dependencies.time().join(thread);
+      }
+    } finally {
+      stopThreads(threads.reversed());
+    }
+  }
+
+  private void runElection(ControllerLease lease, List<EnabledController> controllers)
+      throws InterruptedException {
+    List<Thread> running = new ArrayList<>();
+    new LeaderElection(
+            lease,
+            leadership,
+            () -> {
+              informers.retain();
+              for (EnabledController controller : controllers) {
+                ControllerRunner instance =
+                    new ControllerRunner(controller, dependencies, informers, events);
+                runnersByName.put(controller.name(), instance);
+                running.add(startThread(controller.name(), instance::run));
+              }
+            },
+            () -> {
+              stopThreads(running);
+              running.clear();
+              controllers.forEach(controller -> runnersByName.remove(controller.name()));
+              informers.release();
+            },
+            dependencies.metrics(),
+            dependencies.time())
+        .run();
+  }
+
+  @FunctionalInterface
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  private Thread startThread(String name, Task task) {
+    return Thread.ofVirtual()
+        .name(name)
+        .start(
+            dependencies
+                .time()
+                .asWork(
+                    () -> {
+                      try {
+                        task.run();
+                      } catch (InterruptedException ended) {
+                        Thread.currentThread().interrupt();
+                      }
+                    }));
+  }
+
+  private static void stopThreads(List<Thread> threads) {
+    boolean interrupted = Thread.interrupted();
+    threads.forEach(Thread::interrupt);
+    long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
+    for (Thread thread : threads) {
+      try {
+        if (!thread.join(Duration.ofNanos(Math.max(1, end - System.nanoTime())))) {
+          LOG.atWarn()
+              .addKeyValue("thread", thread.getName())
+              .log("a controller thread did not stop in time");
+        }
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Asks the server that holds a Lease to release it, if another program reads the Lease to take
+  /// it. To be called after each answered request. Such programs use client-go's leader election,
+  /// which has `leader-election` in its user agent; for other requests the call returns at once.
+  public void observeRead(String path, String userAgent) {
+    if (!path.startsWith(LEASE_PATH) || !userAgent.contains("leader-election")) {
+      return;
+    }
+    ControllerLease lease = leases.get(path.substring(LEASE_PATH.length()));
+    if (lease == null) {
+      return;
+    }
+    try {
+      lease.requestRelease();
+    } catch (SpiException e) {
+      LOG.atLevel(ShutdownLogging.failureLevel())
+          .addKeyValue("lease", lease.name())
+          .addKeyValue("cause", e.getMessage())
+          .log("cannot ask for the release of a Lease; trying again at its next read");
+    }
+  }
+}

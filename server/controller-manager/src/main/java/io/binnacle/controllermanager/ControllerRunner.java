@@ -1,0 +1,322 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.BootstrapObjects;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs one controller on this server: creates it, starts its workers, and closes it at the end.
+/// Confined to the thread that calls [#run], which owns the workers; any thread may call [#isIdle].
+final class ControllerRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(ControllerRunner.class);
+  private static final GroupVersionResource SERVICE_ACCOUNTS =
+      GroupVersionResource.core("serviceaccounts");
+  private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
+  private static final Duration SYNC_LOG_INTERVAL = Duration.ofSeconds(30);
+
+  /// How long a reconciliation may go on when the controller must end.
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
+
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+
+  /// The number of failures in a row at which they are logged; they are logged again each time the
+  /// number doubles.
+  private static final int FAILURES_TO_LOG = 8;
+
+  private final EnabledController enabled;
+  private final ControllerDependencies dependencies;
+  private final SharedInformerFactory informers;
+  private final EventRecorder events;
+
+  /// Null until the workers run.
+  private volatile @Nullable Work work;
+
+  private volatile boolean hasFailedToStart;
+
+  private record Work(WorkQueue queue, WriteExpectations expectations) {}
+
+  ControllerRunner(
+      EnabledController enabled,
+      ControllerDependencies dependencies,
+      SharedInformerFactory informers,
+      EventRecorder events) {
+    this.enabled = enabled;
+    this.dependencies = dependencies;
+    this.informers = informers;
+    this.events = events;
+  }
+
+  /// Runs the controller until interrupted. If it cannot start, tries again.
+  void run() throws InterruptedException {
+    while (true) {
+      try {
+        runInstance();
+      } catch (SpiException | RuntimeException | LinkageError e) {
+        hasFailedToStart = true;
+        LOG.atLevel(ShutdownLogging.failureLevel())
+            .addKeyValue("controller", enabled.name())
+            .addKeyValue("cause", e.toString())
+            .log("a controller cannot start; trying again");
+      }
+      dependencies.time().pause(RESTART_DELAY);
+    }
+  }
+
+  /// Whether the controller has reconciled all that it found, and what its own writes caused, or
+  /// cannot start.
+  boolean isIdle() throws InterruptedException {
+    Work current = work;
+    if (current == null) {
+      return hasFailedToStart;
+    }
+    OptionalLong taken = current.queue().takenKeysIfIdle();
+    return taken.isPresent()
+        && current.expectations().awaitReceived()
+        && current.queue().takenKeysIfIdle().equals(taken);
+  }
+
+  private void runInstance() throws SpiException, InterruptedException {
+    Set<SharedInformer> usedInformers = ConcurrentHashMap.newKeySet();
+    Controller controller =
+        enabled.creator().create(resource -> useInformer(usedInformers, resource));
+    WorkQueue queue =
+        new WorkQueue(dependencies.metrics().recorder(enabled.name()), dependencies.time());
+    List<Runnable> subscriptions = new ArrayList<>();
+    dependencies.metrics().register(enabled.name(), queue::state);
+    try {
+      createServiceAccount();
+      if (controller instanceof BootstrapObjects objects) {
+        dependencies.bootstrap().create(objects);
+      }
+      controller.setQueue(queue);
+      if (controller instanceof Lifecycle lifecycle) {
+        lifecycle.start();
+      }
+      for (ChangeTrigger trigger : controller.changeTriggers()) {
+        subscriptions.add(
+            useInformer(usedInformers, trigger.resource()).subscribe(trigger.keys(), queue));
+      }
+      awaitSync(usedInformers);
+      runWorkers(controller, queue, usedInformers);
+    } finally {
+      subscriptions.forEach(Runnable::run);
+      queue.close();
+      dependencies.metrics().unregister(enabled.name());
+      if (controller instanceof Lifecycle lifecycle) {
+        close(lifecycle);
+      }
+    }
+  }
+
+  /// Closes a controller. Its failure must not replace the interrupt that ends this thread.
+  private void close(Lifecycle controller) {
+    try {
+      controller.close();
+    } catch (RuntimeException defect) {
+      LOG.atWarn()
+          .setCause(defect)
+          .addKeyValue("controller", enabled.name())
+          .log("a controller cannot be closed");
+    }
+  }
+
+  private SharedInformer useInformer(
+      Set<SharedInformer> usedInformers, GroupVersionResource resource) {
+    SharedInformer informer = informers.get(resource);
+    usedInformers.add(informer);
+    return informer;
+  }
+
+  /// Creates the service account of the controller, so that its rights can be seen and bound like
+  /// those of any client.
+  private void createServiceAccount() throws SpiException {
+    String user = enabled.user().name();
+    if (!user.startsWith(SERVICE_ACCOUNT)) {
+      return;
+    }
+    String[] account = user.substring(SERVICE_ACCOUNT.length()).split(":", 2);
+    ObjectKey key = new ObjectKey(account[0], account[1]);
+    if (dependencies.self().get(SERVICE_ACCOUNTS, key).isPresent()) {
+      return;
+    }
+    try {
+      var _ =
+          dependencies
+              .self()
+              .create(
+                  SERVICE_ACCOUNTS,
+                  key.namespace(),
+                  ObjectValue.builder()
+                      .put("kind", "ServiceAccount")
+                      .put("apiVersion", "v1")
+                      .put("metadata", ObjectValue.of("name", Value.of(key.name())))
+                      .build());
+    } catch (ControllerClient.ApiFailure e) {
+      if (e.kind() != ErrorKind.CONFLICT) {
+        throw e;
+      }
+    }
+  }
+
+  private void awaitSync(Set<SharedInformer> usedInformers) throws InterruptedException {
+    for (SharedInformer informer : usedInformers) {
+      while (!informer.awaitSync(SYNC_LOG_INTERVAL.toNanos())) {
+        LOG.atWarn()
+            .addKeyValue("controller", enabled.name())
+            .addKeyValue("resource", informer)
+            .log("a controller is still waiting for the objects of a resource");
+      }
+    }
+  }
+
+  /// Reconciles keys until interrupted.
+  private void runWorkers(Controller controller, WorkQueue queue, Set<SharedInformer> usedInformers)
+      throws InterruptedException {
+    WriteExpectations expectations =
+        new WriteExpectations(resource -> informers.find(resource).filter(usedInformers::contains));
+    RecordingClient client =
+        new RecordingClient(
+            dependencies.clients().apply(enabled.user(), enabled.fieldManager()),
+            expectations,
+            informers,
+            events,
+            enabled.eventComponent());
+    work = new Work(queue, expectations);
+    List<Thread> workers = new ArrayList<>();
+    for (int i = 0; i < controller.workers(); i++) {
+      workers.add(
+          Thread.ofVirtual()
+              .name(enabled.name() + "-" + i)
+              .start(
+                  dependencies
+                      .time()
+                      .asWork(() -> reconcileKeys(controller, queue, expectations, client))));
+    }
+    try {
+      for (Thread worker : workers) {
+        dependencies.time().join(worker);
+      }
+    } finally {
+      stopWorkers(queue, workers, client);
+    }
+  }
+
+  private void stopWorkers(WorkQueue queue, List<Thread> workers, RecordingClient client) {
+    // The interrupt that ends the controller must not interrupt this wait.
+    boolean interrupted = Thread.interrupted();
+    queue.close();
+    try {
+      awaitWorkers(workers);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    client.endWrites();
+    workers.forEach(Thread::interrupt);
+    try {
+      awaitWorkers(workers);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    if (workers.stream().anyMatch(Thread::isAlive)) {
+      LOG.atWarn()
+          .addKeyValue("controller", enabled.name())
+          .log("a controller did not stop its reconciliations in time; refusing their writes");
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Waits until all workers have ended, but no longer than [#GRACE_PERIOD].
+  private static void awaitWorkers(List<Thread> workers) throws InterruptedException {
+    long end = System.nanoTime() + GRACE_PERIOD.toNanos();
+    for (Thread worker : workers) {
+      var _ = worker.join(Duration.ofNanos(Math.max(1, end - System.nanoTime())));
+    }
+  }
+
+  private void reconcileKeys(
+      Controller controller,
+      WorkQueue queue,
+      WriteExpectations expectations,
+      ControllerClient client) {
+    try {
+      while (true) {
+        ObjectKey key = queue.take();
+        try {
+          reconcile(controller, key, queue, expectations, client);
+        } catch (SpiException | RuntimeException e) {
+          logFailure(key, e, queue.retry(key));
+        } catch (LinkageError | StackOverflowError defect) {
+          logFailure(key, defect, queue.retry(key));
+        }
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void reconcile(
+      Controller controller,
+      ObjectKey key,
+      WorkQueue queue,
+      WriteExpectations expectations,
+      ControllerClient client)
+      throws SpiException, InterruptedException {
+    if (!expectations.awaitReceived()) {
+      throw new SpiException(
+          ErrorKind.UNAVAILABLE, "NOT_SYNCED", "the informers lag behind the controller's writes");
+    }
+    Result result = controller.reconcile(key, client);
+    queue.finish(key);
+    switch (result) {
+      case Result.Done() -> {}
+      case Result.Again(Duration after) -> queue.addAfter(key, after);
+      case Result.GiveUp(String why) ->
+          LOG.atDebug()
+              .addKeyValue("controller", enabled.name())
+              .addKeyValue("key", key)
+              .addKeyValue("reason", why)
+              .log("a controller has given up an object until something changes");
+    }
+  }
+
+  private void logFailure(ObjectKey key, Throwable failure, int count) {
+    // The API also responds with status 500 to errors of other servers, such as admission webhooks.
+    boolean isExpected =
+        failure instanceof ControllerClient.ApiFailure
+            || (failure instanceof SpiException known && known.kind() != ErrorKind.INTERNAL);
+    if (!isExpected) {
+      LOG.atLevel(ShutdownLogging.failureLevel())
+          .setCause(failure)
+          .addKeyValue("controller", enabled.name())
+          .addKeyValue("key", key)
+          .log("a controller failed to reconcile an object; trying again");
+    } else if (count >= FAILURES_TO_LOG && Integer.bitCount(count) == 1) {
+      LOG.atLevel(ShutdownLogging.failureLevel())
+          .addKeyValue("controller", enabled.name())
+          .addKeyValue("key", key)
+          .addKeyValue("attempts", count)
+          .addKeyValue("cause", failure.getMessage())
+          .log("a controller cannot reconcile an object; trying again");
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.UserInfo;
+import java.util.function.Function;
+
+/// A controller that the configuration enables.
+///
+/// @param name the name in the configuration
+/// @param leaseName the Lease whose holder runs it
+/// @param user the user that it acts as
+/// @param fieldManager the program's name in `managedFields`
+/// @param eventComponent the name of the component in its Events
+/// @param creator creates an instance
+public record EnabledController(
+    String name,
+    String leaseName,
+    UserInfo user,
+    String fieldManager,
+    String eventComponent,
+    Creator creator) {
+
+  /// Creates instances of a controller.
+  @FunctionalInterface
+  public interface Creator {
+    /// @param informers returns the informer of a resource
+    Controller create(Function<GroupVersionResource, Informer> informers) throws SpiException;
+  }
+}

@@ -1,0 +1,284 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.controllermanager.EventRecorder.Occurrence;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes queued Events one after the other, with the rules of client-go's `EventCorrelator`: a
+/// repetition raises the count of the first Event, and an object with too many Events gets no more
+/// for a while.
+final class EventWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
+  private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
+
+  /// The capacity of the queue. Further Events are dropped.
+  private static final int MAX_PENDING = 1000;
+
+  private static final int MAX_REMEMBERED = 4096;
+
+  /// How many Events a controller can record about an object at once.
+  private static final int BURST = 25;
+
+  /// The time after which a controller can record one more.
+  private static final long REFILL_SECONDS = 300;
+
+  /// Events about an object that differ only in their messages are combined if there are this many,
+  /// each within [#SIMILAR_SECONDS] of the one before.
+  private static final int MAX_SIMILAR = 10;
+
+  private static final long SIMILAR_SECONDS = 600;
+
+  private static final String COMBINED = "(combined from similar events): ";
+
+  private final Clock clock;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition added;
+
+  /// The Events that wait to be written. Guarded by the lock.
+  private final Queue<PendingEvent> pending = new ArrayDeque<>();
+
+  private final Map<Repetition, WrittenEvent> written = new LimitedMap<>();
+  private final Map<SimilarEvents, SimilarCount> similar = new LimitedMap<>();
+  private final Map<EventSubject, Budget> budgets = new LimitedMap<>();
+
+  private record PendingEvent(
+      ControllerClient client, String component, Occurrence occurrence, Instant time) {}
+
+  /// The object that Events are about, and the component that reports them.
+  private record EventSubject(String component, String kind, ObjectKey key, String uid) {}
+
+  /// Identifies Events that differ at most in their messages.
+  private record SimilarEvents(EventSubject subject, EventType type, String reason) {}
+
+  private record SimilarCount(int count, Instant last) {}
+
+  /// Identifies Events that are repetitions of each other. For combined Events, the message is
+  /// [#COMBINED].
+  private record Repetition(SimilarEvents similar, String message) {}
+
+  private record WrittenEvent(String name, long count) {}
+
+  /// How many more Events a controller can record about an object.
+  private record Budget(double remaining, Instant last) {}
+
+  /// Forgets the entry that was added first when there are too many.
+  @SuppressWarnings("serial") // never serialized
+  private static final class LimitedMap<K, V> extends LinkedHashMap<K, V> {
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+      return size() > MAX_REMEMBERED;
+    }
+  }
+
+  EventWriter(ServerTime time) {
+    this.clock = time.clock();
+    this.added = time.idleCondition(lock);
+  }
+
+  /// Queues an Event; drops it if the queue is full.
+  ///
+  /// @param component the name of the component that the Event shows
+  void add(ControllerClient client, String component, Occurrence occurrence) {
+    lock.lock();
+    try {
+      if (pending.size() == MAX_PENDING) {
+        LOG.atDebug()
+            .addKeyValue("component", component)
+            .log("too many Events are waiting; dropped one");
+        return;
+      }
+      pending.add(new PendingEvent(client, component, occurrence, clock.instant()));
+      added.signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Writes Events until interrupted.
+  void run() throws InterruptedException {
+    while (true) {
+      PendingEvent next = take();
+      try {
+        write(next);
+      } catch (SpiException | RuntimeException e) {
+        LOG.atDebug()
+            .addKeyValue("component", next.component())
+            .addKeyValue("reason", next.occurrence().reason())
+            .addKeyValue("cause", e.toString())
+            .log("cannot write an Event");
+      }
+    }
+  }
+
+  private PendingEvent take() throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      while (true) {
+        PendingEvent next = pending.poll();
+        if (next != null) {
+          return next;
+        }
+        added.await();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void write(PendingEvent event) throws SpiException {
+    ObjectValue regarding = event.occurrence().regarding();
+    EventSubject subject =
+        new EventSubject(
+            event.component(),
+            regarding.text("kind").orElse(""),
+            new ObjectKey(metadata(regarding, "namespace"), metadata(regarding, "name")),
+            metadata(regarding, "uid"));
+    if (!takeFromBudget(subject, event.time())) {
+      return;
+    }
+    SimilarEvents group =
+        new SimilarEvents(subject, event.occurrence().type(), event.occurrence().reason());
+    String message = event.occurrence().message();
+    Repetition repetition = new Repetition(group, message);
+    if (!written.containsKey(repetition) && mustCombine(group, event.time())) {
+      message = COMBINED + message;
+      repetition = new Repetition(group, COMBINED);
+    }
+    WrittenEvent before = written.get(repetition);
+    if (before != null && raiseCount(event, before, subject, message)) {
+      written.put(repetition, new WrittenEvent(before.name(), before.count() + 1));
+      return;
+    }
+    ObjectValue created =
+        event.client().create(EVENTS, eventNamespace(subject), eventOf(event, subject, message));
+    written.put(repetition, new WrittenEvent(metadata(created, "name"), 1));
+  }
+
+  private static String metadata(ObjectValue object, String field) {
+    return object.text("metadata", field).orElse("");
+  }
+
+  /// Events about cluster-scoped objects are in the namespace `default`.
+  private static String eventNamespace(EventSubject subject) {
+    return subject.key().namespace().isEmpty() ? "default" : subject.key().namespace();
+  }
+
+  /// Takes one Event from the budget of a subject.
+  ///
+  /// @return false when none is left
+  private boolean takeFromBudget(EventSubject subject, Instant now) {
+    Budget before = budgets.getOrDefault(subject, new Budget(BURST, now));
+    double refilled =
+        (double) ChronoUnit.MILLIS.between(before.last(), now) / 1000 / REFILL_SECONDS;
+    double remaining = Math.min(BURST, before.remaining() + refilled);
+    boolean isPossible = remaining >= 1;
+    budgets.put(subject, new Budget(isPossible ? remaining - 1 : remaining, now));
+    return isPossible;
+  }
+
+  /// Counts a new message, and returns whether it must be combined with others into one Event.
+  private boolean mustCombine(SimilarEvents group, Instant now) {
+    Optional<SimilarCount> before =
+        Optional.ofNullable(similar.get(group))
+            .filter(recent -> ChronoUnit.SECONDS.between(recent.last(), now) <= SIMILAR_SECONDS);
+    int count = before.map(SimilarCount::count).orElse(0) + 1;
+    similar.put(group, new SimilarCount(count, now));
+    return count >= MAX_SIMILAR;
+  }
+
+  /// Raises the count of an Event, and gives it the newest message.
+  ///
+  /// @return false when it no longer exists
+  private static boolean raiseCount(
+      PendingEvent event, WrittenEvent before, EventSubject subject, String message)
+      throws SpiException {
+    ObjectValue change =
+        ObjectValue.builder()
+            .put("message", message)
+            .put("count", before.count() + 1)
+            .put("lastTimestamp", seconds(event.time()))
+            .build();
+    try {
+      event
+          .client()
+          .patch(
+              EVENTS,
+              new ObjectKey(eventNamespace(subject), before.name()),
+              "",
+              Patch.strategicMerge(change));
+      return true;
+    } catch (ControllerClient.ApiFailure e) {
+      if (e.status().code() == 404) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private static String seconds(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /// Returns a unique name. It begins with the object's name unless that makes it invalid, for
+  /// example too long.
+  private static String nameOf(String regarding, long nanos) {
+    String name = regarding + "." + Long.toHexString(nanos);
+    return NameRules.dnsSubdomain(name).isEmpty() ? name : UUID.randomUUID().toString();
+  }
+
+  private static ObjectValue eventOf(PendingEvent event, EventSubject subject, String message) {
+    Occurrence occurrence = event.occurrence();
+    ObjectValue regarding = occurrence.regarding();
+    ObjectValue.Builder reference = ObjectValue.builder().put("kind", subject.kind());
+    Optional.of(subject.key().namespace())
+        .filter(namespace -> !namespace.isEmpty())
+        .ifPresent(namespace -> reference.put("namespace", namespace));
+    reference
+        .put("name", subject.key().name())
+        .put("uid", subject.uid())
+        .put("apiVersion", regarding.text("apiVersion").orElse(""))
+        .put("resourceVersion", metadata(regarding, "resourceVersion"));
+    long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, event.time());
+    return ObjectValue.builder()
+        .put("kind", "Event")
+        .put("apiVersion", "v1")
+        .put(
+            "metadata",
+            ObjectValue.builder()
+                .put("name", nameOf(subject.key().name(), nanos))
+                .put("namespace", eventNamespace(subject))
+                .build())
+        .put("involvedObject", reference.build())
+        .put("reason", occurrence.reason())
+        .put("message", message)
+        .put("source", ObjectValue.of("component", Value.of(event.component())))
+        .put("firstTimestamp", seconds(event.time()))
+        .put("lastTimestamp", seconds(event.time()))
+        .put("count", 1)
+        .put("type", occurrence.type().text())
+        .put("reportingComponent", event.component())
+        .put("reportingInstance", "")
+        .build();
+  }
+}

@@ -1,0 +1,171 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.controllermanager.ControllerLease.State;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.SpiException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides whether this server runs the controllers of a Lease.
+///
+/// In a cluster, the server that leads the store takes the Lease, so that another server takes over
+/// as soon as the store has a new leader. Other programs, such as kube-controller-manager, can run
+/// the controllers instead: the server releases the Lease to a program that asks for it, and takes
+/// it back when that program has stopped.
+final class LeaderElection {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(5);
+
+  /// Without a renewal for this time, the controllers end, since the Lease expires soon.
+  private static final Duration RENEWAL_DEADLINE = Duration.ofSeconds(10);
+
+  /// The time that the former leader of the store has to notice that it no longer leads, and to
+  /// stop its controllers.
+  private static final Duration HANDOVER = Duration.ofMillis(1500);
+
+  private final ControllerLease lease;
+  private final StoreLeadership leadership;
+  private final Runnable start;
+  private final Runnable stop;
+  private final WorkQueueMetrics metrics;
+  private final ServerTime time;
+  private boolean isHeld;
+  private long renewedAt;
+
+  /// When this server became the leader of the store.
+  private long leaderSince;
+
+  private boolean wasLeader;
+
+  /// The last renewal of another holder, and when it was seen.
+  private String seenRenewal = "";
+
+  private long seenAt;
+
+  /// @param start starts the controllers
+  /// @param stop ends them, and returns when they have ended
+  LeaderElection(
+      ControllerLease lease,
+      StoreLeadership leadership,
+      Runnable start,
+      Runnable stop,
+      WorkQueueMetrics metrics,
+      ServerTime time) {
+    this.lease = lease;
+    this.leadership = leadership;
+    this.start = start;
+    this.stop = stop;
+    this.metrics = metrics;
+    this.time = time;
+  }
+
+  /// Runs until interrupted; then ends the controllers and releases the Lease.
+  void run() throws InterruptedException {
+    metrics.setHeld(lease.name(), /* isHeld= */ false);
+    try {
+      while (true) {
+        try {
+          step();
+        } catch (SpiException | RuntimeException e) {
+          LOG.atLevel(ShutdownLogging.failureLevel())
+              .addKeyValue("lease", lease.name())
+              .addKeyValue("cause", e.toString())
+              .log("cannot read or write the Lease of controllers; trying again");
+          endIfExpiring();
+        }
+        time.pause(POLL_INTERVAL);
+      }
+    } finally {
+      if (isHeld) {
+        // The interrupt that ends the server must not interrupt the release.
+        boolean interrupted = Thread.interrupted();
+        end("the server is stopping");
+        release();
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
+    }
+  }
+
+  private void step() throws SpiException {
+    long now = time.nanoTime();
+    boolean isLeader = leadership.isLeader();
+    if (isLeader && !wasLeader) {
+      leaderSince = now;
+    }
+    wasLeader = isLeader;
+    State state = lease.read();
+    if (isHeld) {
+      renewOrEnd(state, isLeader, now);
+    } else if (isLeader && mayTake(state, now) && lease.tryAcquire(state)) {
+      isHeld = true;
+      renewedAt = now;
+      metrics.setHeld(lease.name(), /* isHeld= */ true);
+      LOG.atInfo().addKeyValue("lease", lease.name()).log("running the controllers of a Lease");
+      start.run();
+    }
+  }
+
+  private void renewOrEnd(State state, boolean isLeader, long now) throws SpiException {
+    if (!isLeader) {
+      end("another server leads the store");
+    } else if (!lease.isOwn(state) && now - renewedAt > HANDOVER.toNanos()) {
+      end("somebody else has taken the Lease");
+    } else if (lease.isReserved(state)) {
+      end("another program has asked for the Lease");
+      lease.release();
+    } else if (now - renewedAt >= RENEWAL_INTERVAL.toNanos() && lease.renew(state)) {
+      renewedAt = now;
+    } else {
+      endIfExpiring();
+    }
+  }
+
+  private void endIfExpiring() {
+    if (isHeld && time.nanoTime() - renewedAt > RENEWAL_DEADLINE.toNanos()) {
+      end("the Lease could not be renewed");
+    }
+  }
+
+  private void end(String reason) {
+    isHeld = false;
+    stop.run();
+    metrics.setHeld(lease.name(), /* isHeld= */ false);
+    LOG.atInfo()
+        .addKeyValue("lease", lease.name())
+        .addKeyValue("reason", reason)
+        .log("no longer running the controllers of a Lease");
+  }
+
+  private void release() {
+    try {
+      lease.release();
+    } catch (SpiException e) {
+      LOG.atDebug()
+          .addKeyValue("lease", lease.name())
+          .addKeyValue("cause", e.getMessage())
+          .log("cannot release a Lease; it expires");
+    }
+  }
+
+  /// Whether this server, which leads the store, may take the Lease.
+  private boolean mayTake(State state, long now) {
+    if (!state.renewTime().equals(seenRenewal)) {
+      seenRenewal = state.renewTime();
+      seenAt = now;
+    }
+    if (lease.isReserved(state) && !lease.isOwn(state)) {
+      return false;
+    }
+    if (state.holder().isEmpty() || lease.isOwn(state)) {
+      return true;
+    }
+    return (state.isHeldByServer() && leadership.choosesLeader())
+        ? now - leaderSince >= HANDOVER.toNanos()
+        : now - seenAt > state.duration().toNanos();
+  }
+}

@@ -1,0 +1,355 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.kernel.registry.ObjectHandle;
+import io.binnacle.kernel.registry.ObjectHandleObserver;
+import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The informer of one resource, which all controllers share. To save memory, it keeps an
+/// [ObjectHandle] of each object, and its value is created only when a controller reads it. One
+/// thread reports the changes; reads take no lock.
+final class SharedInformer implements Informer, ObjectHandleObserver {
+  private static final Logger LOG = LoggerFactory.getLogger(SharedInformer.class);
+
+  /// Sorts after every name of an object.
+  private static final String AFTER_ALL_NAMES = "\uffff";
+
+  private final GroupVersionResource resource;
+  private final ConcurrentNavigableMap<ObjectKey, ObjectHandle> objects =
+      new ConcurrentSkipListMap<>();
+  private final Map<Function<?, ?>, ValueIndex> indexes = new ConcurrentHashMap<>();
+  private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+
+  /// Held while a change is applied and passed on.
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /// Signalled after each change while somebody waits.
+  private final Condition changed = lock.newCondition();
+
+  private int waiters;
+  private volatile long newestRevision;
+  private volatile boolean synced;
+
+  /// The objects that have been reported since the source restarted; null unless it is reporting
+  /// all objects again.
+  private @Nullable Set<ObjectKey> reported;
+
+  SharedInformer(GroupVersionResource resource) {
+    this.resource = resource;
+  }
+
+  /// Passes changes on to the queue of a controller, until it is closed.
+  private record Subscription(ChangeTrigger.Keys trigger, ReconcileQueue queue) {
+    void notify(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+      try {
+        trigger.of(before, after).forEach(queue::add);
+      } catch (RuntimeException defect) {
+        LOG.atError()
+            .setCause(defect)
+            .log("the trigger of a controller failed; the change is not reconciled");
+      }
+    }
+  }
+
+  /// The objects by the values that a function returns for them.
+  private static final class ValueIndex implements Index {
+    private final Function<ObjectValue, ? extends Collection<String>> values;
+    private final Map<String, ConcurrentNavigableMap<ObjectKey, ObjectHandle>> byValue =
+        new ConcurrentHashMap<>();
+
+    ValueIndex(Function<ObjectValue, ? extends Collection<String>> values) {
+      this.values = values;
+    }
+
+    /// Returns the values of an object; none if they cannot be computed, so that an error of one
+    /// controller does not stop the informer for all.
+    private Set<String> valuesOf(ObjectValue object) {
+      try {
+        return Set.copyOf(values.apply(object));
+      } catch (RuntimeException defect) {
+        LOG.atError()
+            .setCause(defect)
+            .log("the index function of a controller failed; the index lacks an object");
+        return Set.of();
+      }
+    }
+
+    void replace(ObjectKey key, @Nullable ObjectHandle before, @Nullable ObjectHandle after) {
+      Set<String> current = after == null ? Set.of() : valuesOf(after.value());
+      if (before != null) {
+        for (String value : valuesOf(before.value())) {
+          if (!current.contains(value)) {
+            byValue.computeIfPresent(
+                value,
+                (_, found) -> {
+                  found.remove(key);
+                  return found.isEmpty() ? null : found;
+                });
+          }
+        }
+      }
+      if (after != null) {
+        for (String value : current) {
+          byValue.compute(
+              value,
+              (_, found) -> {
+                ConcurrentNavigableMap<ObjectKey, ObjectHandle> entries =
+                    found == null ? new ConcurrentSkipListMap<>() : found;
+                entries.put(key, after);
+                return entries;
+              });
+        }
+      }
+    }
+
+    @Override
+    public List<ObjectValue> get(String value) {
+      ConcurrentNavigableMap<ObjectKey, ObjectHandle> found = byValue.get(value);
+      return found == null ? List.of() : list(found);
+    }
+  }
+
+  private static List<ObjectValue> list(Map<ObjectKey, ObjectHandle> objects) {
+    return ObjectHandle.valuesOf(List.copyOf(objects.values()));
+  }
+
+  /// An object that was reported with its value.
+  private record ReportedObject(ObjectKey key, ObjectValue value) implements ObjectHandle {
+    @Override
+    public long revision() {
+      return SharedInformer.revision(value);
+    }
+  }
+
+  @Override
+  public void changed(ObjectKey key, ObjectValue object) {
+    changed(new ReportedObject(key, object));
+  }
+
+  @Override
+  public void changed(ObjectHandle object) {
+    ObjectKey key = object.key();
+    lock.lock();
+    try {
+      if (reported != null) {
+        reported.add(key);
+      }
+      ObjectHandle before = objects.put(key, object);
+      // After a restart, objects that have not changed are reported again.
+      if (before == null || before.revision() != object.revision()) {
+        indexes.values().forEach(index -> index.replace(key, before, object));
+        notifySubscribers(Optional.ofNullable(before), Optional.of(object));
+      }
+      // Set after the indexes: threads that wait for this revision read them next.
+      newestRevision = Math.max(newestRevision, object.revision());
+      signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  static long revision(ObjectValue object) {
+    return object.text("metadata", "resourceVersion").map(Long::parseLong).orElse(0L);
+  }
+
+  @Override
+  public void removed(ObjectKey key) {
+    lock.lock();
+    try {
+      ObjectHandle before = objects.remove(key);
+      if (before != null) {
+        indexes.values().forEach(index -> index.replace(key, before, null));
+        notifySubscribers(Optional.of(before), Optional.empty());
+      }
+      signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void notifySubscribers(Optional<ObjectHandle> before, Optional<ObjectHandle> after) {
+    if (!subscriptions.isEmpty()) {
+      Optional<ObjectValue> former = before.map(ObjectHandle::value);
+      Optional<ObjectValue> current = after.map(ObjectHandle::value);
+      subscriptions.forEach(subscription -> subscription.notify(former, current));
+    }
+  }
+
+  private void signal() {
+    if (waiters > 0) {
+      changed.signalAll();
+    }
+  }
+
+  @Override
+  public void restarted() {
+    lock.lock();
+    try {
+      reported = new HashSet<>();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void synced() {
+    lock.lock();
+    try {
+      Set<ObjectKey> existing = reported;
+      reported = null;
+      if (existing != null) {
+        objects.keySet().stream().filter(key -> !existing.contains(key)).forEach(this::removed);
+      }
+      synced = true;
+      signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Adds the keys that `trigger` selects to `queue`: for all current objects, and for each change
+  /// from now on.
+  ///
+  /// @return ends the subscription
+  Runnable subscribe(ChangeTrigger.Keys trigger, ReconcileQueue queue) {
+    Subscription subscription = new Subscription(trigger, queue);
+    lock.lock();
+    try {
+      objects
+          .values()
+          .forEach(object -> subscription.notify(Optional.empty(), Optional.of(object.value())));
+      subscriptions.add(subscription);
+    } finally {
+      lock.unlock();
+    }
+    return () -> subscriptions.remove(subscription);
+  }
+
+  /// Waits until the informer has received a revision of an object that was written.
+  ///
+  /// @return false when the time has passed
+  boolean awaitRevision(long revision, long nanos) throws InterruptedException {
+    return newestRevision >= revision || await(() -> newestRevision >= revision, nanos);
+  }
+
+  /// Waits until the informer has received a revision of an object that was changed, or its
+  /// deletion.
+  ///
+  /// @return false when the time has passed
+  boolean awaitChange(ObjectKey key, long revision, long nanos) throws InterruptedException {
+    return newestRevision >= revision
+        || await(() -> newestRevision >= revision || !objects.containsKey(key), nanos);
+  }
+
+  /// Waits until the informer has received the deletion of an object, or the beginning of it.
+  ///
+  /// @return false when the time has passed
+  boolean awaitDeletion(ObjectKey key, String uid, long nanos) throws InterruptedException {
+    return await(
+        () ->
+            get(key)
+                .filter(object -> object.text("metadata", "uid").equals(Optional.of(uid)))
+                .filter(object -> object.text("metadata", "deletionTimestamp").isEmpty())
+                .isEmpty(),
+        nanos);
+  }
+
+  /// Waits until the informer has the object without finalizers, or has received its removal.
+  ///
+  /// @return false when the time has passed
+  boolean awaitFinalization(ObjectKey key, String uid, long nanos) throws InterruptedException {
+    return await(
+        () ->
+            get(key)
+                .filter(object -> object.text("metadata", "uid").equals(Optional.of(uid)))
+                .filter(object -> !object.items("metadata", "finalizers").isEmpty())
+                .isEmpty(),
+        nanos);
+  }
+
+  /// Waits until all objects that existed at the start have been received.
+  ///
+  /// @return false when the time has passed
+  boolean awaitSync(long nanos) throws InterruptedException {
+    return synced || await(() -> synced, nanos);
+  }
+
+  private boolean await(BooleanSupplier condition, long nanos) throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      waiters++;
+      long remaining = nanos;
+      while (!condition.getAsBoolean()) {
+        if (remaining <= 0) {
+          return false;
+        }
+        remaining = changed.awaitNanos(remaining);
+      }
+      return true;
+    } finally {
+      waiters--;
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public boolean hasSynced() {
+    return synced;
+  }
+
+  @Override
+  public Optional<ObjectValue> get(ObjectKey key) {
+    return Optional.ofNullable(objects.get(key)).map(ObjectHandle::value);
+  }
+
+  @Override
+  public List<ObjectValue> list(String namespace) {
+    return list(
+        namespace.isEmpty()
+            ? objects
+            : objects.subMap(
+                new ObjectKey(namespace, ""), new ObjectKey(namespace, AFTER_ALL_NAMES)));
+  }
+
+  @Override
+  public Index index(Function<ObjectValue, ? extends Collection<String>> values) {
+    lock.lock();
+    try {
+      return indexes.computeIfAbsent(
+          values,
+          _ -> {
+            ValueIndex index = new ValueIndex(values);
+            objects.forEach((key, object) -> index.replace(key, null, object));
+            return index;
+          });
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return resource.qualifiedResource();
+  }
+}

@@ -1,0 +1,54 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.ObjectReader.Following;
+import io.binnacle.spi.ObjectReader.Observer;
+import io.binnacle.spi.model.GroupVersionResource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/// Creates the informers of a server on first use, one for each resource. Ends them when this
+/// server runs no more controllers, to save memory. Thread-safe.
+final class SharedInformerFactory {
+  private final BiFunction<GroupVersionResource, Observer, Following> source;
+  private final Map<GroupVersionResource, Entry> entries = new HashMap<>();
+  private int users;
+
+  private record Entry(SharedInformer informer, Following following) {}
+
+  /// @param source reports the objects of a resource and their changes, as [ObjectReader#follow];
+  ///   the resource need not be served yet
+  SharedInformerFactory(BiFunction<GroupVersionResource, Observer, Following> source) {
+    this.source = source;
+  }
+
+  /// Keeps the informers until a call of [#release].
+  synchronized void retain() {
+    users++;
+  }
+
+  /// Ends all informers if nobody else uses them.
+  synchronized void release() {
+    users--;
+    if (users == 0) {
+      entries.values().forEach(entry -> entry.following().close());
+      entries.clear();
+    }
+  }
+
+  synchronized SharedInformer get(GroupVersionResource resource) {
+    Entry entry = entries.get(resource);
+    if (entry == null) {
+      SharedInformer informer = new SharedInformer(resource);
+      entry = new Entry(informer, source.apply(resource, informer));
+      entries.put(resource, entry);
+    }
+    return entry.informer();
+  }
+
+  synchronized Optional<SharedInformer> find(GroupVersionResource resource) {
+    return Optional.ofNullable(entries.get(resource)).map(Entry::informer);
+  }
+}

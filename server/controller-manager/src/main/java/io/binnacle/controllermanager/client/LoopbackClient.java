@@ -1,0 +1,188 @@
+package io.binnacle.controllermanager.client;
+
+import io.binnacle.apimachinery.client.ApiPath;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.RequestBody;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The server's client for its own API: reads objects from the watch cache and writes them through
+/// the request pipeline. Thread-safe.
+public final class LoopbackClient implements ControllerClient {
+  private static final String JSON = "application/json";
+  private static final String APPLY = "application/apply-patch+yaml";
+
+  private static final Map<Patch.Format, String> PATCH_TYPES =
+      Map.of(
+          Patch.Format.JSON, "application/json-patch+json",
+          Patch.Format.MERGE, "application/merge-patch+json",
+          Patch.Format.STRATEGIC_MERGE, "application/strategic-merge-patch+json");
+
+  private static final int NOT_FOUND = 404;
+
+  private final ObjectReader objects;
+  private final String userAgent;
+  private volatile @Nullable Function<RawRequest, Response> pipeline;
+
+  public LoopbackClient(ObjectReader objects) {
+    this(objects, RawRequest.SERVER_USER_AGENT);
+  }
+
+  /// @param userAgent the name that `managedFields` shows
+  public LoopbackClient(ObjectReader objects, String userAgent) {
+    this.objects = objects;
+    this.userAgent = userAgent;
+  }
+
+  /// Sets the request pipeline. Until then, writes fail with status 503.
+  ///
+  /// @param requests handles requests as a user with the permissions of the server
+  public void setPipeline(Function<RawRequest, Response> requests) {
+    pipeline = requests;
+  }
+
+  @Override
+  public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key)
+      throws SpiException {
+    return objects.get(resource, key);
+  }
+
+  @Override
+  public List<ObjectValue> list(GroupVersionResource resource, String namespace)
+      throws SpiException {
+    return objects.list(resource, namespace);
+  }
+
+  @Override
+  public Following follow(GroupVersionResource resource, Observer observer) throws SpiException {
+    return objects.follow(resource, observer);
+  }
+
+  @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+      throws SpiException {
+    return objects.followBeforeResponse(resource, observer);
+  }
+
+  @Override
+  public ObjectValue create(GroupVersionResource resource, String namespace, ObjectValue object)
+      throws ApiFailure {
+    return send("POST", ApiPath.ofCollection(resource, namespace), Query.none(), JSON, object);
+  }
+
+  @Override
+  public ObjectValue update(GroupVersionResource resource, String subresource, ObjectValue object)
+      throws ApiFailure {
+    return send("PUT", path(resource, subresource, object), Query.none(), JSON, object);
+  }
+
+  @Override
+  public ObjectValue apply(GroupVersionResource resource, String subresource, ObjectValue object)
+      throws ApiFailure {
+    Query query = new Query(Map.of("fieldManager", List.of(userAgent), "force", List.of("true")));
+    return send("PATCH", path(resource, subresource, object), query, APPLY, object);
+  }
+
+  @Override
+  public void delete(GroupVersionResource resource, ObjectKey key, ObjectValue options)
+      throws ApiFailure {
+    String path = ApiPath.ofObject(resource, key, "");
+    ObjectValue body =
+        options.with("kind", Value.of("DeleteOptions")).with("apiVersion", Value.of("v1"));
+    var _ = send("DELETE", path, Query.none(), JSON, body);
+  }
+
+  @Override
+  public ObjectValue create(
+      GroupVersionResource resource, ObjectKey key, String subresource, ObjectValue object)
+      throws ApiFailure {
+    return send("POST", ApiPath.ofObject(resource, key, subresource), Query.none(), JSON, object);
+  }
+
+  @Override
+  public ObjectValue patch(
+      GroupVersionResource resource, ObjectKey key, String subresource, Patch patch)
+      throws ApiFailure {
+    String type = PATCH_TYPES.getOrDefault(patch.format(), JSON);
+    return send(
+        "PATCH", ApiPath.ofObject(resource, key, subresource), Query.none(), type, patch.body());
+  }
+
+  @Override
+  public Optional<ObjectValue> fetch(
+      GroupVersionResource resource, ObjectKey key, String subresource) throws ApiFailure {
+    try {
+      return Optional.of(read(ApiPath.ofObject(resource, key, subresource), Query.none()));
+    } catch (ApiFailure e) {
+      if (e.status().code() == NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public List<ObjectValue> fetchAll(
+      GroupVersionResource resource, String namespace, String labelSelector) throws ApiFailure {
+    Query query =
+        labelSelector.isEmpty()
+            ? Query.none()
+            : new Query(Map.of("labelSelector", List.of(labelSelector)));
+    List<ObjectValue> fetched = new ArrayList<>();
+    for (Value item : read(ApiPath.ofList(resource, namespace), query).items("items")) {
+      if (item instanceof ObjectValue object) {
+        fetched.add(object);
+      }
+    }
+    return fetched;
+  }
+
+  private ObjectValue read(String path, Query query) throws ApiFailure {
+    return send("GET", path, query, JSON, RequestBody.none());
+  }
+
+  private static String path(GroupVersionResource resource, String subresource, ObjectValue object)
+      throws ApiFailure {
+    return ApiPath.ofObject(
+        resource,
+        new ObjectKey(
+            object.text("metadata", "namespace").orElse(""),
+            object.text("metadata", "name").orElse("")),
+        subresource);
+  }
+
+  private ObjectValue send(String method, String path, Query query, String contentType, Value body)
+      throws ApiFailure {
+    return send(method, path, query, contentType, (RequestBody) () -> JsonWriter.write(body));
+  }
+
+  private ObjectValue send(
+      String method, String path, Query query, String contentType, RequestBody content)
+      throws ApiFailure {
+    Function<RawRequest, Response> handler = pipeline;
+    if (handler == null) {
+      throw new ApiFailure(
+          ErrorKind.UNAVAILABLE,
+          Status.failure(503, "ServiceUnavailable", "the server is still starting"));
+    }
+    return ResponseDecoder.decode(
+        handler.apply(RawRequest.loopback(method, path, query, contentType, content, userAgent)));
+  }
+}

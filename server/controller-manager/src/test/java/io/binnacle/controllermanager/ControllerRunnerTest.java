@@ -1,0 +1,150 @@
+package io.binnacle.controllermanager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class ControllerRunnerTest {
+  private final Metrics metrics = new Metrics();
+  private final WorkQueueMetrics queueMetrics = new WorkQueueMetrics(metrics.registry());
+  private final WrittenObjects client = new WrittenObjects();
+
+  @AfterEach
+  void close() {
+    metrics.close();
+  }
+
+  private ControllerRunner runnerOf(Controller controller) {
+    EnabledController enabled =
+        new EnabledController(
+            "test", "lease", UserInfo.of("test"), "test", "test", informers -> controller);
+    ControllerDependencies dependencies =
+        new ControllerDependencies(
+            client,
+            (user, fieldManager) -> client,
+            client::follow,
+            objects -> {},
+            queueMetrics,
+            ServerTime.system());
+    return new ControllerRunner(
+        enabled,
+        dependencies,
+        new SharedInformerFactory(dependencies.informerSource()),
+        new EventRecorder(dependencies.time()));
+  }
+
+  private static Thread run(ControllerRunner running) {
+    return Thread.ofVirtual()
+        .start(
+            () -> {
+              try {
+                running.run();
+              } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+              }
+            });
+  }
+
+  /// Ignores interrupts until it is released, and then writes.
+  private static final class StubbornController implements Controller {
+    final CountDownLatch started = new CountDownLatch(1);
+    final CountDownLatch released = new CountDownLatch(1);
+    final CompletableFuture<String> failure = new CompletableFuture<>();
+
+    @Override
+    public void setQueue(ReconcileQueue queue) {
+      queue.add(new ObjectKey("default", "a"));
+    }
+
+    @Override
+    public Result reconcile(ObjectKey key, ControllerClient client) {
+      started.countDown();
+      while (released.getCount() > 0) {
+        try {
+          released.await();
+        } catch (InterruptedException ignored) {
+          // That is what the test is about.
+        }
+      }
+      try {
+        var _ = client.create(GroupVersionResource.core("pods"), "default", ObjectValue.empty());
+        failure.complete("none");
+      } catch (SpiException e) {
+        failure.complete(e.getMessage());
+      }
+      return new Result.Done();
+    }
+  }
+
+  @Test
+  void aControllerIsIdleWhenItsKeysAreReconciled() throws Exception {
+    StubbornController controller = new StubbornController();
+    ControllerRunner runner = runnerOf(controller);
+    assertThat(runner.isIdle()).isFalse();
+    Thread thread = run(runner);
+    controller.started.await();
+    assertThat(runner.isIdle()).isFalse();
+    controller.released.countDown();
+    awaitIdle(runner);
+    assertThat(controller.failure).isCompletedWithValue("none");
+    thread.interrupt();
+  }
+
+  @Test
+  void nobodyWaitsForAControllerThatCannotStart() throws Exception {
+    ControllerRunner runner = runnerOf(new BrokenController());
+    Thread thread = run(runner);
+    awaitIdle(runner);
+    assertThat(client.writes).isEmpty();
+    thread.interrupt();
+  }
+
+  private static final class BrokenController implements Controller {
+    @Override
+    public void setQueue(ReconcileQueue queue) {
+      throw new IllegalStateException("broken");
+    }
+
+    @Override
+    public Result reconcile(ObjectKey key, ControllerClient client) {
+      return new Result.Done();
+    }
+  }
+
+  /// The timeout of the class is its deadline.
+  private static void awaitIdle(ControllerRunner runner) throws InterruptedException {
+    while (!runner.isIdle()) {
+      Thread.sleep(5);
+    }
+  }
+
+  @Test
+  void aControllerThatDoesNotEndIsLeftBehindAndWritesNothingMore() throws Exception {
+    StubbornController controller = new StubbornController();
+    Thread thread = run(runnerOf(controller));
+    controller.started.await();
+    thread.interrupt();
+    assertThat(thread.join(Duration.ofSeconds(60))).isTrue();
+    controller.released.countDown();
+    assertThat(controller.failure.get(60, TimeUnit.SECONDS)).contains("no longer runs here");
+    assertThat(client.writes).isEmpty();
+  }
+}

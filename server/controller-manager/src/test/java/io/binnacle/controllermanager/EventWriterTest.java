@@ -1,0 +1,89 @@
+package io.binnacle.controllermanager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.controllermanager.EventRecorder.Occurrence;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class EventWriterTest {
+  private final WrittenObjects client = new WrittenObjects();
+  private final EventWriter writer = new EventWriter(ServerTime.system());
+  private Thread thread;
+
+  @BeforeEach
+  void start() {
+    thread =
+        Thread.ofVirtual()
+            .start(
+                () -> {
+                  try {
+                    writer.run();
+                  } catch (InterruptedException ended) {
+                    Thread.currentThread().interrupt();
+                  }
+                });
+  }
+
+  @AfterEach
+  void stop() {
+    thread.interrupt();
+  }
+
+  private void add(String object, String message) {
+    ObjectValue regarding =
+        ObjectValue.builder()
+            .put("kind", "Pod")
+            .put("metadata", ObjectValue.of("name", Value.of(object)))
+            .build();
+    writer.add(client, "test", new Occurrence(regarding, EventType.NORMAL, "Created", message));
+  }
+
+  private ObjectValue next() throws InterruptedException {
+    return Optional.ofNullable(client.writes.poll(10, TimeUnit.SECONDS)).orElseThrow();
+  }
+
+  @Test
+  void manySimilarEventsShareOne() throws Exception {
+    for (int i = 1; i <= 12; i++) {
+      add("web", "pod " + i);
+    }
+    add("web", "pod 1");
+    List<String> written = new ArrayList<>();
+    for (int i = 1; i <= 13; i++) {
+      ObjectValue write = next();
+      written.add(
+          (write.has("involvedObject") ? "new " : "again ")
+              + write.integer("count").orElseThrow()
+              + " "
+              + write.text("message").orElseThrow());
+    }
+    assertThat(written)
+        .hasSize(13)
+        .startsWith("new 1 pod 1", "new 1 pod 2")
+        .endsWith(
+            "new 1 pod 9",
+            "new 1 (combined from similar events): pod 10",
+            "again 2 (combined from similar events): pod 11",
+            "again 3 (combined from similar events): pod 12",
+            "again 2 pod 1");
+  }
+
+  @Test
+  void theNameOfAnEventIsValidWhateverItsObjectIsCalled() throws Exception {
+    add("a".repeat(253), "created");
+    assertThat(NameRules.dnsSubdomain(next().text("metadata", "name").orElseThrow())).isEmpty();
+    add("system:node", "created");
+    assertThat(NameRules.dnsSubdomain(next().text("metadata", "name").orElseThrow())).isEmpty();
+  }
+}

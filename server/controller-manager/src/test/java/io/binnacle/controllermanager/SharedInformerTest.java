@@ -1,0 +1,160 @@
+package io.binnacle.controllermanager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class SharedInformerTest {
+  private static final Function<ObjectValue, List<String>> COLOUR = SharedInformerTest::colour;
+
+  private final SharedInformer informer =
+      new SharedInformer(GroupVersionResource.core("configmaps"));
+  private final List<String> changes = new ArrayList<>();
+
+  private static List<String> colour(ObjectValue object) {
+    return object.text("data", "colour").stream().toList();
+  }
+
+  private static ObjectKey key(String name) {
+    return new ObjectKey("ns", name);
+  }
+
+  private void report(String name, long revision, String colour) {
+    informer.changed(
+        key(name),
+        ObjectValue.empty()
+            .withAt(Value.of(Long.toString(revision)), "metadata", "resourceVersion")
+            .withAt(Value.of(colour), "data", "colour"));
+  }
+
+  private Runnable subscribe() {
+    return informer.subscribe(
+        (before, after) -> {
+          changes.add(
+              before.map(SharedInformerTest::colour) + " " + after.map(SharedInformerTest::colour));
+          return List.of();
+        },
+        new NoQueue());
+  }
+
+  @Test
+  void anIndexFollowsTheChanges() {
+    report("a", 1, "red");
+    Informer.Index byColour = informer.index(COLOUR);
+    assertThat(informer.index(COLOUR)).isSameAs(byColour);
+    report("b", 2, "red");
+    assertThat(byColour.get("red")).hasSize(2);
+    report("a", 3, "blue");
+    assertThat(byColour.get("red")).hasSize(1);
+    assertThat(byColour.get("blue")).hasSize(1);
+    informer.removed(key("b"));
+    assertThat(byColour.get("red")).isEmpty();
+  }
+
+  @Test
+  void anIndexThatFailsDoesNotDisturbOthers() {
+    Informer.Index defective =
+        informer.index(object -> List.of(object.text("data", "size").orElseThrow()));
+    Informer.Index byColour = informer.index(COLOUR);
+    var _ = subscribe();
+    report("a", 1, "red");
+    assertThat(defective.get("")).isEmpty();
+    assertThat(byColour.get("red")).hasSize(1);
+    assertThat(changes).hasSize(1);
+  }
+
+  @Test
+  void namespacesAreListedAlone() {
+    report("a", 1, "red");
+    informer.changed(new ObjectKey("ns2", "a"), ObjectValue.empty());
+    informer.changed(new ObjectKey("n", "z"), ObjectValue.empty());
+    assertThat(informer.list("ns")).hasSize(1);
+    assertThat(informer.list("")).hasSize(3);
+  }
+
+  @Test
+  void subscribersSeeWhatExistsAndEachChangeOnce() {
+    report("a", 1, "red");
+    Runnable end = subscribe();
+    report("a", 2, "blue");
+    report("a", 2, "blue");
+    informer.removed(key("a"));
+    end.run();
+    report("a", 3, "red");
+    assertThat(changes)
+        .containsExactly(
+            "Optional.empty Optional[[red]]",
+            "Optional[[red]] Optional[[blue]]",
+            "Optional[[blue]] Optional.empty");
+  }
+
+  @Test
+  void whatIsNotReportedAfterARestartIsGone() {
+    report("a", 1, "red");
+    report("b", 2, "red");
+    informer.synced();
+    var _ = subscribe();
+    changes.clear();
+    informer.restarted();
+    report("b", 2, "red");
+    informer.synced();
+    assertThat(informer.get(key("a"))).isEqualTo(Optional.empty());
+    assertThat(informer.get(key("b"))).isPresent();
+    assertThat(changes).containsExactly("Optional[[red]] Optional.empty");
+  }
+
+  @Test
+  void aWriteIsReceivedWhenTheIndexesHaveIt() throws Exception {
+    List<Boolean> received = new ArrayList<>();
+    var _ =
+        informer.index(
+            object -> {
+              received.add(hasReceived(5));
+              return List.of();
+            });
+    report("a", 5, "red");
+    assertThat(received).containsExactly(false);
+    assertThat(hasReceived(5)).isTrue();
+  }
+
+  private boolean hasReceived(long revision) {
+    try {
+      return informer.awaitRevision(revision, 0);
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void writesAreAwaited() throws Exception {
+    assertThat(informer.awaitRevision(5, 0)).isFalse();
+    Thread writer = Thread.ofVirtual().start(() -> report("a", 5, "red"));
+    assertThat(informer.awaitRevision(5, TimeUnit.SECONDS.toNanos(60))).isTrue();
+    writer.join();
+    assertThat(informer.awaitDeletion(key("a"), "uid", 0)).as("another uid").isTrue();
+    informer.changed(key("a"), ObjectValue.empty().withAt(Value.of("uid"), "metadata", "uid"));
+    assertThat(informer.awaitDeletion(key("a"), "uid", 0)).isFalse();
+    informer.removed(key("a"));
+    assertThat(informer.awaitDeletion(key("a"), "uid", 0)).isTrue();
+  }
+
+  private static final class NoQueue implements ReconcileQueue {
+    @Override
+    public void add(ObjectKey key) {}
+
+    @Override
+    public void addAfter(ObjectKey key, Duration delay) {}
+  }
+}

@@ -1,0 +1,60 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/// Keeps what is written: new objects, and the bodies of patches.
+final class WrittenObjects implements ControllerClient {
+  final BlockingQueue<ObjectValue> writes = new LinkedBlockingQueue<>();
+
+  @Override
+  public ObjectValue create(GroupVersionResource resource, String namespace, ObjectValue object) {
+    writes.add(object);
+    return object;
+  }
+
+  @Override
+  public ObjectValue patch(
+      GroupVersionResource resource, ObjectKey key, String subresource, Patch patch) {
+    ObjectValue change = (ObjectValue) patch.body();
+    writes.add(change);
+    return change;
+  }
+
+  @Override
+  public ObjectValue update(GroupVersionResource resource, String subresource, ObjectValue object) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public ObjectValue apply(GroupVersionResource resource, String subresource, ObjectValue object) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void delete(GroupVersionResource resource, ObjectKey key, ObjectValue options) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
+    return Optional.empty();
+  }
+
+  @Override
+  public List<ObjectValue> list(GroupVersionResource resource, String namespace) {
+    return List.of();
+  }
+
+  @Override
+  public Following follow(GroupVersionResource resource, Observer observer) {
+    throw new UnsupportedOperationException();
+  }
+}

@@ -1,0 +1,276 @@
+package io.binnacle.customresources;
+
+import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.metadata.ObjectMetaRules;
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.kernel.catalog.FieldManagers;
+import io.binnacle.kernel.catalog.ObjectUpdate;
+import io.binnacle.kernel.catalog.ScaleConversion;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.catalog.StoredDefinition;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.structural.CustomResourceStrategy;
+import io.binnacle.structural.PrinterColumns;
+import io.binnacle.structural.ScaleSubresource;
+import io.binnacle.structural.SelectableFields;
+import io.binnacle.structural.StructuralSchema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A custom resource in one of its versions. The parts that depend on its schema are created when
+/// they are first needed.
+final class CustomResource implements ServedResource {
+  /// The verbs that discovery lists, in upstream's order.
+  private static final List<String> VERBS =
+      List.of("delete", "deletecollection", "get", "list", "patch", "create", "update", "watch");
+
+  private static final List<String> VERBS_WHILE_TERMINATING =
+      List.of("delete", "deletecollection", "get", "list", "watch");
+
+  private final DefinitionVersions versions;
+  private final ResourceDefinition definition;
+  private final Optional<String> deprecationWarning;
+  private final Optional<ScaleSubresource> scale;
+  private final StorageConversion storageConversion;
+  private final Lazy<StructuralSchema> schema;
+  private final Lazy<CustomResourceStrategy> resourceStrategy;
+  private final Lazy<SelectableFields> selectableFields;
+  private final Lazy<TablePrinter> tablePrinter;
+  private final Lazy<TablePrinter> scalePrinter;
+  private final Lazy<FieldManagers> fieldManagers;
+  private final boolean terminating;
+  private final CustomWriteStrategy strategy;
+
+  /// @param versions the versions of the CustomResourceDefinition
+  /// @param version the item of `spec.versions` for the version of this resource, without its
+  ///   schema
+  CustomResource(DefinitionVersions versions, ObjectValue version) {
+    String name = version.text("name").orElse("");
+    this.versions = versions;
+    this.definition = versions.resourceDefinition(version);
+    this.deprecationWarning = versions.deprecationWarning(version);
+    this.scale = ScaleSubresource.of(versions.spec(), name);
+    this.schema = versions.schema(name);
+    this.storageConversion = new CustomStorageConversion(versions, definition.kind().apiVersion());
+    boolean hasStatus = version.object("subresources", "status").isPresent();
+    this.resourceStrategy =
+        new Lazy<>(
+            () ->
+                new CustomResourceStrategy(
+                    definition.kind(), definition.namespaced(), schema.get(), hasStatus, scale));
+    this.selectableFields = new Lazy<>(() -> SelectableFields.of(version, definition.namespaced()));
+    this.tablePrinter = new Lazy<>(() -> PrinterColumns.printer(version));
+    this.scalePrinter = new Lazy<>(() -> PrinterColumns.scalePrinter(version));
+    this.fieldManagers =
+        new Lazy<>(
+            () ->
+                new FieldManagers(
+                    new CustomVersionConverter(versions),
+                    definition.kind(),
+                    emptyObject(definition.kind()),
+                    subresource -> resetFields(subresource, hasStatus)));
+    this.terminating = false;
+    this.strategy =
+        new CustomWriteStrategy(resourceStrategy, selectableFields, hasStatus, definition);
+  }
+
+  /// Makes the same resource for a CustomResourceDefinition that is being deleted.
+  private CustomResource(CustomResource other) {
+    this.versions = other.versions;
+    this.definition = other.definition;
+    this.deprecationWarning = other.deprecationWarning;
+    this.scale = other.scale;
+    this.storageConversion = other.storageConversion;
+    this.schema = other.schema;
+    this.resourceStrategy = other.resourceStrategy;
+    this.selectableFields = other.selectableFields;
+    this.tablePrinter = other.tablePrinter;
+    this.scalePrinter = other.scalePrinter;
+    this.fieldManagers = other.fieldManagers;
+    this.terminating = true;
+    this.strategy = other.strategy.asTerminating();
+  }
+
+  /// Returns the same resource for a CustomResourceDefinition that is being deleted. It shares the
+  /// storage conversion, so that running watches continue.
+  CustomResource asTerminating() {
+    return terminating ? this : new CustomResource(this);
+  }
+
+  private static ObjectValue emptyObject(GroupVersionKind kind) {
+    return ObjectValue.builder(2)
+        .put("apiVersion", Value.of(kind.apiVersion()))
+        .put("kind", Value.of(kind.kind()))
+        .build();
+  }
+
+  /// @param subresource the subresource in the path; empty for the object itself
+  private static ResetFields resetFields(String subresource, boolean hasStatus) {
+    return switch (subresource) {
+      case "" -> hasStatus ? ResetFields.only("status") : ResetFields.NONE;
+      case "status" -> ResetFields.only("metadata", "spec");
+      default -> ResetFields.NONE;
+    };
+  }
+
+  @Override
+  public ResourceDefinition definition() {
+    return definition;
+  }
+
+  @Override
+  public List<String> discoveryVerbs() {
+    return terminating ? VERBS_WHILE_TERMINATING : VERBS;
+  }
+
+  @Override
+  public GroupVersionKind storageKind() {
+    return GroupVersionKind.of(versions.storageApiVersion(), definition.kind().kind());
+  }
+
+  @Override
+  public Optional<StoredDefinition> customResourceDefinition() {
+    return Optional.of(versions.customResourceDefinition());
+  }
+
+  @Override
+  public Strategy strategy() {
+    return strategy;
+  }
+
+  @Override
+  public Optional<StructSchema> goType() {
+    return Optional.empty();
+  }
+
+  @Override
+  public NormalizedObject decode(ObjectValue document) throws IllTypedException {
+    return schema.get().decode(document);
+  }
+
+  /// Returns the object unchanged: values that the server sets are normalized already.
+  @Override
+  public ObjectValue normalize(ObjectValue object) {
+    return object;
+  }
+
+  @Override
+  public OmittedEmptyFields omittedEmptyFields(ObjectValue document) {
+    return OmittedEmptyFields.none();
+  }
+
+  @Override
+  public ObjectValue withDefaults(ObjectValue object) {
+    return schema.get().withDefaults(object);
+  }
+
+  @Override
+  public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
+    return object;
+  }
+
+  @Override
+  public ObjectValue afterStorage(ObjectValue object) {
+    return object;
+  }
+
+  @Override
+  public ObjectValue alignNotation(ObjectValue stored, ObjectValue updated) {
+    return stored;
+  }
+
+  @Override
+  public boolean hasOneNotation() {
+    return true;
+  }
+
+  @Override
+  public List<FieldError> validateCreate(
+      ObjectValue object, ObjectValue shown, List<FieldError> strategyErrors) {
+    return resourceStrategy.get().validate(object);
+  }
+
+  @Override
+  public List<FieldError> validateNameAfterOtherRules(ObjectValue object) {
+    return ObjectMetaRules.errorsOnCreate(
+        ObjectNameRule.PATH_SEGMENT, definition.namespaced(), object);
+  }
+
+  @Override
+  public List<FieldError> validateUpdate(ObjectUpdate update, List<FieldError> strategyErrors) {
+    ObjectMetaRules.CommonErrors common = ObjectMetaRules.CommonErrors.of(update.object());
+    List<FieldError> errors =
+        new ArrayList<>(
+            ObjectMetaRules.errorsOnCreate(
+                ObjectNameRule.PATH_SEGMENT, definition.namespaced(), update.object(), common));
+    errors.addAll(ObjectMetaRules.errorsOnUpdate(update.object(), update.old(), common));
+    errors.addAll(strategyErrors);
+    return errors;
+  }
+
+  @Override
+  public GroupVersionKind validatedKind() {
+    return definition.kind();
+  }
+
+  @Override
+  public List<String> createWarnings(ObjectValue object) {
+    return CustomResourceStrategy.warnings(object, ObjectValue.empty());
+  }
+
+  @Override
+  public List<String> updateWarnings(ObjectUpdate update) {
+    return update.subresource().equals("status")
+        ? List.of()
+        : CustomResourceStrategy.warnings(update.object(), update.old());
+  }
+
+  @Override
+  public Optional<String> deprecationWarning() {
+    return deprecationWarning;
+  }
+
+  @Override
+  public FieldManagers fieldManagers() {
+    return fieldManagers.get();
+  }
+
+  @Override
+  public TablePrinter tablePrinter() {
+    return tablePrinter.get();
+  }
+
+  @Override
+  public TablePrinter scalePrinter() {
+    return scalePrinter.get();
+  }
+
+  @Override
+  public String selectableField(String label) {
+    selectableFields.get().checkSelectable(label);
+    return label;
+  }
+
+  @Override
+  public Optional<ScaleConversion> scale() {
+    return scale.map(paths -> new CustomScale(definition.address(), paths));
+  }
+
+  @Override
+  public StorageConversion storageConversion() {
+    return storageConversion;
+  }
+}

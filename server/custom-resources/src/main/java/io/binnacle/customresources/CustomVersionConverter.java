@@ -1,0 +1,44 @@
+package io.binnacle.customresources;
+
+import io.binnacle.apimachinery.apply.TypeDefs;
+import io.binnacle.apimachinery.apply.VersionConverter;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Converts objects between the versions of a CustomResourceDefinition for field managers.
+/// Thread-safe.
+final class CustomVersionConverter implements VersionConverter {
+  private static final TypeDefs BUILT_IN_TYPES = new TypeDefs();
+
+  private final DefinitionVersions versions;
+  private final Map<String, ObjectType> types = new ConcurrentHashMap<>();
+
+  CustomVersionConverter(DefinitionVersions versions) {
+    this.versions = versions;
+  }
+
+  @Override
+  public Optional<TypedObject> convert(ObjectValue object, String apiVersion) {
+    if (!versions.has(apiVersion)) {
+      return Optional.empty();
+    }
+    ObjectValue converted =
+        object.text("apiVersion").orElse(apiVersion).equals(apiVersion)
+            ? object
+            : versions.convert(List.of(object), apiVersion).getFirst();
+    return Optional.of(new TypedObject(converted, type(apiVersion)));
+  }
+
+  private ObjectType type(String apiVersion) {
+    return types.computeIfAbsent(
+        apiVersion, version -> versions.schemaOf(version).objectType(BUILT_IN_TYPES));
+  }
+
+  @Override
+  public boolean serves(ObjectValue object, String apiVersion) {
+    return versions.has(apiVersion);
+  }
+}

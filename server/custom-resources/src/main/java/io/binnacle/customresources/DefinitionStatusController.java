@@ -1,0 +1,370 @@
+package io.binnacle.customresources;
+
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apis.apiextensions.DefinitionAssessment;
+import io.binnacle.customresources.DefinitionConditions.Condition;
+import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sets the accepted names and the conditions of CustomResourceDefinitions, as upstream's naming,
+/// establishing, non-structural schema and API approval controllers do. Confined to the thread that
+/// runs it.
+public final class DefinitionStatusController {
+  private static final Logger LOG = LoggerFactory.getLogger(DefinitionStatusController.class);
+
+  /// How often to check whether this server is the leader, and to repeat failed updates.
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /// The time between the assessments of two established definitions.
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  private final LiveCatalog catalog;
+  private final ObjectStore store;
+  private final DefinitionStatusWriter writer;
+  private final ServedDefinitions served;
+  private final BooleanSupplier isLeader;
+  private final Clock clock;
+  private final ResourceDefinition definitions;
+
+  /// The stored definitions that this controller has read, by name.
+  private final Map<String, KnownDefinition> knownDefinitions = new HashMap<>();
+
+  /// A stored definition that this controller has read.
+  ///
+  /// @param revision the newest revision of the definition
+  /// @param withoutSchemas the definition without its schemas
+  /// @param assessment the last assessment of its schemas; empty if there was none
+  /// @param settled whether the status needs no update at this revision
+  private record KnownDefinition(
+      long revision,
+      ObjectValue withoutSchemas,
+      Optional<SchemaAssessment> assessment,
+      boolean settled) {
+    /// Returns this definition with the status of a changed one.
+    ObjectValue withStatusOf(ObjectValue changed) {
+      return withoutSchemas.with("status", changed.object("status").orElse(ObjectValue.empty()));
+    }
+
+    boolean isEstablished() {
+      return DefinitionStatusController.isEstablished(withoutSchemas);
+    }
+  }
+
+  /// A definition whose status may need an update.
+  private record Unsettled(ObjectVersion version, KnownDefinition known) {}
+
+  /// The result of checking the schemas of a definition.
+  ///
+  /// @param uid the uid of the definition that was assessed
+  /// @param generation its generation
+  /// @param nonStructural the condition `NonStructuralSchema`; empty if all schemas are structural
+  private record SchemaAssessment(String uid, long generation, Optional<Condition> nonStructural) {}
+
+  /// @param served the definitions that this server serves: only these become established
+  /// @param isLeader whether this server is the leader, which does the work
+  public DefinitionStatusController(
+      LiveCatalog catalog,
+      ObjectStore store,
+      OperationDispatcher operations,
+      ServedDefinitions served,
+      BooleanSupplier isLeader,
+      Clock clock) {
+    this.catalog = catalog;
+    this.store = store;
+    this.writer = new DefinitionStatusWriter(operations);
+    this.served = served;
+    this.isLeader = isLeader;
+    this.clock = clock;
+    this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
+  }
+
+  /// Runs until interrupted.
+  public void run() throws InterruptedException {
+    long seen = ServedDefinitions.NO_CHANGE_SEEN;
+    while (true) {
+      // A definition may become established only once this server serves it.
+      seen = served.awaitChange(seen, POLL_INTERVAL);
+      if (isLeader.getAsBoolean()) {
+        try {
+          reconcile(seen);
+        } catch (RuntimeException failed) {
+          LOG.atLevel(ShutdownLogging.failureLevel())
+              .addKeyValue("cause", failed.getMessage())
+              .log("cannot set the conditions of CustomResourceDefinitions; trying again");
+        }
+      }
+    }
+  }
+
+  /// Updates the definitions whose status is outdated. Those that are not established come first.
+  ///
+  /// @param seen the last change that [ServedDefinitions#awaitChange] returned
+  private void reconcile(long seen) throws InterruptedException {
+    for (Unsettled definition : findUnsettled()) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (!definition.known().isEstablished()) {
+        catalog.establish(() -> reconcile(definition.version(), definition.known()));
+        continue;
+      }
+      reconcile(definition.version(), definition.known());
+      // After a start, all established definitions are assessed again, slowly: neither new ones nor
+      // the server wait for that.
+      if (served.awaitChange(seen, PAUSE) != seen) {
+        return;
+      }
+    }
+  }
+
+  /// Reads the definitions that have changed.
+  ///
+  /// @return the definitions that may need an update
+  private List<Unsettled> findUnsettled() {
+    List<Unsettled> unsettled = new ArrayList<>();
+    Set<String> existing = new HashSet<>();
+    for (ObjectVersion version :
+        store
+            .snapshot(definitions, new ListVersion.Any(), Deadline.usual())
+            .in(ObjectStore.ALL_NAMESPACES)) {
+      String name = version.key().name();
+      existing.add(name);
+      KnownDefinition current = knownDefinitions.get(name);
+      if (current == null || current.revision() < version.revision()) {
+        ObjectValue withoutSchemas =
+            served
+                .withoutSchemas(name, version.revision())
+                .orElseGet(() -> CachedDefinition.readWithoutSchemas(version));
+        Optional<SchemaAssessment> assessment =
+            current == null ? Optional.empty() : current.assessment();
+        current =
+            new KnownDefinition(
+                version.revision(), withoutSchemas, assessment, /* settled= */ false);
+        knownDefinitions.put(name, current);
+      }
+      if (!current.settled()) {
+        unsettled.add(new Unsettled(version, current));
+      }
+    }
+    knownDefinitions.keySet().retainAll(existing);
+    unsettled.sort(Comparator.comparing(definition -> definition.known().isEstablished()));
+    return unsettled;
+  }
+
+  private static boolean isEstablished(ObjectValue definition) {
+    return DefinitionConditions.isTrue(definition, DefinitionConditions.NAMES_ACCEPTED)
+        && DefinitionConditions.isTrue(definition, DefinitionConditions.ESTABLISHED);
+  }
+
+  private void reconcile(ObjectVersion version, KnownDefinition before) {
+    if (before.revision() > version.revision()) {
+      // This thread has written a newer one, which the cache will have soon.
+      return;
+    }
+    ObjectValue definition = version.value();
+    SchemaAssessment assessment = assess(definition, before.assessment());
+    ObjectValue updated = withStatus(version, assessment);
+    OptionalLong written = updated.equals(definition) ? OptionalLong.empty() : update(updated);
+    boolean isCurrent = written.isPresent() || updated.equals(definition);
+    // Remembered at once, so that the next definitions do not get the same names.
+    KnownDefinition now =
+        new KnownDefinition(
+            written.orElse(before.revision()),
+            isCurrent ? before.withStatusOf(updated) : before.withoutSchemas(),
+            Optional.of(assessment),
+            isCurrent && isEstablished(updated));
+    knownDefinitions.put(version.key().name(), now);
+  }
+
+  /// Updates the status of a definition.
+  ///
+  /// @return the revision of the update; empty if the definition was changed or deleted meanwhile,
+  ///   which starts another round, or if the update failed
+  private OptionalLong update(ObjectValue updated) {
+    try {
+      return writer.update(updated);
+    } catch (ApiException refused) {
+      // Other definitions must get their conditions nevertheless.
+      LOG.atLevel(ShutdownLogging.failureLevel())
+          .addKeyValue("definition", updated.text("metadata", "name").orElse(""))
+          .addKeyValue("cause", refused.getMessage())
+          .log("cannot set the conditions of a CustomResourceDefinition");
+      return OptionalLong.empty();
+    }
+  }
+
+  private ObjectValue withStatus(ObjectVersion version, SchemaAssessment assessment) {
+    ObjectValue definition = version.value();
+    Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    ObjectValue checked = withSchemaConditions(definition, assessment, now);
+    boolean sameNames =
+        definition.object("spec", "names").equals(definition.object("status", "acceptedNames"));
+    ObjectValue result = sameNames ? checked : withNames(checked, now);
+    return DefinitionConditions.isTrue(result, DefinitionConditions.NAMES_ACCEPTED)
+            && !DefinitionConditions.isTrue(result, DefinitionConditions.ESTABLISHED)
+        ? establishedCondition(version, result)
+            .map(condition -> DefinitionConditions.with(result, condition, now))
+            .orElse(result)
+        : result;
+  }
+
+  /// Serves a definition whose names have just been accepted, and returns its condition
+  /// `Established`; empty if this server cannot serve it yet.
+  ///
+  /// @param version the stored definition
+  /// @param definition the same with the accepted names
+  private Optional<Condition> establishedCondition(ObjectVersion version, ObjectValue definition) {
+    Optional<String> bundle =
+        definition.text("spec", "conversion", "webhook", "clientConfig", "caBundle");
+    if (bundle.flatMap(CaBundleCheck::error).isPresent()) {
+      return Optional.of(
+          new Condition(
+              DefinitionConditions.ESTABLISHED,
+              DefinitionConditions.FALSE,
+              "InvalidCABundle",
+              "The conversion webhook CABundle is invalid"));
+    }
+    return isServed(version, definition)
+        ? Optional.of(
+            new Condition(
+                DefinitionConditions.ESTABLISHED,
+                DefinitionConditions.TRUE,
+                "InitialNamesAccepted",
+                "the initial names have been accepted"))
+        : Optional.empty();
+  }
+
+  private boolean isServed(ObjectVersion version, ObjectValue definition) {
+    if (!served.serves(definition)) {
+      try {
+        served.serveAhead(version, definition.object("status").orElseThrow());
+      } catch (StorageException failed) {
+        // The next round tries again, when the watch has brought the accepted names.
+        return false;
+      }
+    }
+    return served.serves(definition);
+  }
+
+  /// Returns the definition with its accepted names, the condition `NamesAccepted`, and
+  /// `Established` as false until it is established.
+  private ObjectValue withNames(ObjectValue definition, Instant now) {
+    AcceptedNames accepted =
+        AcceptedNames.of(definition, definitionsOf(definition.text("spec", "group").orElse("")));
+    if (definition.object("status", "acceptedNames").equals(Optional.of(accepted.names()))
+        && accepted.condition().isSetOn(definition)) {
+      return definition;
+    }
+    ObjectValue named =
+        DefinitionConditions.with(
+            definition.withAt(accepted.names(), "status", "acceptedNames"),
+            accepted.condition(),
+            now);
+    if (DefinitionConditions.isTrue(definition, DefinitionConditions.ESTABLISHED)) {
+      return named;
+    }
+    boolean allAccepted = accepted.condition().status().equals(DefinitionConditions.TRUE);
+    if (!allAccepted
+        && DefinitionConditions.find(definition, DefinitionConditions.ESTABLISHED).isPresent()) {
+      return named;
+    }
+    return DefinitionConditions.with(
+        named,
+        new Condition(
+            DefinitionConditions.ESTABLISHED,
+            DefinitionConditions.FALSE,
+            allAccepted ? "Installing" : "NotAccepted",
+            allAccepted ? "the initial names have been accepted" : "not all names are accepted"),
+        now);
+  }
+
+  private static ObjectValue withSchemaConditions(
+      ObjectValue definition, SchemaAssessment assessment, Instant now) {
+    ObjectValue result = definition;
+    for (Condition approval : approvalConditions(definition)) {
+      if (!approval.isSetOn(result)) {
+        result = DefinitionConditions.with(result, approval, now);
+      }
+    }
+    Optional<Condition> nonStructural = assessment.nonStructural();
+    if (nonStructural.isPresent()) {
+      return nonStructural.get().isSetOn(result)
+          ? result
+          : DefinitionConditions.with(result, nonStructural.get(), now);
+    }
+    return DefinitionConditions.find(result, DefinitionConditions.NON_STRUCTURAL_SCHEMA).isPresent()
+        ? DefinitionConditions.without(result, DefinitionConditions.NON_STRUCTURAL_SCHEMA)
+        : result;
+  }
+
+  /// Returns the known definitions of a group. Their names end with the name of the group.
+  private List<ObjectValue> definitionsOf(String group) {
+    String end = "." + group;
+    List<ObjectValue> found = new ArrayList<>();
+    knownDefinitions.forEach(
+        (name, definition) -> {
+          if (name.endsWith(end)) {
+            found.add(definition.withoutSchemas());
+          }
+        });
+    return found;
+  }
+
+  private static List<Condition> approvalConditions(ObjectValue definition) {
+    return DefinitionAssessment.apiApproval(definition).stream()
+        .map(
+            found ->
+                new Condition(
+                    DefinitionConditions.API_APPROVAL,
+                    found.holds() ? DefinitionConditions.TRUE : DefinitionConditions.FALSE,
+                    found.reason(),
+                    found.message()))
+        .toList();
+  }
+
+  /// Assesses the schemas of a definition, unless that was done for its generation.
+  private static SchemaAssessment assess(
+      ObjectValue definition, Optional<SchemaAssessment> before) {
+    String uid = DefinitionStatusWriter.uid(definition);
+    long generation = definition.integer("metadata", "generation").orElse(0L);
+    return before
+        .filter(last -> last.uid().equals(uid) && last.generation() == generation)
+        .orElseGet(() -> new SchemaAssessment(uid, generation, nonStructuralCondition(definition)));
+  }
+
+  private static Optional<Condition> nonStructuralCondition(ObjectValue definition) {
+    return DefinitionAssessment.nonStructural(definition)
+        .map(
+            found ->
+                new Condition(
+                    DefinitionConditions.NON_STRUCTURAL_SCHEMA,
+                    found.holds() ? DefinitionConditions.TRUE : DefinitionConditions.UNKNOWN,
+                    found.reason(),
+                    found.message()));
+  }
+}

@@ -1,0 +1,356 @@
+package io.binnacle.customresources;
+
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apis.core.namespace.ParallelDeleter;
+import io.binnacle.customresources.DefinitionConditions.Condition;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kernel.registry.ResourceVersions;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes the objects of CustomResourceDefinitions that are being deleted, and then removes the
+/// definitions' finalizer, as upstream's `CRDFinalizer`. All state is in the store, so that another
+/// server, or this one after a restart, can continue.
+public final class InstanceDeletionController {
+  /// The finalizer that a definition gets when it is deleted.
+  public static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
+
+  private static final Logger LOG = LoggerFactory.getLogger(InstanceDeletionController.class);
+
+  /// How often to check whether this server is the leader, and to retry after failures.
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /// How long to wait before the first deletion. Meanwhile the other servers learn that the
+  /// definition is being deleted, and begin to refuse new objects.
+  private static final Duration START_DELAY = Duration.ofMillis(200);
+
+  /// How often to check whether the objects are gone.
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+  /// How long to wait for the objects to be gone. Then those that are left are deleted again.
+  private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(5);
+
+  /// After this time a condition of the definition says that objects remain.
+  private static final Duration REPORT_DELAY = Duration.ofMinutes(1);
+
+  /// Built-in resources that have the same keys in the store as custom resources of the same name
+  /// would have. Their objects must not be deleted with a definition of that name.
+  private static final Set<String> OVERLAPPING =
+      Set.of(
+          "apiservices.apiregistration.k8s.io", "customresourcedefinitions.apiextensions.k8s.io");
+
+  private static final UserInfo SELF =
+      UserInfo.of("system:apiserver", UserInfo.MASTERS, UserInfo.ALL_AUTHENTICATED);
+
+  private final ServedDefinitions served;
+  private final Supplier<ResourceCatalog> catalog;
+  private final ObjectStore store;
+  private final ParallelDeleter deleter;
+  private final DefinitionStatusWriter writer;
+  private final BooleanSupplier isLeader;
+  private final TaskScope threads;
+  private final ServerTime time;
+  private final ResourceDefinition definitions;
+
+  /// The uids of the definitions for which a thread is running.
+  private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
+
+  /// @param served the definitions that this server serves
+  /// @param isLeader whether this server is the leader, which does the work
+  public InstanceDeletionController(
+      ServedDefinitions served,
+      Supplier<ResourceCatalog> catalog,
+      ObjectStore store,
+      OperationDispatcher operations,
+      BooleanSupplier isLeader,
+      TaskScope threads,
+      ServerTime time) {
+    this.served = served;
+    this.catalog = catalog;
+    this.store = store;
+    this.deleter = new ParallelDeleter(operations, threads, SELF);
+    this.writer = new DefinitionStatusWriter(operations);
+    this.isLeader = isLeader;
+    this.threads = threads;
+    this.time = time;
+    this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
+  }
+
+  /// Runs until interrupted.
+  public void run() throws InterruptedException {
+    threads.run(
+        starter -> {
+          long seen = ServedDefinitions.NO_CHANGE_SEEN;
+          while (true) {
+            seen = served.awaitChange(seen, POLL_INTERVAL);
+            if (isLeader.getAsBoolean()) {
+              served.terminating().forEach(definition -> startIfTerminating(definition, starter));
+            }
+          }
+        });
+  }
+
+  private static boolean isTerminating(ObjectValue definition) {
+    return definition.text("metadata", "deletionTimestamp").isPresent()
+        && definition.items("metadata", "finalizers").contains(Value.of(FINALIZER));
+  }
+
+  private void startIfTerminating(ObjectValue definition, TaskScope.TaskStarter starter) {
+    if (!isTerminating(definition)) {
+      return;
+    }
+    String uid = DefinitionStatusWriter.uid(definition);
+    if (inProgress.add(uid)) {
+      starter.start(() -> runDeletion(definition.text("metadata", "name").orElse(""), uid));
+    }
+  }
+
+  private void runDeletion(String name, String uid) {
+    try {
+      new Deletion(name, uid).run();
+    } catch (ApiException failed) {
+      LOG.atLevel(ShutdownLogging.failureLevel())
+          .addKeyValue("definition", name)
+          .addKeyValue("cause", failed.getMessage())
+          .log("cannot delete a CustomResourceDefinition yet; trying again");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      inProgress.remove(uid);
+    }
+  }
+
+  /// The deletion of one definition. Confined to one thread.
+  private final class Deletion {
+    private final String name;
+    private final String uid;
+    private final long startNanos = System.nanoTime();
+
+    Deletion(String name, String uid) {
+      this.name = name;
+      this.uid = uid;
+    }
+
+    void run() throws InterruptedException {
+      Optional<ObjectValue> definition =
+          report(
+              DefinitionConditions.TRUE,
+              "InstanceDeletionInProgress",
+              "CustomResource deletion is in progress");
+      if (definition.isEmpty()) {
+        return;
+      }
+      if (OVERLAPPING.contains(name)) {
+        removeFinalizer(
+            "OverlappingBuiltInResource", "instances overlap with built-in resources in storage");
+      } else if (!ServedDefinitions.areNamesDecided(definition.get())) {
+        // The definition may have objects already. Once its names are accepted or refused, another
+        // attempt starts.
+        return;
+      } else if (!ServedDefinitions.hasAcceptedNames(definition.get())) {
+        removeFinalizer("NeverEstablished", "resource was never established");
+      } else if (deleteInstances()) {
+        removeFinalizer("InstanceDeletionCompleted", "removed all instances");
+      }
+    }
+
+    /// Deletes all objects and waits until their finalizers are done.
+    ///
+    /// @return whether all objects are gone; false if this server can stop, because it no longer
+    ///   leads or the definition is gone
+    private boolean deleteInstances() throws InterruptedException {
+      time.pause(START_DELAY);
+      while (isLeader.getAsBoolean() && currentDefinition().isPresent()) {
+        if (served.isTerminating(name, uid)) {
+          Optional<ResourceDefinition> resource = served.deletionResource(name);
+          if (resource.isEmpty() || deleteOnce(resource.get())) {
+            return true;
+          }
+        }
+        time.pause(CHECK_INTERVAL);
+      }
+      return false;
+    }
+
+    /// Deletes the existing objects, and waits some time until they are gone.
+    ///
+    /// @return whether there were no objects left
+    private boolean deleteOnce(ResourceDefinition resource) throws InterruptedException {
+      try {
+        if (isEmpty(resource, new ListVersion.Latest())) {
+          return true;
+        }
+        delete(resource);
+        awaitEmpty(resource);
+      } catch (ApiException unreadable) {
+        report(
+            DefinitionConditions.TRUE,
+            "InstanceDeletionFailed",
+            "could not list instances: " + unreadable.status().message());
+        time.pause(POLL_INTERVAL);
+      }
+      return false;
+    }
+
+    /// Returns the definition; empty once it is gone. The objects of a new definition with the same
+    /// name must stay, hence the check of the uid.
+    private Optional<ObjectValue> currentDefinition() {
+      return store
+          .get(definitions, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
+          .map(ObjectVersion::value)
+          .filter(
+              definition ->
+                  isTerminating(definition) && DefinitionStatusWriter.uid(definition).equals(uid));
+    }
+
+    private boolean isEmpty(ResourceDefinition resource, ListVersion version) {
+      return !store
+          .snapshot(resource, version, Deadline.usual())
+          .in(ObjectStore.ALL_NAMESPACES)
+          .iterator()
+          .hasNext();
+    }
+
+    private void delete(ResourceDefinition resource) throws InterruptedException {
+      List<ObjectValue> objects = new ArrayList<>();
+      for (ObjectVersion object :
+          store
+              .snapshot(resource, new ListVersion.Any(), Deadline.usual())
+              .in(ObjectStore.ALL_NAMESPACES)) {
+        if (object.value().text("metadata", "deletionTimestamp").isEmpty()) {
+          objects.add(object.value());
+        }
+      }
+      Optional<ResourceDefinition> servedVersion = servedVersion(resource);
+      if (servedVersion.isEmpty()) {
+        objects.forEach(object -> deleteUnserved(resource, object));
+        return;
+      }
+      String failure = deleter.delete(servedVersion.get().address(), objects);
+      if (!failure.isEmpty()) {
+        report(
+            DefinitionConditions.TRUE,
+            "InstanceDeletionFailed",
+            "could not issue all deletes: " + failure);
+      }
+    }
+
+    /// Finds a served version of a resource: the given one if it is served, or else any other.
+    private Optional<ResourceDefinition> servedVersion(ResourceDefinition resource) {
+      return catalog
+          .get()
+          .find(resource.address())
+          .or(
+              () ->
+                  catalog.get().all().stream()
+                      .filter(
+                          other ->
+                              other
+                                  .address()
+                                  .qualifiedResource()
+                                  .equals(resource.address().qualifiedResource()))
+                      .findFirst());
+    }
+
+    /// Deletes an object that no request can reach because no version is served. An object with
+    /// finalizers stays: the controllers that remove them need a served version.
+    private void deleteUnserved(ResourceDefinition resource, ObjectValue object) {
+      var _ =
+          store.update(
+              resource,
+              new ObjectKey(
+                  object.text("metadata", "namespace").orElse(""),
+                  object.text("metadata", "name").orElse("")),
+              stored ->
+                  stored
+                      .map(ObjectVersion::value)
+                      .filter(value -> value.items("metadata", "finalizers").isEmpty())
+                      .<UpdateAction>map(UpdateAction.Delete::new)
+                      .orElseGet(UpdateAction.None::new),
+              Deadline.usual());
+    }
+
+    private void awaitEmpty(ResourceDefinition resource) throws InterruptedException {
+      long end = System.nanoTime() + REPEAT_INTERVAL.toNanos();
+      while (System.nanoTime() - end < 0 && !isEmpty(resource, new ListVersion.Any())) {
+        time.pause(CHECK_INTERVAL);
+      }
+      if (System.nanoTime() - startNanos > REPORT_DELAY.toNanos()) {
+        report(
+            DefinitionConditions.TRUE,
+            "InstanceDeletionCheck",
+            "could not confirm zero CustomResources remaining: context deadline exceeded");
+      }
+    }
+
+    private Optional<ObjectValue> report(String status, String reason, String message) {
+      return update(definition -> withTerminating(definition, status, reason, message));
+    }
+
+    private ObjectValue withTerminating(
+        ObjectValue definition, String status, String reason, String message) {
+      return DefinitionConditions.with(
+          definition,
+          new Condition(DefinitionConditions.TERMINATING, status, reason, message),
+          time.clock().instant().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /// Removes the finalizer, which deletes the definition unless it has other finalizers.
+    private void removeFinalizer(String reason, String message) {
+      var _ =
+          update(
+              definition -> {
+                ObjectValue updated =
+                    withTerminating(definition, DefinitionConditions.FALSE, reason, message);
+                List<Value> remaining =
+                    updated.items("metadata", "finalizers").stream()
+                        .filter(finalizer -> !finalizer.equals(Value.of(FINALIZER)))
+                        .toList();
+                return remaining.isEmpty()
+                    ? updated.withoutAt("metadata", "finalizers")
+                    : updated.withAt(new ListValue(remaining), "metadata", "finalizers");
+              });
+    }
+
+    /// Updates the definition unless it is gone. Tries again if it was changed meanwhile.
+    ///
+    /// @return the definition as it was written; empty if it is gone
+    private Optional<ObjectValue> update(UnaryOperator<ObjectValue> change) {
+      while (true) {
+        Optional<ObjectValue> before = currentDefinition();
+        if (before.isEmpty()) {
+          return before;
+        }
+        ObjectValue changed = change.apply(before.get());
+        if (changed.equals(before.get()) || writer.update(changed).isPresent()) {
+          return Optional.of(changed);
+        }
+      }
+    }
+  }
+}

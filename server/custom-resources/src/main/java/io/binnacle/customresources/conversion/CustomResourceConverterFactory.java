@@ -1,0 +1,77 @@
+package io.binnacle.customresources.conversion;
+
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.spi.model.Status;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.transport.webhook.WebhookClient;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Creates the converters of CustomResourceDefinitions. Thread-safe.
+public final class CustomResourceConverterFactory {
+  private final WebhookClient webhooks;
+
+  public CustomResourceConverterFactory(WebhookClient webhooks) {
+    this.webhooks = webhooks;
+  }
+
+  /// Creates the converter that `spec.conversion` of a definition specifies.
+  public CustomResourceConverter create(ObjectValue definition) {
+    String group = definition.text("spec", "group").orElse("");
+    Set<String> versions =
+        definition.items("spec", "versions").stream()
+            .map(version -> group + "/" + ((ObjectValue) version).text("name").orElse(""))
+            .collect(Collectors.toUnmodifiableSet());
+    CustomResourceConverter converter =
+        definition.text("spec", "conversion", "strategy").orElse("None").equals("Webhook")
+            ? new WebhookConverter(
+                webhooks,
+                definition
+                    .object("spec", "conversion", "webhook", "clientConfig")
+                    .orElse(ObjectValue.empty()),
+                definition
+                    .items("spec", "conversion", "webhook", "conversionReviewVersions")
+                    .stream()
+                    .map(version -> ((TextValue) version).text())
+                    .toList())
+            : (objects, apiVersion, _) ->
+                objects.stream().map(object -> withVersion(object, apiVersion)).toList();
+    return (objects, apiVersion, deadline) -> {
+      checkVersions(objects, apiVersion, versions);
+      return converter.convert(objects, apiVersion, deadline);
+    };
+  }
+
+  private static ObjectValue withVersion(ObjectValue object, String apiVersion) {
+    return object.text("apiVersion").orElse("").equals(apiVersion)
+        ? object
+        : object.with("apiVersion", Value.of(apiVersion));
+  }
+
+  /// Throws an exception if the definition does not have one of the versions, or no longer has it.
+  private static void checkVersions(
+      List<ObjectValue> objects, String apiVersion, Set<String> versions) {
+    if (!versions.contains(apiVersion)) {
+      throw failure("request to convert CR to an invalid group/version: " + apiVersion);
+    }
+    for (int i = 0; i < objects.size(); i++) {
+      String from = objects.get(i).text("apiVersion").orElse("");
+      if (!versions.contains(from)) {
+        throw failure(
+            objects.size() == 1
+                ? "request to convert CR from an invalid group/version: " + from
+                : "request to convert CR list failed, list index "
+                    + i
+                    + " has invalid group/version: "
+                    + from);
+      }
+    }
+  }
+
+  static ApiException failure(String message) {
+    return new ApiException(Status.failure(500, "", message));
+  }
+}

@@ -1,0 +1,7 @@
+/// Serves custom resources: watches the CustomResourceDefinitions, and makes a served resource for
+/// each of their versions. Sets the conditions of the definitions, and deletes the objects of
+/// deleted ones.
+@NullMarked
+package io.binnacle.customresources;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,261 @@
+package io.binnacle.discovery;
+
+import io.binnacle.discovery.ApiOperation.OperationResponse;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.structural.CustomResourceOpenApi.Format;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Creates the OpenAPI documents. In OpenAPI 3 there is one for each API group and one for each
+/// group version; in OpenAPI 2 there is a single one. Thread-safe.
+final class OpenApiDocuments {
+  private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
+
+  /// The resources whose objects are deleted only after a controller has removed a finalizer.
+  private static final Set<String> WITH_FINALIZERS =
+      Set.of("namespaces", "customresourcedefinitions.apiextensions.k8s.io");
+
+  private static final GroupVersionKind CORE = new GroupVersionKind("", "v1", "");
+
+  private final ResourceCatalog catalog;
+
+  /// @param catalog the catalog of the built-in resources
+  OpenApiDocuments(ResourceCatalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /// Returns the names of the OpenAPI 3 documents: the API paths that they describe, without the
+  /// leading slash, e.g. `apis/apps/v1`.
+  SortedSet<String> names() {
+    SortedSet<String> names = new TreeSet<>(List.of("api", "apis", "version"));
+    catalog
+        .groups()
+        .forEach(
+            (group, versions) -> {
+              String root = group.isEmpty() ? "api" : "apis/" + group;
+              names.add(root);
+              versions.forEach(version -> names.add(root + "/" + version));
+            });
+    return names;
+  }
+
+  /// Returns the OpenAPI 3 document of a name that [#names] returns.
+  ObjectValue openApi3(String name) {
+    String[] parts = name.split("/", -1);
+    boolean core = parts[0].equals("api");
+    boolean ofGroupVersion = core ? parts.length == 2 : parts.length == 3;
+    Map<String, List<ApiOperation>> paths = new TreeMap<>();
+    SchemaDescriptions descriptions = SchemaDescriptions.load();
+    List<GroupVersionKind> groups = new ArrayList<>(List.of(CORE));
+    if (ofGroupVersion) {
+      String group = core ? "" : parts[1];
+      GroupVersionKind groupVersion = new GroupVersionKind(group, parts[parts.length - 1], "");
+      if (!core) {
+        groups.add(groupVersion);
+      }
+      addGroupVersionPaths(
+          groupVersion, catalog.of(group, groupVersion.version()), descriptions, paths);
+    } else {
+      addDiscoveryPaths(name, paths);
+    }
+    return document(paths, descriptions, Format.V3, groups);
+  }
+
+  /// Returns the OpenAPI 2 document.
+  ObjectValue openApi2() {
+    Map<String, List<ApiOperation>> paths = new TreeMap<>();
+    SchemaDescriptions descriptions = SchemaDescriptions.load();
+    for (String name : names()) {
+      addDiscoveryPaths(name, paths);
+    }
+    List<GroupVersionKind> groups = groupVersions(catalog);
+    for (GroupVersionKind groupVersion : groups) {
+      addGroupVersionPaths(
+          groupVersion,
+          catalog.of(groupVersion.group(), groupVersion.version()),
+          descriptions,
+          paths);
+    }
+    return document(paths, descriptions, Format.V2, groups);
+  }
+
+  /// Returns all groups and versions, sorted, with an empty kind.
+  static List<GroupVersionKind> groupVersions(ResourceCatalog catalog) {
+    List<GroupVersionKind> groupVersions = new ArrayList<>();
+    new TreeMap<>(catalog.groups())
+        .forEach(
+            (group, versions) ->
+                versions.stream()
+                    .sorted()
+                    .forEach(
+                        version -> groupVersions.add(new GroupVersionKind(group, version, ""))));
+    return groupVersions;
+  }
+
+  private void addGroupVersionPaths(
+      GroupVersionKind groupVersion,
+      List<ServedResource> resources,
+      SchemaDescriptions descriptions,
+      Map<String, List<ApiOperation>> paths) {
+    OptionParameters options = new OptionParameters(catalog.schemas(), descriptions);
+    SubresourceSchemas subresourceSchemas = new SubresourceSchemas(catalog.schemas());
+    String root = groupVersion.group().isEmpty() ? "/api/" : "/apis/" + groupVersion.group() + "/";
+    paths.put(
+        root + groupVersion.version() + "/",
+        List.of(
+            discoveryOperation(
+                "get"
+                    + OperationNames.groupName(groupVersion.group(), groupVersion.version())
+                    + "APIResources",
+                "get available resources",
+                OperationNames.tag(groupVersion.group(), groupVersion.version()),
+                META + "APIResourceList")));
+    for (ServedResource resource : resources) {
+      paths.putAll(
+          new ResourcePaths(
+                  resource.definition(),
+                  options,
+                  subresourceSchemas,
+                  documentsDeletedObject(resource))
+              .byPath());
+    }
+  }
+
+  /// Returns whether a DELETE is documented to respond with the object. For kinds with finalizers
+  /// upstream documents a Status, although the response is the object.
+  private static boolean documentsDeletedObject(ServedResource resource) {
+    return resource.strategy().traits().has(StrategyOption.RETURNS_DELETED)
+        && !WITH_FINALIZERS.contains(resource.definition().address().qualifiedResource());
+  }
+
+  /// Adds the path of a discovery document or of `/version`.
+  private static void addDiscoveryPaths(String name, Map<String, List<ApiOperation>> paths) {
+    String[] parts = name.split("/", -1);
+    Optional<ApiOperation> operation =
+        switch (parts[0]) {
+          case "version" ->
+              Optional.of(
+                  discoveryOperation(
+                      "getCodeVersion",
+                      "get the version information for this server",
+                      "version",
+                      "io.k8s.apimachinery.pkg.version.Info"));
+          case "api" ->
+              parts.length > 1
+                  ? Optional.empty()
+                  : Optional.of(
+                      discoveryOperation(
+                          "getCoreAPIVersions",
+                          "get available API versions",
+                          "core",
+                          META + "APIVersions"));
+          default ->
+              switch (parts.length) {
+                case 1 ->
+                    Optional.of(
+                        discoveryOperation(
+                            "getAPIVersions",
+                            "get available API versions",
+                            "apis",
+                            META + "APIGroupList"));
+                case 2 ->
+                    Optional.of(
+                        discoveryOperation(
+                            "get" + OperationNames.groupName(parts[1]) + "APIGroup",
+                            "get information of a group",
+                            OperationNames.tag(parts[1]),
+                            META + "APIGroup"));
+                default -> Optional.empty();
+              };
+        };
+    operation.ifPresent(found -> paths.put("/" + name + "/", List.of(found)));
+  }
+
+  private static ApiOperation discoveryOperation(
+      String id, String text, String tag, String schema) {
+    List<String> mediaTypes =
+        tag.equals("version") ? List.of("application/json") : ResourcePaths.MEDIA_TYPES;
+    return new ApiOperation(
+        "get",
+        id,
+        text,
+        tag,
+        "",
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        PathOperations.responses(schema, 200),
+        // As upstream, `consumes` has the media types of the response too.
+        mediaTypes,
+        mediaTypes);
+  }
+
+  private ObjectValue document(
+      Map<String, List<ApiOperation>> paths,
+      SchemaDescriptions descriptions,
+      Format format,
+      List<GroupVersionKind> groups) {
+    OpenApiSchemas schemas = new OpenApiSchemas(catalog, descriptions, format, groups);
+    for (List<ApiOperation> operations : paths.values()) {
+      for (ApiOperation operation : operations) {
+        operation.body().ifPresent(body -> schemas.add(body.schema()));
+        operation.responses().stream()
+            .map(OperationResponse::schema)
+            .filter(schema -> !schema.isEmpty() && !schema.equals("string"))
+            .forEach(schemas::add);
+      }
+    }
+    ObjectValue written = new OpenApiPaths(format).write(paths);
+    ObjectValue info =
+        ObjectValue.builder()
+            .put("title", "Kubernetes")
+            .put("version", ServerVersion.KUBERNETES)
+            .build();
+    if (format == Format.V3) {
+      return ObjectValue.builder()
+          .put("openapi", "3.0.0")
+          .put("info", info)
+          .put("paths", written)
+          .put(
+              "components",
+              ObjectValue.builder()
+                  .put("schemas", schemas.all())
+                  .put("securitySchemes", security())
+                  .build())
+          .build();
+    }
+    SharedParameters parameters = new SharedParameters();
+    ObjectValue pathsWithReferences = parameters.replace(written);
+    return ObjectValue.builder()
+        .put("swagger", "2.0")
+        .put("info", info)
+        .put("paths", pathsWithReferences)
+        .put("definitions", schemas.all())
+        .put("parameters", parameters.all())
+        .put("securityDefinitions", security())
+        .put("security", ListValue.of(ObjectValue.of("BearerToken", new ListValue(List.of()))))
+        .build();
+  }
+
+  private static ObjectValue security() {
+    return ObjectValue.of(
+        "BearerToken",
+        ObjectValue.builder()
+            .put("description", "Bearer Token authentication")
+            .put("type", "apiKey")
+            .put("name", "authorization")
+            .put("in", "header")
+            .build());
+  }
+}

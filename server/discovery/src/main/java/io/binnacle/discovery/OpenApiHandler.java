@@ -1,0 +1,238 @@
+package io.binnacle.discovery;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.discovery.OpenApi2Encoding.Part;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.negotiation.DocumentNegotiation;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/// Serves the OpenAPI documents: in OpenAPI 3 one for each group version, and in OpenAPI 2 a single
+/// one, in JSON and in the protobuf that Go clients ask for. Documents are created on first use.
+/// Those of the built-in resources are kept; those of custom resources only as long as clients ask
+/// for them. Clients that request an OpenAPI 3 document by its hash can cache it indefinitely.
+/// Thread-safe.
+public final class OpenApiHandler implements PathHandler {
+  private static final String V2 = "/openapi/v2";
+  private static final String JSON = "application/json";
+  private static final long KEPT_SECONDS = 60;
+
+  /// The key of the only value in [#customDocuments].
+  private static final String ONLY_KEY = "";
+
+  /// The type that Go clients request. It is not a valid media type, so responses do not use it.
+  private static final String REQUESTED_PROTOBUF =
+      "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
+
+  private static final OpenApi2Encoding IN_JSON = new OpenApi2Json();
+  private static final OpenApi2Encoding IN_PROTOBUF = new OpenApi2Protobuf();
+
+  /// The date format of upstream's `Expires`, which names the time zone UTC instead of GMT.
+  private static final DateTimeFormatter EXPIRY =
+      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'UTC'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  private final Supplier<ResourceCatalog> catalog;
+  private final Supplier<RemoteApis> remoteApis;
+  private final ResourceCatalog builtIn;
+  private final OpenApiDocuments documents;
+  private final SortedSet<String> builtInNames;
+  private final Clock clock;
+  private final AtomicReference<OpenApiIndex> index = new AtomicReference<>();
+  private final Map<String, byte[]> builtInOpenApi3 = new ConcurrentHashMap<>();
+  private final Map<OpenApi2Encoding, BuiltInOpenApi2> builtInOpenApi2 = new ConcurrentHashMap<>();
+  private final RecentlyUsedCache<CustomOpenApiDocuments> customDocuments =
+      new RecentlyUsedCache<>();
+  private final RecentlyUsedCache<byte[]> customOpenApi3 = new RecentlyUsedCache<>();
+  private final RecentlyUsedCache<Part> customOpenApi2 = new RecentlyUsedCache<>();
+  private final RecentlyUsedCache<RemotePart> remoteOpenApi2 = new RecentlyUsedCache<>();
+
+  /// The OpenAPI 2 document of the built-in resources.
+  ///
+  /// @param otherMembers its members other than `paths` and `definitions`
+  /// @param part its `paths` and `definitions`, encoded
+  private record BuiltInOpenApi2(ObjectValue otherMembers, Part part) {}
+
+  /// The documents of other servers, merged.
+  ///
+  /// @param parameters the parameters that the document of the built-in resources lacks
+  private record RemotePart(ObjectValue parameters, Part part) {}
+
+  /// @param builtIn the catalog of the built-in resources
+  /// @param catalog returns the current catalog
+  /// @param remoteApis returns the APIs of other servers
+  public OpenApiHandler(
+      ResourceCatalog builtIn,
+      Supplier<ResourceCatalog> catalog,
+      Supplier<RemoteApis> remoteApis,
+      Clock clock) {
+    this.catalog = catalog;
+    this.remoteApis = remoteApis;
+    this.builtIn = builtIn;
+    this.documents = new OpenApiDocuments(builtIn);
+    this.builtInNames = documents.names();
+    this.clock = clock;
+  }
+
+  /// Drops the documents of custom resources that no client has requested recently. Runs until
+  /// interrupted.
+  public void run() throws InterruptedException {
+    while (true) {
+      TimeUnit.SECONDS.sleep(KEPT_SECONDS);
+      customDocuments.dropUnused();
+      customOpenApi3.dropUnused();
+      customOpenApi2.dropUnused();
+      remoteOpenApi2.dropUnused();
+    }
+  }
+
+  private OpenApiIndex index() {
+    ResourceCatalog now = catalog.get();
+    RemoteApis remote = remoteApis.get();
+    return index.updateAndGet(
+        known ->
+            known != null && known.isFor(now, remote)
+                ? known
+                : new OpenApiIndex(now, remote, builtInNames));
+  }
+
+  @Override
+  public Optional<Response> answer(RawRequest request) {
+    String path = request.path();
+    if (path.equals(OpenApiIndex.V3)) {
+      OpenApiIndex current = index();
+      return Optional.of(current.tag().answer(request, JSON, () -> List.of(current.json())));
+    }
+    if (path.startsWith(OpenApiIndex.V3 + "/")) {
+      String name = path.substring(OpenApiIndex.V3.length() + 1);
+      OpenApiIndex current = index();
+      return Optional.of(
+          current
+              .tag(name)
+              .map(tag -> answerOpenApi3(name, tag, current, request))
+              .orElse(new Response.Content(404, "", List.of(), List.of())));
+    }
+    return path.equals(V2) ? Optional.of(answerOpenApi2(request)) : Optional.empty();
+  }
+
+  private Response answerOpenApi3(
+      String name, EntityTag tag, OpenApiIndex current, RawRequest request) {
+    if (DocumentNegotiation.preferredMediaType(request.headers(), List.of(JSON)).isEmpty()) {
+      return notAcceptable();
+    }
+    Optional<String> hash = request.query().first("hash").filter(value -> !value.isEmpty());
+    if (hash.isPresent() && !hash.get().equals(tag.hash())) {
+      return tag.redirect(JSON, current.address(name));
+    }
+    Response answer = tag.answer(request, JSON, () -> List.of(openApi3(name, tag, current)));
+    if (hash.isEmpty()) {
+      return answer;
+    }
+    String expiry = EXPIRY.format(clock.instant().atZone(ZoneOffset.UTC).plusYears(1));
+    return answer.withHeaders(
+        List.of(new Header("Cache-Control", "public, immutable"), new Header("Expires", expiry)));
+  }
+
+  private byte[] openApi3(String name, EntityTag tag, OpenApiIndex current) {
+    if (builtInNames.contains(name)) {
+      return builtInOpenApi3.computeIfAbsent(name, _ -> JsonWriter.write(documents.openApi3(name)));
+    }
+    return customOpenApi3.get(
+        tag.hash(),
+        () ->
+            JsonWriter.write(
+                customDocuments()
+                    .openApi3(current.customResources(name.substring("apis/".length())))));
+  }
+
+  private CustomOpenApiDocuments customDocuments() {
+    return customDocuments.get(ONLY_KEY, () -> new CustomOpenApiDocuments(builtIn));
+  }
+
+  private Response answerOpenApi2(RawRequest request) {
+    Optional<String> mediaType =
+        DocumentNegotiation.preferredMediaType(
+            request.headers(), List.of(JSON, REQUESTED_PROTOBUF, IN_PROTOBUF.mediaType()));
+    if (mediaType.isEmpty()) {
+      return notAcceptable();
+    }
+    OpenApi2Encoding encoding = mediaType.get().equals(JSON) ? IN_JSON : IN_PROTOBUF;
+    OpenApiIndex current = index();
+    return current
+        .openApi2Tag()
+        .answer(request, encoding.mediaType(), () -> openApi2(encoding, current));
+  }
+
+  private List<byte[]> openApi2(OpenApi2Encoding encoding, OpenApiIndex current) {
+    BuiltInOpenApi2 known = builtInOpenApi2.computeIfAbsent(encoding, this::encodeBuiltIn);
+    List<Part> parts = new ArrayList<>();
+    for (ServedResource resource : current.customResources()) {
+      String key = encoding.mediaType() + " " + CustomOpenApiDocuments.identity(resource);
+      parts.add(
+          customOpenApi2.get(
+              key,
+              () -> {
+                CustomOpenApiDocuments.OpenApi2Part part = customDocuments().openApi2(resource);
+                return encoding.encodePart(part.paths(), part.definitions());
+              }));
+    }
+    ObjectValue otherMembers = known.otherMembers();
+    if (!current.remoteDocuments().isEmpty()) {
+      RemotePart remote =
+          remoteOpenApi2.get(
+              encoding.mediaType() + " " + current.openApi2Tag().hash(),
+              () -> mergeRemote(encoding, current));
+      parts.add(remote.part());
+      ObjectValue.Builder parameters =
+          ObjectValue.builder()
+              .putAll(otherMembers.object("parameters").orElse(ObjectValue.empty()));
+      otherMembers =
+          otherMembers.with("parameters", parameters.putAll(remote.parameters()).build());
+    }
+    // The built-in part is the last: if a custom resource has a schema of the same name, clients
+    // use the last one.
+    parts.add(known.part());
+    return encoding.document(otherMembers, parts);
+  }
+
+  private RemotePart mergeRemote(OpenApi2Encoding encoding, OpenApiIndex current) {
+    BuiltInOpenApi2 own = builtInOpenApi2.computeIfAbsent(IN_JSON, this::encodeBuiltIn);
+    OpenApi2Merger merger =
+        new OpenApi2Merger(
+            OpenApi2Json.definitions(own.part()),
+            own.otherMembers().object("parameters").orElse(ObjectValue.empty()));
+    current.remoteDocuments().forEach(merger::add);
+    return new RemotePart(
+        merger.parameters(), encoding.encodePart(merger.paths(), merger.definitions()));
+  }
+
+  private BuiltInOpenApi2 encodeBuiltIn(OpenApi2Encoding encoding) {
+    ObjectValue document = documents.openApi2();
+    return new BuiltInOpenApi2(
+        document.without("paths").without("definitions"),
+        encoding.encodePart(
+            document.object("paths").orElseThrow(), document.object("definitions").orElseThrow()));
+  }
+
+  /// Returns 406 Not Acceptable, with an empty body as upstream.
+  private static Response notAcceptable() {
+    return new Response.Content(406, "", List.of(new Header("Vary", "Accept")), List.of());
+  }
+}

@@ -1,0 +1,125 @@
+package io.binnacle.discovery;
+
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Facts about the built-in types that only OpenAPI shows, such as unions, enums and nullable
+/// fields. Read from `extras.txt`, whose first lines describe its format. Immutable.
+final class SchemaExtras {
+  private static final Set<String> CORE_KINDS =
+      Set.of("Status", "APIGroup", "APIGroupList", "APIResourceList", "APIVersions");
+  private static final Set<String> OF_EVERY_GROUP = Set.of("DeleteOptions", "WatchEvent");
+
+  private final Map<String, List<ObjectValue>> unions = new HashMap<>();
+  private final Map<String, List<String>> enums = new HashMap<>();
+  private final Map<String, List<String>> itemEnums = new HashMap<>();
+  private final Set<String> nullable = new HashSet<>();
+  private final Set<String> granular = new HashSet<>();
+
+  private SchemaExtras() {}
+
+  static SchemaExtras load() {
+    SchemaExtras extras = new SchemaExtras();
+    try (InputStream stream = SchemaExtras.class.getResourceAsStream("extras.txt")) {
+      if (stream == null) {
+        throw new IllegalStateException("the jar lacks extras.txt");
+      }
+      new String(stream.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.isBlank() && !line.startsWith("#"))
+          .forEach(extras::read);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return extras;
+  }
+
+  private void read(String line) {
+    String[] parts = line.split(" ", -1);
+    String name = "io.k8s." + parts[1];
+    List<String> values = List.of(parts).subList(2, parts.length);
+    switch (parts[0]) {
+      case "union" -> unions.computeIfAbsent(name, type -> new ArrayList<>()).add(union(values));
+      case "enum" -> enums.put(name, List.of(parts[2].split(",", -1)));
+      case "enums" -> itemEnums.put(name, List.of(parts[2].split(",", -1)));
+      case "nullable" -> nullable.add(name);
+      case "granular" -> granular.add(name);
+      default -> throw new IllegalArgumentException("extras.txt has an invalid line: " + line);
+    }
+  }
+
+  /// Parses a union: a discriminator or `-`, then its fields, each with the value that the
+  /// discriminator has for it.
+  private static ObjectValue union(List<String> words) {
+    ObjectValue.Builder union = ObjectValue.builder();
+    if (!words.getFirst().equals("-")) {
+      union.put("discriminator", words.getFirst());
+    }
+    Map<String, String> fields = new TreeMap<>();
+    for (String word : words.subList(1, words.size())) {
+      String[] pair = word.split("=", 2);
+      fields.put(pair[0], pair[1]);
+    }
+    ObjectValue.Builder names = ObjectValue.builder();
+    fields.forEach(names::put);
+    return union.put("fields-to-discriminateBy", names.build()).build();
+  }
+
+  /// Returns the unions of a type for `x-kubernetes-unions`; empty if it has none.
+  Optional<Value> unions(String type) {
+    return Optional.ofNullable(unions.get(type)).map(all -> new ListValue(new ArrayList<>(all)));
+  }
+
+  /// Returns the values of an enum field; none for other fields.
+  List<String> enumValues(String field) {
+    return enums.getOrDefault(field, List.of());
+  }
+
+  /// Returns the values of the enum that a list contains; none for other fields.
+  List<String> itemEnumValues(String field) {
+    return itemEnums.getOrDefault(field, List.of());
+  }
+
+  /// Returns whether a field that is always written can be null.
+  boolean isNullable(String field) {
+    return nullable.contains(field);
+  }
+
+  /// Returns the `x-kubernetes-map-type` of a field; empty if it has none.
+  Optional<String> mapType(String field) {
+    return granular.contains(field) ? Optional.of("granular") : Optional.empty();
+  }
+
+  /// Returns whether a type of apimachinery is a kind of the core group.
+  boolean isCoreKind(String goName) {
+    return CORE_KINDS.contains(goName);
+  }
+
+  /// Returns whether a type of apimachinery is a kind of every group.
+  boolean isKindOfEveryGroup(String goName) {
+    return OF_EVERY_GROUP.contains(goName);
+  }
+
+  /// Returns whether a type is that of the objects of a kind.
+  ///
+  /// @param type the name of the type's schema, e.g. `io.k8s.api.autoscaling.v1.Scale`
+  boolean isSchemaOf(String type, GroupVersionKind kind) {
+    String group = kind.group().replace(".k8s.io", "");
+    String packageName = group.isEmpty() ? "core" : group;
+    return type.equals("io.k8s.api." + packageName + "." + kind.version() + "." + kind.kind());
+  }
+}

@@ -1,0 +1,121 @@
+package io.binnacle.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.discovery.DiscoveredGroups.DiscoveredVersion;
+import io.binnacle.discovery.RemoteVersion.OpenApi2;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// The place of other servers' APIs in discovery, and their part in OpenAPI 2.
+class RemoteApisTest {
+  private static final ResourceCatalog CATALOG = BuiltInApis.catalog();
+
+  private static RemoteVersion version(String group, String version, int ofGroup, int ofVersion) {
+    return new RemoteVersion(
+        group,
+        version,
+        new ApiPriority(ofGroup, ofVersion),
+        List.of(),
+        false,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static DiscoveredGroups groups(RemoteVersion... versions) {
+    return new DiscoveredGroups(CATALOG, new RemoteApis(1, List.of(versions), Map.of()));
+  }
+
+  /// The table of built-in resources has the groups in upstream's order.
+  @Test
+  void withoutOtherServersTheOrderIsThatOfTheBuiltInGroups() {
+    List<String> expected = new ArrayList<>(CATALOG.groups().keySet());
+    // Discovery has it first, OpenAPI after the core group.
+    expected.remove("apiregistration.k8s.io");
+    expected.addFirst("apiregistration.k8s.io");
+    assertThat(groups().inServiceOrder()).containsExactlyElementsOf(expected);
+    assertThat(groups().inNameOrder()).containsExactlyElementsOf(expected);
+    CATALOG
+        .groups()
+        .forEach(
+            (group, versions) ->
+                assertThat(groups().versions(group))
+                    .extracting(DiscoveredVersion::version)
+                    .containsExactlyElementsOf(versions));
+  }
+
+  @Test
+  void prioritiesPutGroupsAndVersionsInOrder() {
+    DiscoveredGroups groups =
+        groups(
+            version("low.example.com", "v1", 100, 5),
+            version("b.example.com", "v1", 2000, 5),
+            version("b.example.com", "v2", 10, 5),
+            version("b.example.com", "v1beta1", 10, 9),
+            version("a.example.com", "v2", 2000, 5),
+            version("first.example.com", "v1", 17801, 5));
+    assertThat(groups.inServiceOrder())
+        .containsSubsequence("first.example.com", "apps", "b.example.com", "a.example.com")
+        .endsWith("low.example.com");
+    assertThat(groups.inNameOrder())
+        .containsSubsequence("first.example.com", "apps", "a.example.com", "b.example.com")
+        .endsWith("low.example.com");
+    assertThat(groups.versions("b.example.com"))
+        .extracting(DiscoveredVersion::version)
+        .containsExactly("v1beta1", "v2", "v1");
+  }
+
+  @Test
+  void anotherServerCanTakeOverAVersionOfAGroup() {
+    List<DiscoveredVersion> versions = groups(version("apps", "v1", 17800, 15)).versions("apps");
+    assertThat(versions).singleElement().matches(one -> one.remote().isPresent());
+  }
+
+  private static ObjectValue json(String text) {
+    return JsonReader.readStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static OpenApi2 document(String text) {
+    return OpenApi2.of(json(text)).orElseThrow();
+  }
+
+  @Test
+  void definitionsOfOneNameAndOtherContentsAreKeptApart() {
+    OpenApi2Merger merge =
+        new OpenApi2Merger(
+            json(
+                "{'Same':{'type':'string','x-kubernetes-group-version-kind':[1]},"
+                    + "'Other':{'type':'string'},'Other_v2':{'type':'integer'}}"),
+            ObjectValue.empty());
+    merge.add(
+        document(
+            "{'paths':{'/a':{'get':{'parameters':[{'$ref':'#/parameters/p'}],"
+                + "'responses':{'200':{'description':'','schema':{'$ref':'#/definitions/Other'}}}}}},"
+                + "'parameters':{'p':{'name':'p','in':'query','type':'string'}},"
+                + "'definitions':{'Same':{'type':'string'},'Other':{'type':'object',"
+                + "'properties':{'self':{'$ref':'#/definitions/Other'}}}}}"));
+    assertThat(merge.definitions())
+        .isEqualTo(
+            json(
+                "{'Other_v3':{'type':'object',"
+                    + "'properties':{'self':{'$ref':'#/definitions/Other_v3'}}}}"));
+    assertThat(merge.paths().text("/a", "get", "responses", "200", "schema", "$ref"))
+        .contains("#/definitions/Other_v3");
+    assertThat(merge.parameters().names()).containsExactly("p");
+  }
+
+  /// It would spoil the document for the clients of all groups.
+  @Test
+  void aMalformedDocumentIsLeftOut() {
+    assertThat(OpenApi2.of(json("{'paths':{'/a':'text'}}"))).isEmpty();
+    assertThat(OpenApi2.of(json("{'definitions':{'A':{'properties':[1]}}}"))).isEmpty();
+  }
+}

@@ -1,0 +1,102 @@
+package io.binnacle.encryption;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// Checks the names of resources in a rule of an `EncryptionConfiguration`, with kube-apiserver's
+/// messages. Pure.
+final class ResourceNameRules {
+  /// What kube-apiserver stores and does not serve.
+  private static final Set<String> WITHOUT_API =
+      Set.of("apiserveripinfo", "serviceipallocations", "servicenodeportallocations");
+
+  private ResourceNameRules() {}
+
+  static List<FieldError> check(List<String> resources, String path) {
+    List<FieldError> errors = new ArrayList<>();
+    if (resources.isEmpty()) {
+      errors.add(FieldError.required(path, "at least one " + path + " is required"));
+    }
+    List<ResourceName> names = resources.stream().map(ResourceName::parse).toList();
+    if (new HashSet<>(names).size() < names.size()) {
+      errors.add(
+          FieldError.invalid(
+              path, json(resources), "the same resource cannot be specified multiple times"));
+    }
+    if (overlap(names)) {
+      errors.add(
+          FieldError.invalid(
+              path,
+              json(resources),
+              "using overlapping resources such as 'secrets' and '*.' in the same resource list is"
+                  + " not allowed as they will be masked"));
+    }
+    for (int i = 0; i < resources.size(); i++) {
+      String resource = resources.get(i);
+      String itemPath = path + "[" + i + "]";
+      problem(resource)
+          .ifPresent(
+              why -> errors.add(FieldError.invalid(itemPath, FieldError.quote(resource), why)));
+    }
+    return errors;
+  }
+
+  private static boolean overlap(List<ResourceName> names) {
+    for (int i = 0; i < names.size(); i++) {
+      for (int j = 0; j < names.size(); j++) {
+        ResourceName one = names.get(i);
+        ResourceName other = names.get(j);
+        if (i != j
+            && !one.equals(other)
+            && (one.equals(ResourceName.ALL)
+                || (one.group().equals(other.group())
+                    && (one.isWholeGroup() || other.isWholeGroup())))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static Optional<String> problem(String resource) {
+    if (!resource.toLowerCase(Locale.ROOT).equals(resource)) {
+      return Optional.of("resource name should not contain capital letters");
+    }
+    if (resource.equals("*")) {
+      return Optional.of(
+          "use '*.' to encrypt all the resources from core API group or *.* to encrypt all"
+              + " resources");
+    }
+    if (WITHOUT_API.contains(resource)) {
+      return Optional.of("resources which do not have REST API/s cannot be encrypted");
+    }
+    ResourceName name = ResourceName.parse(resource);
+    return switch (name.group()) {
+      case "events.k8s.io" ->
+          Optional.of(
+              "'*.events.k8s.io' objects are stored using the 'events' API group in etcd. Use"
+                  + " 'events' instead in the config file");
+      case "extensions" ->
+          Optional.of("'extensions' group has been removed and cannot be used for encryption");
+      case "*" ->
+          name.isWholeGroup()
+              ? Optional.empty()
+              : Optional.of("encrypting the same resource across groups is not supported");
+      default -> Optional.empty();
+    };
+  }
+
+  private static String json(List<String> resources) {
+    List<Value> texts = resources.stream().<Value>map(TextValue::new).toList();
+    return JsonWriter.text(new ListValue(texts));
+  }
+}

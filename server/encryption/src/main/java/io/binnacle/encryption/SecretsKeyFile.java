@@ -1,0 +1,88 @@
+package io.binnacle.encryption;
+
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.FileErrors;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import javax.crypto.KDF;
+import javax.crypto.spec.HKDFParameterSpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The `EncryptionConfiguration` that the server itself makes, with one key for Secrets.
+///
+/// The key is derived from that of the cluster's authority, which all nodes have. So nodes that
+/// were in the cluster before get the same key, each by itself. Nodes that join later receive the
+/// file.
+public final class SecretsKeyFile {
+  /// Its name in `DATA/pki`.
+  public static final String NAME = "secrets-encryption.yaml";
+
+  private static final Logger LOG = LoggerFactory.getLogger(SecretsKeyFile.class);
+  private static final byte[] PURPOSE = "binnacle secrets".getBytes(StandardCharsets.US_ASCII);
+  private static final int KEY_BYTES = 32;
+  private static final int NAME_BYTES = 4;
+
+  private SecretsKeyFile() {}
+
+  /// Makes the file if it does not exist.
+  ///
+  /// @param directory `DATA/pki`, with the key of the cluster's authority
+  /// @throws SpiException naming the file that cannot be read or written
+  public static void create(Path directory) throws SpiException {
+    Path file = directory.resolve(NAME);
+    if (Files.exists(file)) {
+      return;
+    }
+    Path authority = directory.resolve("ca.key");
+    try {
+      byte[] key = derive(Files.readString(authority, StandardCharsets.US_ASCII), PURPOSE);
+      DurableFile.write(file, ReadAccess.OWNER, content(key));
+    } catch (IOException e) {
+      throw SpiException.misconfigured(
+          "--encrypt-secrets: cannot make " + file + ": " + FileErrors.reason(e));
+    }
+    LOG.atInfo()
+        .addKeyValue("file", file)
+        .log(
+            "encrypting Secrets with a new key; keep a copy of the file apart from the backups,"
+                + " which cannot be read without it");
+  }
+
+  /// The name tells keys of different clusters apart.
+  private static String content(byte[] key) {
+    byte[] fingerprint = Arrays.copyOf(derive(HexFormat.of().formatHex(key), PURPOSE), NAME_BYTES);
+    return """
+    # The key for Secrets in the store and in backups. Without it they cannot be read.
+    apiVersion: apiserver.config.k8s.io/v1
+    kind: EncryptionConfiguration
+    resources:
+    - resources: [secrets]
+      providers:
+      - secretbox:
+          keys:
+          - name: key-%s
+            secret: %s
+      - identity: {}
+    """
+        .formatted(HexFormat.of().formatHex(fingerprint), Base64.getEncoder().encodeToString(key));
+  }
+
+  private static byte[] derive(String secret, byte[] purpose) {
+    try {
+      byte[] input = secret.replaceAll("\\s", "").getBytes(StandardCharsets.US_ASCII);
+      return KDF.getInstance("HKDF-SHA256")
+          .deriveData(HKDFParameterSpec.ofExtract().addIKM(input).thenExpand(purpose, KEY_BYTES));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has HKDF-SHA256", e);
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.binnacle.flowcontrol;
+
+import io.binnacle.apimachinery.crypto.Sha256;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+
+/// Assigns flows to queues by shuffle sharding: each flow gets a hand of queues, and hardly two
+/// flows get the same hand. So a busy flow that fills its queues leaves nearly every other flow an
+/// empty one.
+final class ShuffleSharding {
+  private ShuffleSharding() {}
+
+  /// Returns a hash that nobody can choose, not even who chooses the names of users or namespaces.
+  static long hash(String schema, String flow) {
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(schema.getBytes(StandardCharsets.UTF_8));
+    digest.update((byte) 0);
+    digest.update(flow.getBytes(StandardCharsets.UTF_8));
+    return ByteBuffer.wrap(digest.digest()).order(ByteOrder.LITTLE_ENDIAN).getLong();
+  }
+
+  /// Returns different numbers below `queues`, chosen by the hash.
+  static int[] deal(long hash, int queues, int handSize) {
+    int[] hand = new int[handSize];
+    long rest = hash;
+    for (int i = 0; i < handSize; i++) {
+      int remaining = queues - i;
+      int drawn = (int) Long.remainderUnsigned(rest, remaining);
+      rest = Long.divideUnsigned(rest, remaining);
+      // `drawn` counts only the queues that are not in the hand yet.
+      for (int j = i; j > 0; j--) {
+        if (drawn >= hand[j - 1]) {
+          drawn++;
+        }
+      }
+      hand[i] = drawn;
+    }
+    return hand;
+  }
+}

@@ -1,0 +1,88 @@
+package io.binnacle.flowcontrol;
+
+import io.binnacle.flowcontrol.CollectionSizes.Size;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import io.binnacle.spi.model.GroupVersionResource;
+import java.util.Optional;
+
+/// Estimates the work of requests, by upstream's rules: lists and the beginnings of watches by
+/// their size, writes by the watch events that they cause. Thread-safe.
+record WorkEstimator(CollectionSizes sizes, WatchCounts watches) {
+  private static final long BYTES_PER_SEAT = 100_000;
+
+  /// Lists are encoded while they are written, so that a long one takes no more memory than this.
+  private static final long MAX_BYTES_AT_ONCE = 1_000_000;
+
+  private static final int WATCHES_PER_SEAT = 10;
+  private static final int MAX_SEATS_OF_EVENTS = 10;
+  private static final long NANOS_PER_EVENT_SEAT = 5_000_000;
+
+  private static final WorkEstimate ONE_SEAT = WorkEstimate.ofSeats(1);
+
+  /// @param widest the most seats that a request may take at its level
+  /// @param meter records how many watches a write concerns
+  WorkEstimate estimate(AccessRequest request, Query query, int widest, FlowMeter meter) {
+    if (!(request instanceof ResourceAccess access)) {
+      return ONE_SEAT;
+    }
+    return switch (access.verb()) {
+      case "list" -> list(access, query, widest);
+      case "watch" -> beginsWithList(query) ? list(access, query, widest) : ONE_SEAT;
+      case "create", "update", "patch", "delete" -> write(access, widest, meter);
+      default -> ONE_SEAT;
+    };
+  }
+
+  private static boolean beginsWithList(Query query) {
+    String version = query.first("resourceVersion").orElse("");
+    return version.isEmpty()
+        || version.equals("0")
+        || query.first("sendInitialEvents").filter(value -> !isFalse(value)).isPresent();
+  }
+
+  private static boolean isFalse(String value) {
+    return value.equalsIgnoreCase("false") || value.equals("0");
+  }
+
+  private WorkEstimate list(ResourceAccess access, Query query, int widest) {
+    Optional<Size> size =
+        sizes.of(new GroupVersionResource(access.group(), access.version(), access.resource()));
+    if (size.isEmpty()) {
+      return ONE_SEAT;
+    }
+    long objects = access.name().isEmpty() ? Math.min(size.get().objects(), limit(query)) : 1;
+    long bytes = Math.min(objects * size.get().averageBytes(), MAX_BYTES_AT_ONCE);
+    long seats = Math.ceilDiv(bytes, BYTES_PER_SEAT);
+    return WorkEstimate.ofSeats((int) Math.max(1, Math.min(seats, widest)));
+  }
+
+  /// Returns the largest number of objects that the client wants.
+  private static long limit(Query query) {
+    String limit = query.first("limit").orElse("");
+    boolean isNumber =
+        !limit.isEmpty()
+            && limit.length() < 10
+            && limit.chars().allMatch(c -> c >= '0' && c <= '9');
+    long number = isNumber ? Long.parseLong(limit) : 0;
+    return number == 0 ? Long.MAX_VALUE : number;
+  }
+
+  private WorkEstimate write(ResourceAccess access, int widest, FlowMeter meter) {
+    if (access.resource().equals("serviceaccounts") && access.subresource().equals("token")) {
+      // Changes no object.
+      return ONE_SEAT;
+    }
+    int watchers = watches.interestedIn(access);
+    meter.concerns(watchers);
+    if (watchers < WATCHES_PER_SEAT) {
+      return ONE_SEAT;
+    }
+    // The same work by fewer seats takes longer: a wide request would keep others waiting until it
+    // has all its seats.
+    int work = Math.ceilDiv(watchers, WATCHES_PER_SEAT);
+    int seats = Math.min(work, Math.min(widest, MAX_SEATS_OF_EVENTS));
+    return new WorkEstimate(1, seats, work * NANOS_PER_EVENT_SEAT / seats);
+  }
+}

@@ -1,0 +1,24 @@
+package io.binnacle.transport.outbound;
+
+import io.binnacle.transport.tls.OutboundTls;
+
+/// Where the server connects to: the address of a kubelet, or of a program in a pod or on a node.
+///
+/// @param secure whether to use TLS
+/// @param host a name or an IP address, without brackets
+/// @param type what listens there, which determines how its certificate is verified
+public record Destination(boolean secure, String host, int port, OutboundTls.Backend type) {
+
+  public String scheme() {
+    return secure ? "https" : "http";
+  }
+
+  /// Returns host and port, e.g. `10.0.0.1:10250` or `[::1]:10250`.
+  public String authority() {
+    return hostAndPort(host, port);
+  }
+
+  static String hostAndPort(String host, int port) {
+    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+  }
+}

@@ -1,0 +1,196 @@
+package io.binnacle.transport.outbound;
+
+import io.binnacle.transport.tls.CertificateDefect;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketOption;
+import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import jdk.net.ExtendedSocketOptions;
+
+/// A connection to a backend, such as a kubelet, a pod or a webhook. One thread may read while
+/// another writes; [#close] is thread-safe and ends both.
+final class OutboundConnection implements AutoCloseable {
+  /// How long connecting may take, as in kube-apiserver.
+  static final Duration DIAL_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+  private static final int KEEP_ALIVE_SECONDS = 30;
+
+  private final InetSocketAddress address;
+  private final Socket tcp;
+  private final Socket socket;
+  private final CertificateObserver observer;
+  private final List<CertificateDefect> defects;
+  private final InputStream in;
+  private final OutputStream out;
+
+  private OutboundConnection(
+      InetSocketAddress address, Socket tcp, Socket socket, CertificateObserver observer)
+      throws IOException {
+    this.observer = observer;
+    this.defects = socket instanceof SSLSocket tls ? defectsOf(tls) : List.of();
+    this.address = address;
+    this.tcp = tcp;
+    this.socket = socket;
+    this.in = new BufferedInputStream(socket.getInputStream(), 32 << 10);
+    this.out = socket.getOutputStream();
+  }
+
+  /// Opens a connection.
+  ///
+  /// @param address the host, unresolved, and the port
+  /// @param tls empty for a connection without TLS
+  /// @param dialTimeout how long the TCP connection may take; the TLS handshake has its own timeout
+  /// @param cancellation receives the action that closes the connection, as soon as there is one
+  /// @throws OutboundException when it fails or exceeds kube-apiserver's timeouts
+  static OutboundConnection open(
+      InetSocketAddress address,
+      Optional<TlsParameters> tls,
+      Duration dialTimeout,
+      Consumer<Runnable> cancellation)
+      throws OutboundException {
+    Socket tcp = dial(address.getHostString(), address.getPort(), dialTimeout);
+    cancellation.accept(() -> close(tcp));
+    CertificateObserver observer =
+        tls.map(TlsParameters::observer).orElse(CertificateObserver.NONE);
+    try {
+      Socket socket = tls.isPresent() ? startTls(tcp, address.getPort(), tls.get()) : tcp;
+      return new OutboundConnection(address, tcp, socket, observer);
+    } catch (IOException e) {
+      close(tcp);
+      OutboundException failure = GoNetworkErrors.handshakeError(e);
+      CertificateDefect.ofError(failure.message())
+          .ifPresent(defect -> observer.found(defect, address.getHostString()));
+      throw failure;
+    }
+  }
+
+  private static List<CertificateDefect> defectsOf(SSLSocket socket) throws IOException {
+    return CertificateDefect.of(
+        Stream.of(socket.getSession().getPeerCertificates())
+            .map(X509Certificate.class::cast)
+            .toList());
+  }
+
+  /// Tells the observer of the defects of the backend's certificate.
+  void reportCertificate() {
+    for (CertificateDefect defect : defects) {
+      observer.found(defect, address.getHostString());
+    }
+  }
+
+  private static Socket dial(String host, int port, Duration timeout) throws OutboundException {
+    InetAddress[] addresses;
+    try {
+      addresses = InetAddress.getAllByName(host);
+    } catch (UnknownHostException e) {
+      throw GoNetworkErrors.lookupError(host, e);
+    }
+    // At least 1 ms, since zero would mean no timeout.
+    int attemptMillis = Math.toIntExact(Math.max(1, timeout.toMillis() / addresses.length));
+    // As in Go, the error is that of the first address.
+    OutboundException firstError =
+        GoNetworkErrors.lookupError(host, new UnknownHostException(host));
+    for (int i = 0; i < addresses.length; i++) {
+      Socket socket = new Socket();
+      try {
+        socket.connect(new InetSocketAddress(addresses[i], port), attemptMillis);
+        socket.setTcpNoDelay(true);
+        enableKeepAlive(socket);
+        return socket;
+      } catch (IOException e) {
+        close(socket);
+        if (i == 0) {
+          firstError =
+              GoNetworkErrors.dialError(
+                  Destination.hostAndPort(addresses[i].getHostAddress(), port), e);
+        }
+      }
+    }
+    throw firstError;
+  }
+
+  /// Turns on keep-alive, so that a backend that vanished is noticed while the connection is idle.
+  private static void enableKeepAlive(Socket socket) throws IOException {
+    socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+    setSeconds(socket, ExtendedSocketOptions.TCP_KEEPIDLE);
+    setSeconds(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL);
+  }
+
+  private static void setSeconds(Socket socket, SocketOption<Integer> option) throws IOException {
+    if (socket.supportedOptions().contains(option)) {
+      socket.setOption(option, KEEP_ALIVE_SECONDS);
+    }
+  }
+
+  private static SSLSocket startTls(Socket tcp, int port, TlsParameters tls) throws IOException {
+    SSLSocket socket =
+        (SSLSocket) tls.socketFactory().createSocket(tcp, tls.serverName(), port, true);
+    SSLParameters parameters = socket.getSSLParameters();
+    if (tls.verifiesName()) {
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    }
+    parameters.setApplicationProtocols(new String[] {"http/1.1"});
+    socket.setSSLParameters(parameters);
+    socket.setSoTimeout(Math.toIntExact(HANDSHAKE_TIMEOUT.toMillis()));
+    socket.startHandshake();
+    return socket;
+  }
+
+  InputStream in() {
+    return in;
+  }
+
+  OutputStream out() {
+    return out;
+  }
+
+  /// Whether the connection was opened to that address.
+  boolean isConnectedTo(InetSocketAddress other) {
+    return address.equals(other);
+  }
+
+  /// Whether an idle connection must not be used again: it is closed, or the backend has sent
+  /// something without a request, such as TLS's `close_notify`.
+  boolean isStale() {
+    try {
+      return in.available() > 0 || tcp.getInputStream().available() > 0;
+    } catch (IOException closed) {
+      return true;
+    }
+  }
+
+  /// Limits how long each read may wait from now on; zero for no limit.
+  void setReadTimeout(Duration timeout) throws IOException {
+    socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+  }
+
+  /// Closes the socket beneath TLS: closing TLS would wait for a thread that is writing.
+  @Override
+  public void close() {
+    close(tcp);
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package io.binnacle.transport.outbound;
+
+import io.binnacle.kernel.exchange.Header;
+import java.io.InputStream;
+import java.util.List;
+
+/// An HTTP request as it is sent over a connection.
+///
+/// @param target path and query, escaped
+/// @param headers all headers except `Content-Length` and `Transfer-Encoding`
+/// @param length the length of the body, or [OutboundRequest#UNKNOWN_LENGTH]; 0 for no body
+record RequestMessage(
+    String method, String target, List<Header> headers, InputStream body, long length) {
+  RequestMessage {
+    headers = List.copyOf(headers);
+  }
+}

@@ -1,0 +1,39 @@
+package io.binnacle.transport.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+
+/// A certificate with its private key.
+public record CertificateAndKey(X509Certificate certificate, PrivateKey key) {
+
+  KeyPair pair() {
+    return new KeyPair(certificate.getPublicKey(), key);
+  }
+
+  static String signatureAlgorithm(PrivateKey key) {
+    return switch (key.getAlgorithm()) {
+      case "EC" -> "SHA256withECDSA";
+      case "RSA" -> "SHA256withRSA";
+      default -> key.getAlgorithm();
+    };
+  }
+
+  /// Whether the private key belongs to the certificate.
+  boolean keyMatches() {
+    byte[] probe = {1};
+    try {
+      Signature signature = Signature.getInstance(signatureAlgorithm(key));
+      signature.initSign(key);
+      signature.update(probe);
+      byte[] signed = signature.sign();
+      signature.initVerify(certificate.getPublicKey());
+      signature.update(probe);
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+}

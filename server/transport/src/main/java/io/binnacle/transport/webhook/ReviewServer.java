@@ -1,0 +1,114 @@
+package io.binnacle.transport.webhook;
+
+import io.binnacle.apimachinery.address.GoUrl;
+import io.binnacle.files.FileErrors;
+import io.binnacle.files.PathParser;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.transport.outbound.CertificateObserver;
+import io.binnacle.transport.outbound.PersistentClient;
+import io.binnacle.transport.outbound.TlsParameters;
+import io.binnacle.transport.tls.ClientTls;
+import io.binnacle.transport.webhook.WebhookClient.Endpoint;
+import io.binnacle.transport.webhook.WebhookClientConfig.Server;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
+
+/// The server in a kubeconfig file to which reviews are sent. Interprets the fields as client-go
+/// does.
+///
+/// @param cluster the `cluster` entry of the server
+/// @param url the URL of the server
+/// @param user the name of the user; empty for none
+record ReviewServer(Path kubeconfig, ObjectValue cluster, String url, String user) {
+  private static final String INSECURE = "insecure-skip-tls-verify";
+
+  /// @throws SpiException that names the file and what is wrong with it
+  static ReviewServer of(Path kubeconfig, ObjectValue cluster, String user)
+      throws SpiException, WebhookException {
+    if (!cluster.text("proxy-url").orElse("").isEmpty()) {
+      throw SpiException.misconfigured(kubeconfig + ": proxy-url is not supported for webhooks");
+    }
+    String server = cluster.text("server").orElse("");
+    if (server.isEmpty()) {
+      throw new WebhookException("has no server");
+    }
+    return new ReviewServer(
+        kubeconfig, cluster, server.contains("://") ? server : "http://" + server, user);
+  }
+
+  /// Returns the server as the endpoint of a webhook. Like kube-apiserver, sends no credentials to
+  /// a server without TLS.
+  Endpoint endpoint(CertificateObserver certificates) throws SpiException, WebhookException {
+    WebhookClientConfig config = WebhookClientConfig.of(ObjectValue.of("url", Value.of(url)));
+    Server server = config.server();
+    boolean isSecure = isSecure();
+    WebhookUser credentials =
+        isSecure ? WebhookUsers.readUser(kubeconfig, user) : WebhookUser.ANONYMOUS;
+    return new Endpoint(
+        new PersistentClient(
+            server.authority(),
+            isSecure
+                ? Optional.of(tls(server.host(), credentials).withObserver(certificates))
+                : Optional.empty(),
+            () -> InetSocketAddress.createUnresolved(server.host(), server.port())),
+        credentials,
+        config.path());
+  }
+
+  private boolean isSecure() throws WebhookException {
+    try {
+      return switch (GoUrl.parse(url).scheme()) {
+        case "https" -> true;
+        case "http" -> false;
+        default -> throw new WebhookException("\"" + url + "\" is not an http or https URL");
+      };
+    } catch (GoUrl.Malformed e) {
+      throw new WebhookException("Unparsable URL: " + e.getMessage(), e);
+    }
+  }
+
+  private TlsParameters tls(String host, WebhookUser credentials)
+      throws SpiException, WebhookException {
+    String name = cluster.text("tls-server-name").filter(text -> !text.isEmpty()).orElse(host);
+    String authority = authority();
+    if (!cluster.flag(INSECURE)) {
+      return TlsParameters.verifyingName(WebhookClient.socketFactory(authority, credentials), name);
+    }
+    if (!authority.isEmpty()) {
+      throw new WebhookException(
+          "specifying a root certificates file with the insecure flag is not allowed");
+    }
+    SSLSocketFactory anyServer =
+        ClientTls.unverifiedContext(credentials.certificate()).getSocketFactory();
+    boolean verifiesName = false;
+    return new TlsParameters(anyServer, name, verifiesName);
+  }
+
+  /// Returns the CA certificates in base64; empty for those of the Java runtime.
+  private String authority() throws SpiException {
+    String data = cluster.text("certificate-authority-data").orElse("");
+    Optional<String> file = cluster.text("certificate-authority").filter(text -> !text.isEmpty());
+    if (!data.isEmpty() || file.isEmpty()) {
+      return data;
+    }
+    Path path =
+        PathParser.inKubeconfig(
+            kubeconfig,
+            "certificate-authority",
+            file.get(),
+            why -> SpiException.misconfigured(kubeconfig + ": " + why));
+    try {
+      return Base64.getEncoder().encodeToString(Files.readAllBytes(path));
+    } catch (IOException e) {
+      throw SpiException.misconfigured(
+          kubeconfig + ": " + path + " cannot be read: " + FileErrors.reason(e));
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.binnacle.servertests.authentication;
+
+import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.cel.plugin.PluginExpressionCompiler;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.authentication.TokenTrust;
+import io.binnacle.spi.expression.ExpressionCompiler;
+import io.binnacle.spi.expression.ExpressionType;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// What an authenticator gets from a server without objects, whose own issuer is `https://here`.
+record TestContext(Clock clock, Metrics metrics) implements PluginContext {
+  @Override
+  public String instanceName() {
+    return "test";
+  }
+
+  @Override
+  public Path dataDirectory() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return new SplittableRandom(1);
+  }
+
+  @Override
+  public Meters meters() {
+    return metrics.meters("test");
+  }
+
+  @Override
+  public ObjectReader objects() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
+    return new PluginExpressionCompiler(variables);
+  }
+
+  @Override
+  public Optional<TokenTrust> tokenTrust() {
+    return Optional.of(new TokenTrust(List.of("https://here"), List.of("https://here"), List.of()));
+  }
+
+  @Override
+  public ObjectValue readFile(Path file) throws SpiException {
+    try {
+      return (ObjectValue) YamlReader.parseFile(Files.readAllBytes(file)).value();
+    } catch (IOException | MalformedException e) {
+      throw SpiException.misconfigured(file + ": " + e.getMessage());
+    }
+  }
+
+  @Override
+  public void fail(String reason, Throwable cause) {
+    throw new AssertionError(reason, cause);
+  }
+}

@@ -1,0 +1,246 @@
+package io.binnacle.servertests.fuzz;
+
+import static io.binnacle.servertests.fuzz.Internals.call;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.jimfs.Jimfs;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.crypto.CaBundleCheck;
+import io.binnacle.apimachinery.crypto.CertificateRequest;
+import io.binnacle.apimachinery.crypto.IssuedCertificateCheck;
+import io.binnacle.apimachinery.crypto.KeyPairCheck;
+import io.binnacle.cel.plugin.PluginExpressionCompiler;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.ConfigurationFile;
+import io.binnacle.encryption.EncryptionConfiguration;
+import io.binnacle.files.TextFile;
+import io.binnacle.observability.tracing.TracingConfiguration;
+import io.binnacle.server.AuthorizationConfiguration;
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.expression.ExpressionCompiler;
+import io.binnacle.spi.expression.ExpressionType;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Checkout;
+import io.binnacle.transport.tls.AuthorityRotation;
+import io.binnacle.transport.tls.PemFile;
+import io.binnacle.transport.webhook.WebhookUsers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// The parsers of configuration files, certificates and keys.
+final class FileParsers {
+  /// In memory, as are the files that an input names.
+  private static final Path DIRECTORY =
+      Jimfs.newFileSystem(com.google.common.jimfs.Configuration.unix()).getPath("/work");
+
+  private static final Path ACCESS = Path.of("src/test/resources/io/binnacle/servertests/access");
+  private static final Path TLS =
+      Checkout.resolve("testing/compatibility/src/test/resources/io/binnacle/compatibility");
+  private static final Path ROTATION =
+      Checkout.resolve(
+          "server/cluster/src/test/resources/io/binnacle/cluster/rotation/rotation.json");
+
+  private FileParsers() {}
+
+  static List<Parser> all() throws Exception {
+    byte[] certificate = Files.readAllBytes(TLS.resolve("tls.crt"));
+    byte[] key = Files.readAllBytes(TLS.resolve("tls.key"));
+    byte[] request = Files.readAllBytes(ACCESS.resolve("masters-request.pem"));
+    return List.of(
+        Parser.ofDocument("configuration", FileParsers::configuration),
+        Parser.ofDocument(
+            "admission-file", input -> call("cli.command.AdmissionControlFile.read", file(input))),
+        Parser.ofDocument(
+            "audit-policy", input -> call("audit.AuditPolicyReader.read", file(input))),
+        Parser.ofDocument("authentication-file", FileParsers::authentication),
+        Parser.ofDocument(
+            "authorization-file", input -> AuthorizationConfiguration.of(object(input))),
+        Parser.ofDocument(
+            "encryption-file",
+            input -> EncryptionConfiguration.of(object(input), Optional.empty())),
+        Parser.ofDocument("tracing-file", input -> TracingConfiguration.of(object(input))),
+        Parser.ofDocument("kubeconfig", FileParsers::kubeconfig),
+        Parser.ofBytes("token-file", Parser.seeds("token-file"), FileParsers::tokenFile),
+        Parser.ofDocument("abac-file", FileParsers::abacFile),
+        Parser.ofDocument(
+            "openid-keys", input -> call("auth.oidc.Provider.parseKeys", new String(input, UTF_8))),
+        Parser.ofDocument(
+            "openid-discovery",
+            input -> call("auth.oidc.Provider.parseObject", new String(input, UTF_8))),
+        Parser.ofBytes(
+            "rotation-file", List.of(Files.readAllBytes(ROTATION)), FileParsers::rotation),
+        pem("certificate", certificate, FileParsers::certificate),
+        pem("private-key", key, FileParsers::privateKey),
+        pem("key-pair", key, input -> KeyPairCheck.error(certificate, input).isEmpty()).slow(100),
+        pem("certificate-request", request, FileParsers::certificateRequest));
+  }
+
+  static Path file(String name, byte[] content) throws IOException {
+    return Files.write(DIRECTORY.resolve(name), content);
+  }
+
+  static Path directoryWith(String name, byte[] content) throws IOException {
+    file(name, content);
+    return DIRECTORY;
+  }
+
+  private static Path file(byte[] content) throws IOException {
+    return file("input", content);
+  }
+
+  static ObjectValue object(byte[] input) throws Throwable {
+    return (ObjectValue) call("server.ObjectFile.parse", "input", input);
+  }
+
+  private static Object configuration(byte[] input) throws Throwable {
+    return Configuration.of(Map.of(), Map.of(), Optional.of(ConfigurationFile.read(file(input))));
+  }
+
+  private static Object authentication(byte[] input) throws Throwable {
+    Object parsed = call("auth.oidc.AuthenticationConfiguration.of", object(input));
+    Object errors = call("auth.oidc.FieldErrors.new");
+    Object compiler =
+        call("auth.oidc.JwtAuthenticatorCompiler.new", new Context(), List.of(), errors);
+    for (Object jwt : (List<?>) call("auth.oidc.AuthenticationConfiguration.jwt", parsed)) {
+      call("auth.oidc.JwtAuthenticatorCompiler.compile", compiler, jwt, "jwt");
+    }
+    call("auth.oidc.FieldErrors.throwIfAny", errors);
+    return parsed;
+  }
+
+  private static Object kubeconfig(byte[] input) throws Throwable {
+    // Reading a user with `exec` runs the program that it names.
+    if (JsonWriter.text(YamlReader.parse(input).value()).contains("\"exec\"")) {
+      return false;
+    }
+    Path file = file(input);
+    try {
+      return call("cli.client.Kubeconfig.read", file);
+    } finally {
+      WebhookUsers.read(file);
+    }
+  }
+
+  private static Object tokenFile(byte[] input) throws Throwable {
+    Object tokens = Internals.type("auth.token.UserFile$Secret").getEnumConstants()[0];
+    Consumer<String> warnings = _ -> {};
+    return call(
+        "auth.token.UserFile.read", call("auth.token.UserFile.new", file(input), tokens, warnings));
+  }
+
+  private static Object abacFile(byte[] input) throws Throwable {
+    return call(
+        "authz.abac.PolicyFile.read",
+        call("authz.abac.PolicyFile.new", file(input), new Context()));
+  }
+
+  private static Object rotation(byte[] input) throws Throwable {
+    return AuthorityRotation.read(directoryWith("rotation.json", input));
+  }
+
+  /// Most inputs are damaged inside their base64.
+  private static Parser pem(String name, byte[] seed, Parser.Reading<byte[]> reading) {
+    List<String> lines = new String(seed, ISO_8859_1).strip().lines().toList();
+    byte[] der = Base64.getDecoder().decode(String.join("", lines.subList(1, lines.size() - 1)));
+    return Parser.ofBytes(name, List.of(seed), reading)
+        .orFrom(
+            choices -> {
+              byte[] damaged = new Damage(choices, List.of(der)).ofBytes();
+              String text = Base64.getEncoder().encodeToString(damaged);
+              return String.join("\n", lines.getFirst(), text, lines.getLast(), "").getBytes(UTF_8);
+            });
+  }
+
+  private static Object certificate(byte[] input) throws Throwable {
+    CaBundleCheck.error(Base64.getEncoder().encodeToString(input));
+    IssuedCertificateCheck.error(input);
+    return PemFile.read(file(input)).certificates();
+  }
+
+  private static Object privateKey(byte[] input) throws Throwable {
+    return PemFile.read(file(input)).privateKey();
+  }
+
+  private static Object certificateRequest(byte[] input) {
+    try {
+      CertificateRequest request = CertificateRequest.parse(input);
+      return List.of(
+          request.subject().commonName(), request.alternativeNames(), request.signatureError());
+    } catch (CertificateParsingException malformed) {
+      return false;
+    }
+  }
+
+  /// What plugins need to read their files.
+  private record Context() implements PluginContext {
+    @Override
+    public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
+      return new PluginExpressionCompiler(variables);
+    }
+
+    @Override
+    public String readText(Path file) throws SpiException {
+      return TextFile.read(file);
+    }
+
+    @Override
+    public ObjectValue parseObject(String source, String text) throws SpiException {
+      try {
+        return object(text.getBytes(UTF_8));
+      } catch (SpiException refusal) {
+        throw refusal;
+      } catch (Throwable defect) {
+        throw new AssertionError(defect);
+      }
+    }
+
+    @Override
+    public String instanceName() {
+      return "fuzz";
+    }
+
+    @Override
+    public Path dataDirectory() {
+      return DIRECTORY;
+    }
+
+    @Override
+    public Clock clock() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public RandomGenerator random() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Meters meters() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ObjectReader objects() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void fail(String reason, Throwable cause) {
+      throw new AssertionError(reason, cause);
+    }
+  }
+}
