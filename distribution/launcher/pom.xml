@@ -19,6 +19,8 @@
     <!-- No -Werror: javac warns that @NullMarked may annotate modules, which Java 8 does not have.
          Error Prone's and NullAway's errors stay errors. -->
     <lint.werror>-Xlint:-options</lint.werror>
+    <lint.sources>${project.build.testSourceDirectory}</lint.sources>
+    <lint.main.phase>${lint.phase}</lint.main.phase>
   </properties>
 
   <dependencies>

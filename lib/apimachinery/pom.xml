@@ -13,6 +13,7 @@
   <description>Kubernetes' formats, schemas and API logic, shared by the server and plugins</description>
 
   <properties>
+    <module.name>io.binnacle.apimachinery</module.name>
     <kubernetes.client.version>27.0.0</kubernetes.client.version>
     <forkCount>1</forkCount>
   </properties>

@@ -13,6 +13,7 @@
   <description>CEL with Kubernetes' libraries and cost limits</description>
 
   <properties>
+    <module.name>io.binnacle.cel</module.name>
     <forkCount>1</forkCount>
   </properties>
 

@@ -13,6 +13,7 @@
   <description>Durable writes, and reading and watching configuration files</description>
 
   <properties>
+    <module.name>io.binnacle.files</module.name>
     <forkCount>1</forkCount>
   </properties>
 

@@ -13,6 +13,7 @@
   <description>Structural schemas: pruning, defaults and validation of custom resources</description>
 
   <properties>
+    <module.name>io.binnacle.structural</module.name>
     <forkCount>1</forkCount>
   </properties>
 

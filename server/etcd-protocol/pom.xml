@@ -49,7 +49,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Both in the versions of the kernel's CEL compiler. -->
+    <!-- Both in the versions of the CEL compiler. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>

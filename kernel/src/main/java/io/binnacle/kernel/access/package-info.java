@@ -1,5 +1,4 @@
-/// Authentication, impersonation and authorization of requests, and the reviews and RBAC checks
-/// that use the same chains.
+/// Authentication, impersonation and authorization of requests.
 @NullMarked
 package io.binnacle.kernel.access;
 

@@ -1,5 +1,4 @@
-/// The audit log: which requests are recorded by the audit policy, what is recorded of each, and
-/// where the events go.
+/// What the request pipeline reports to the audit log, which the module `audit` implements.
 @NullMarked
 package io.binnacle.kernel.audit;
 

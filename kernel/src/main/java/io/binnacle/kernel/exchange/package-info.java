@@ -1,5 +1,4 @@
-/// HTTP requests and responses without any HTTP library: what `kernel.http` and the rest of the
-/// kernel share.
+/// HTTP requests and responses without any HTTP library.
 @NullMarked
 package io.binnacle.kernel.exchange;
 

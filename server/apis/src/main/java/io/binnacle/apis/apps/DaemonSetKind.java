@@ -54,8 +54,8 @@ public final class DaemonSetKind {
         o.number("status", "numberAvailable"),
         o.labels("spec", "template", "spec", "nodeSelector"),
         o.age(),
-        o.containerNames(WorkloadCells.POD_SPEC),
-        o.containerImages(WorkloadCells.POD_SPEC),
+        WorkloadCells.containerNames(o),
+        WorkloadCells.containerImages(o),
         o.selector("spec", "selector"));
   }
 }

@@ -58,8 +58,8 @@ public final class DeploymentKind {
         o.number("status", "updatedReplicas"),
         o.number("status", "availableReplicas"),
         o.age(),
-        o.containerNames(WorkloadCells.POD_SPEC),
-        o.containerImages(WorkloadCells.POD_SPEC),
+        WorkloadCells.containerNames(o),
+        WorkloadCells.containerImages(o),
         o.selector("spec", "selector"));
   }
 }

@@ -73,8 +73,8 @@ public final class StatefulSetKind {
         o.name(),
         WorkloadCells.readyOfDesired(o),
         o.age(),
-        o.containerNames(WorkloadCells.POD_SPEC),
-        o.containerImages(WorkloadCells.POD_SPEC));
+        WorkloadCells.containerNames(o),
+        WorkloadCells.containerImages(o));
   }
 
   /// Sets `kind` and `apiVersion` of `volumeClaimTemplates`.

@@ -60,8 +60,8 @@ public final class JobKind {
         jobCompletions(o),
         jobDuration(o),
         o.age(),
-        o.containerNames(WorkloadCells.POD_SPEC),
-        o.containerImages(WorkloadCells.POD_SPEC),
+        WorkloadCells.containerNames(o),
+        WorkloadCells.containerImages(o),
         o.selector("spec", "selector"));
   }
 

@@ -59,7 +59,7 @@ public final class Defaulter {
     }
   }
 
-  private static String schemaName(String type) {
+  static String schemaName(String type) {
     String[] parts = type.split("\\.", 3);
     return BuiltInSchemas.nameOf(new GroupVersionKind(parts[0], parts[1], parts[2]));
   }

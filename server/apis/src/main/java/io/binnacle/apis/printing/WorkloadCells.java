@@ -8,8 +8,6 @@ import java.util.List;
 
 /// Prints the table cells that several workload kinds share.
 public final class WorkloadCells {
-  public static final String[] POD_SPEC = {"spec", "template", "spec"};
-
   private WorkloadCells() {}
 
   /// Prints a ReplicaSet or a ReplicationController.
@@ -20,12 +18,20 @@ public final class WorkloadCells {
         o.number("status", "replicas"),
         o.number("status", "readyReplicas"),
         o.age(),
-        o.containerNames(POD_SPEC),
-        o.containerImages(POD_SPEC),
+        containerNames(o),
+        containerImages(o),
         selector);
   }
 
   public static String readyOfDesired(PrintedObject o) {
     return o.number("status", "readyReplicas") + "/" + o.number("spec", "replicas");
+  }
+
+  public static String containerNames(PrintedObject workload) {
+    return workload.containerNames("spec", "template", "spec");
+  }
+
+  public static String containerImages(PrintedObject workload) {
+    return workload.containerImages("spec", "template", "spec");
   }
 }

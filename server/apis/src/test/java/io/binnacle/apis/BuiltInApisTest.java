@@ -13,7 +13,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ResourceCatalogTest {
+class BuiltInApisTest {
   private final ResourceCatalog catalog = BuiltInApis.catalog();
 
   @Test
@@ -56,5 +56,11 @@ class ResourceCatalogTest {
     StructSchema volume = catalog.schemas().get("io.k8s.api.core.v1.Volume");
     assertThat(volume.field("emptyDir").orElseThrow().protoPath()).containsExactly(2, 2);
     assertThat(catalog.schemas().get("io.k8s.api.core.v1.Pod").field("apiVersion")).isPresent();
+  }
+
+  @Test
+  void everyKindHasItsColumns() {
+    assertThat(catalog.allServed())
+        .allSatisfy(resource -> assertThat(resource.tablePrinter().columns()).isNotEmpty());
   }
 }

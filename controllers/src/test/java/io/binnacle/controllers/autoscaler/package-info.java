@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.autoscaler;
-
-import org.jspecify.annotations.NullMarked;

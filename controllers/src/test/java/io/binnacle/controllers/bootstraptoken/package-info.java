@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.bootstraptoken;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.certificate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.certificateauthority;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.clusterrole;
-
-import org.jspecify.annotations.NullMarked;

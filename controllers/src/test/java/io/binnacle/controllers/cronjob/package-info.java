@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.cronjob;
-
-import org.jspecify.annotations.NullMarked;

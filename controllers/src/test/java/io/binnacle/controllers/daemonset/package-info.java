@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.daemonset;
-
-import org.jspecify.annotations.NullMarked;

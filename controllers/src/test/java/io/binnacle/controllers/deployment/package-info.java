@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.deployment;
-
-import org.jspecify.annotations.NullMarked;

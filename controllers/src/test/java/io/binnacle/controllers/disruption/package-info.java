@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.disruption;
-
-import org.jspecify.annotations.NullMarked;

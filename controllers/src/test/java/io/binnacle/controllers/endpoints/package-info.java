@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.endpoints;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.endpointslice;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.endpointslicemirroring;
-
-import org.jspecify.annotations.NullMarked;

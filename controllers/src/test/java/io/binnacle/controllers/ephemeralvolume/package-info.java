@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.ephemeralvolume;
-
-import org.jspecify.annotations.NullMarked;

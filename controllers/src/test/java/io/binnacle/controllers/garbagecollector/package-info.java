@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.garbagecollector;
-
-import org.jspecify.annotations.NullMarked;

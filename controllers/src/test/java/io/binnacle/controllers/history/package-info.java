@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.hollownode.kubelet;
-
-import org.jspecify.annotations.NullMarked;

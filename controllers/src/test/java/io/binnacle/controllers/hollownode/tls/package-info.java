@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.hollownode.tls;
-
-import org.jspecify.annotations.NullMarked;

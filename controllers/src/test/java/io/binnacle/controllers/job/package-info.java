@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.job;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.loadbalancer;
-
-import org.jspecify.annotations.NullMarked;

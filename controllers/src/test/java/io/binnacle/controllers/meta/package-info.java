@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.meta;
-
-import org.jspecify.annotations.NullMarked;

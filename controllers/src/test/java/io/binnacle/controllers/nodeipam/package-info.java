@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.nodeipam;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.nodelifecycle;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.nodettl;
-
-import org.jspecify.annotations.NullMarked;

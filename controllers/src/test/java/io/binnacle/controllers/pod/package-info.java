@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.pod;
-
-import org.jspecify.annotations.NullMarked;

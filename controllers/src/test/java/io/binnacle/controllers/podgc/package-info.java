@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.podgc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.quota;
-
-import org.jspecify.annotations.NullMarked;

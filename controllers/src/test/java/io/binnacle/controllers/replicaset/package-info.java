@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.replicaset;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.resourceclaim;
-
-import org.jspecify.annotations.NullMarked;

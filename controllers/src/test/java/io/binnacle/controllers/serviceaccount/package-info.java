@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.serviceaccount;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.statefulset;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.tainteviction;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.ttlafterfinished;
-
-import org.jspecify.annotations.NullMarked;

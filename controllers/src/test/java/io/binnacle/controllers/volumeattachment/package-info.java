@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.volumeattachment;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.volumebinder;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.volumeexpander;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.controllers.volumeprotection;
-
-import org.jspecify.annotations.NullMarked;
