@@ -37,6 +37,8 @@ class FieldPathsTest {
   /// The packages and classes that read documents for which the server has no schema.
   private static final List<String> WITHOUT_SCHEMA =
       List.of(
+          // The operations of RFC 6902.
+          "io.binnacle.apimachinery.patch.JsonPatch",
           // metrics.k8s.io and the other APIs of metrics, which extension API servers serve.
           "io.binnacle.controllers.autoscaler.MetricsApis",
           // KubeSchedulerConfiguration and the arguments of its plugins.

@@ -1,0 +1,312 @@
+package io.binnacle.servertests;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static io.binnacle.servertests.ArchitectureTest.SERVER_MODULES;
+import static io.binnacle.servertests.ArchitectureTest.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.spi.SpiException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.WeakHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+
+/// How all code treats threads, time, side effects, failures, names and null.
+final class CodingRules {
+  private static final String[] PURE = {
+    "io.binnacle.apimachinery.value..",
+    "io.binnacle.apimachinery.name..",
+    "io.binnacle.apimachinery.time..",
+    "io.binnacle.apimachinery.cron..",
+    "io.binnacle.apimachinery.pod..",
+    "io.binnacle.apimachinery.rbac..",
+    "io.binnacle.apimachinery.admission..",
+    "io.binnacle.apimachinery.token..",
+    "io.binnacle.apimachinery.metadata..",
+    "io.binnacle.apimachinery.address..",
+    "io.binnacle.apimachinery.yaml..",
+    "io.binnacle.apimachinery.regex..",
+    "io.binnacle.apimachinery.schema..",
+    "io.binnacle.apimachinery.patch..",
+    "io.binnacle.apimachinery.selector..",
+    "io.binnacle.apimachinery.table..",
+    "io.binnacle.apimachinery.apply..",
+    "io.binnacle.cel",
+    "io.binnacle.cel.library..",
+    "io.binnacle.cel.step..",
+    "io.binnacle.cel.value..",
+    "io.binnacle.structural.."
+  };
+
+  private static final String[] OF_VALUES =
+      Stream.concat(
+              Stream.of(PURE), Stream.of("io.binnacle.apimachinery.codec..", "io.binnacle.apis.."))
+          .toArray(String[]::new);
+
+  /// Managers that engineers know from Kubernetes, etcd or Java, alone or at the end of a name.
+  private static final List<String> KNOWN_MANAGERS =
+      List.of(
+          "ControllerManager",
+          "ControllerRefManager",
+          "FieldManager",
+          "LeaseManager",
+          "KeyManager",
+          "TrustManager");
+
+  @ArchTest
+  static final ArchRule theSpiHasNoMutableFields =
+      noFields()
+          .that()
+          .areDeclaredInClassesThat()
+          .resideInAPackage("io.binnacle.spi..")
+          .and()
+          .arePublic()
+          .should()
+          .notBeFinal()
+          .because("values cross threads and plugins");
+
+  @ArchTest
+  static final ArchRule theMachineIsDeterministic =
+      noClasses()
+          .that()
+          .resideInAPackage("io.binnacle.backend.raft.machine..")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("java.io..", "java.nio..", "java.net..", "java.time..")
+                  .and(DescribedPredicate.not(describeAllowedOfIo()))
+                  .or(assignableTo(Thread.class))
+                  .or(assignableTo(Executor.class))
+                  .or(assignableTo(RandomGenerator.class))
+                  .or(assignableTo(Logger.class))
+                  .or(describe("of no order", CodingRules::hasNoOrder)))
+          .orShould()
+          .accessTargetWhere(asksTheMachine())
+          .orShould()
+          .accessTargetWhere(makesAnIdOrTellsTheTime())
+          .because("members that apply the same entries must end in the same state");
+
+  @ArchTest
+  static final ArchRule threadsAreStartedWhereTheyAreStopped =
+      noClasses()
+          .that(
+              resideInAPackage("io.binnacle..")
+                  .and(
+                      DescribedPredicate.not(
+                          resideInAnyPackage(
+                              "io.binnacle.server..",
+                              "io.binnacle.transport.http..",
+                              "io.binnacle.transport.grpc..",
+                              "io.binnacle.kernel.registry..",
+                              "io.binnacle.controllermanager..",
+                              "io.binnacle.audit..",
+                              "io.binnacle.controllers.hollownode.https..",
+                              "io.binnacle.backend..",
+                              "io.binnacle.mvcc..",
+                              "io.binnacle.etcd.server..",
+                              "io.binnacle.etcd.rpc..",
+                              "io.binnacle.etcd.consul..",
+                              "io.binnacle.tck..",
+                              "io.binnacle.embedded.process..",
+                              "io.binnacle.launcher..",
+                              "io.binnacle.cli.command..",
+                              "io.binnacle.cli.jvm..",
+                              "io.binnacle.cli.envtest..",
+                              "io.binnacle.cli.process..")))
+                  // Their threads end before the call returns, or by a timeout.
+                  .and(
+                      DescribedPredicate.not(
+                          simpleName("LargeStackThread")
+                              .or(simpleName("VirtualThreadScope"))
+                              .or(simpleName("ConcurrentCalls"))
+                              .or(simpleName("SeparateThread"))
+                              .or(simpleName("DeletedRangeSweep"))
+                              .or(simpleName("WatchService"))
+                              .or(simpleName("MemberList"))
+                              .or(simpleName("ProviderClient"))
+                              .or(simpleName("EnvelopeCipher")))))
+          .should()
+          .accessTargetWhere(startsThreads())
+          .because("a thread needs an owner that ends it");
+
+  @ArchTest
+  static final ArchRule pureRoomsHaveNoEffects =
+      noClasses()
+          .that()
+          .resideInAnyPackage(PURE)
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("java.io..", "java.nio.file..", "java.net.http..", "java.sql..")
+                  .and(DescribedPredicate.not(describeAllowedOfIo()))
+                  .or(assignableTo(Thread.class))
+                  .or(assignableTo(Lock.class))
+                  .or(assignableTo(Clock.class))
+                  .or(assignableTo(Random.class))
+                  .or(assignableTo(Logger.class)))
+          .because("they are functions of values to values");
+
+  @ArchTest
+  static final ArchRule timeIsTakenFromAClock =
+      noClasses()
+          .that()
+          .resideInAPackage("io.binnacle..")
+          .should()
+          .accessTargetWhere(asksTheMachine())
+          .because("a test must be able to say what time it is, and chance what it does");
+
+  @ArchTest
+  static final ArchRule failuresAreTyped =
+      noClasses()
+          .that()
+          .areNotAssignableTo(Exception.class)
+          .should()
+          .accessTargetWhere(makesAnUntypedFailure())
+          .because("a caller must be able to tell failures apart");
+
+  @ArchTest
+  static final ArchRule failuresAreOfTheSpiOrOfTheApi =
+      classes()
+          .that()
+          .areAssignableTo(Exception.class)
+          .and()
+          .resideInAnyPackage(
+              with(
+                  SERVER_MODULES,
+                  "io.binnacle.spi..",
+                  "io.binnacle.kernel..",
+                  "io.binnacle.files.."))
+          .should()
+          .beAssignableTo(SpiException.class)
+          .orShould()
+          .beAssignableTo(ApiException.class)
+          .orShould()
+          .resideInAnyPackage(OF_VALUES)
+          .because(
+              "each is translated once, where it crosses an edge; functions of values do not know"
+                  + " what edge they are called from");
+
+  @ArchTest
+  static final ArchRule namesSayWhatAClassIs =
+      noClasses()
+          .that()
+          .resideInAPackage("io.binnacle..")
+          .should()
+          .haveSimpleNameEndingWith("Util")
+          .orShould()
+          .haveSimpleNameEndingWith("Utils")
+          .orShould()
+          .haveSimpleNameEndingWith("Helper")
+          .orShould()
+          .haveSimpleNameEndingWith("Impl")
+          .orShould(beManagersThatOnlyWeKnow())
+          .because("such names do not say what belongs inside");
+
+  private CodingRules() {}
+
+  @ArchTest
+  static void everyPackageIsNullMarked(JavaClasses classes) {
+    assertThat(classes)
+        .filteredOn(type -> !type.getPackage().isAnnotatedWith(NullMarked.class))
+        .as("classes in packages without @NullMarked")
+        .isEmpty();
+  }
+
+  private static ArchCondition<JavaClass> beManagersThatOnlyWeKnow() {
+    return have(
+        describe(
+            "a name that ends with Manager and is none of " + KNOWN_MANAGERS,
+            type ->
+                type.getSimpleName().endsWith("Manager")
+                    && KNOWN_MANAGERS.stream().noneMatch(type.getSimpleName()::endsWith)));
+  }
+
+  /// Streams of bytes in memory are values too; exceptions come with them.
+  private static DescribedPredicate<JavaClass> describeAllowedOfIo() {
+    return describe(
+        "what has no effect",
+        type ->
+            type.getSimpleName().startsWith("ByteArray")
+                || type.getName().equals("java.io.Serializable")
+                || type.isAssignableTo(Exception.class));
+  }
+
+  private static boolean hasNoOrder(JavaClass type) {
+    return Stream.of(HashMap.class, HashSet.class, IdentityHashMap.class, WeakHashMap.class)
+        .anyMatch(type::isEquivalentTo);
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> makesAnIdOrTellsTheTime() {
+    return describe(
+        "make a random id or ask for the running time",
+        access -> {
+          JavaClass owner = access.getTargetOwner();
+          String target = access.getTarget().getName();
+          return (owner.isEquivalentTo(UUID.class) && target.equals("randomUUID"))
+              || (owner.isEquivalentTo(System.class) && target.equals("nanoTime"))
+              || (owner.isEquivalentTo(System.class) && target.equals("identityHashCode"));
+        });
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> startsThreads() {
+    return describe(
+        "start threads",
+        access -> {
+          JavaClass owner = access.getTargetOwner();
+          String target = access.getTarget().getName();
+          return owner.isAssignableTo(Executor.class)
+              || owner.getName().equals("java.util.concurrent.Executors")
+              || owner.getName().startsWith("java.lang.Thread$Builder")
+              || (owner.isAssignableTo(Thread.class)
+                  && (target.equals("<init>")
+                      || target.equals("start")
+                      || target.equals("startVirtualThread")));
+        });
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> makesAnUntypedFailure() {
+    return describe(
+        "make a RuntimeException or an Exception",
+        access ->
+            access.getTarget().getName().equals("<init>")
+                && (access.getTargetOwner().isEquivalentTo(RuntimeException.class)
+                    || access.getTargetOwner().isEquivalentTo(Exception.class)));
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> asksTheMachine() {
+    return describe(
+        "ask the machine for time or chance",
+        access -> {
+          JavaClass owner = access.getTargetOwner();
+          String target = access.getTarget().getName();
+          return (owner.isEquivalentTo(Instant.class) && target.equals("now"))
+              || (owner.isEquivalentTo(System.class) && target.equals("currentTimeMillis"))
+              || (owner.isEquivalentTo(Math.class) && target.equals("random"));
+        });
+  }
+}

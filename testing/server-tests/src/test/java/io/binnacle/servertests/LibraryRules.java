@@ -1,0 +1,185 @@
+package io.binnacle.servertests;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.security.cert.CertificateFactory;
+import java.util.ServiceLoader;
+
+/// Which packages may use which library.
+final class LibraryRules {
+  @ArchTest
+  static final ArchRule theWebServerStaysInHttp =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.binnacle.transport.http..", "io.binnacle.controllers.hollownode.https..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.javalin..", "org.eclipse.jetty..", "jakarta..")
+          .because("the API server and the hollow kubelet can each replace it in one package");
+
+  @ArchTest
+  static final ArchRule textFormatsStayInCodec =
+      fence(
+          "io.binnacle.apimachinery.codec..",
+          "bytes become values in one package",
+          "com.fasterxml.jackson..");
+
+  @ArchTest
+  static final ArchRule expressionsHaveOneRoom =
+      fence(
+          "io.binnacle.cel..",
+          "expressions that clients send are compiled in one package",
+          "dev.cel..",
+          "cel.parser..",
+          "org.antlr..");
+
+  @ArchTest
+  static final ArchRule protobufAndGuavaStayWithTheLibrariesThatBringThem =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.cel..", "io.binnacle.etcd..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "com.google.common.base..", "com.google.common.collect..", "com.google.protobuf..")
+          .because("they can go when the CEL compiler and gRPC go");
+
+  @ArchTest
+  static final ArchRule etcdMessagesStayInEtcd =
+      fence("io.binnacle.etcd..", "a server without the endpoint loads none of them", "io.etcd..");
+
+  @ArchTest
+  static final ArchRule grpcStaysInEtcdAndTheGrpcClient =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.etcd..", "io.binnacle.transport.grpc..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.grpc..")
+          .because("a server without the etcd endpoint, KMS or tracing loads none of it");
+
+  @ArchTest
+  static final ArchRule nettyStaysInTheGrpcTransports =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.binnacle.etcd.rpc..", "io.binnacle.transport.grpc..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.grpc.netty..")
+          .because("the transport of gRPC can be exchanged in these packages");
+
+  @ArchTest
+  static final ArchRule filesInMemoryStayInEmbedded =
+      fence(
+          "io.binnacle.cli.embedded..",
+          "only control planes within a program have no disk",
+          "com.google.common.jimfs..");
+
+  @ArchTest
+  static final ArchRule joseStaysWithTheTokens =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.binnacle.auth", "io.binnacle.auth.serviceaccount..", "io.binnacle.auth.oidc..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("com.nimbusds..")
+          .because("only two plugins read the tokens of strangers");
+
+  @ArchTest
+  static final ArchRule sqlStaysInH2 =
+      fence(
+          "io.binnacle.backend.h2..",
+          "only the SQL store knows that there is SQL",
+          "java.sql..",
+          "javax.sql..",
+          "org.h2..");
+
+  @ArchTest
+  static final ArchRule ratisStaysInThePeer =
+      fence(
+          "io.binnacle.backend.raft.peer..",
+          "the library that orders the log can be exchanged in one package",
+          "org.apache.ratis..");
+
+  @ArchTest
+  static final ArchRule mapDbStaysInTheSnapshots =
+      fence(
+          "io.binnacle.backend.raft.snapshot..",
+          "only snapshots are files of MapDB",
+          "org.mapdb..",
+          "org.eclipse.collections..",
+          "kotlin..");
+
+  @ArchTest
+  static final ArchRule picocliStaysInCommand =
+      fence(
+          "io.binnacle.cli.command..",
+          "the command line's library is a detail of the command line",
+          "picocli..");
+
+  @ArchTest
+  static final ArchRule bouncyCastleStaysInTlsAndCrypto =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("..tls..", "..crypto..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.bouncycastle..")
+          .because("certificates are made in one place");
+
+  @ArchTest
+  static final ArchRule certificatesHaveOneParser =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.binnacle.apimachinery.crypto..")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                  "org.bouncycastle.openssl..",
+                  "org.bouncycastle.pkcs..",
+                  "org.bouncycastle.util.io.pem..",
+                  "javax.naming.ldap.."))
+          .orShould()
+          .accessTargetWhere(parsesCertificates())
+          .because("two parsers of PEM, CSRs or subjects can disagree about who somebody is");
+
+  @ArchTest
+  static final ArchRule servicesAreLoadedByThePluginPackage =
+      noClasses()
+          .that()
+          // Programs find the server by it.
+          .resideOutsideOfPackages(
+              "io.binnacle.kernel.plugin..", "io.binnacle.embedded.process..", "io.binnacle.test..")
+          .should()
+          .dependOnClassesThat()
+          .areAssignableTo(ServiceLoader.class)
+          .because("there is one way in for plugins");
+
+  private LibraryRules() {}
+
+  static ArchRule fence(String inside, String why, String... libraries) {
+    return noClasses()
+        .that()
+        .resideOutsideOfPackage(inside)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(libraries)
+        .because(why);
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> parsesCertificates() {
+    return describe(
+        "parse certificates",
+        access ->
+            access.getTargetOwner().isEquivalentTo(CertificateFactory.class)
+                && access.getTarget().getName().startsWith("generateCertificate"));
+  }
+}
