@@ -1,13 +1,10 @@
 package io.binnacle.authz.rbac;
 
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,23 +34,12 @@ final class DefaultRoles {
 
   private static List<ObjectValue> read() {
     DefaultRoles parser = new DefaultRoles();
-    readFile()
+    JarResource.text(DefaultRoles.class, "roles.txt")
         .lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .forEach(parser::parseLine);
     parser.finishObject();
     return List.copyOf(parser.objects);
-  }
-
-  private static String readFile() {
-    try (InputStream stream = DefaultRoles.class.getResourceAsStream("roles.txt")) {
-      if (stream == null) {
-        throw new IllegalStateException("the jar lacks roles.txt");
-      }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private void parseLine(String line) {

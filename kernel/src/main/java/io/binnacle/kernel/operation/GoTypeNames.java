@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.spi.model.GroupVersionKind;
 
 /// Names kinds as kube-apiserver's error messages do. Pure.
@@ -8,12 +9,6 @@ public final class GoTypeNames {
 
   /// How Go prints a pointer to one of upstream's internal types.
   public static String of(GroupVersionKind kind) {
-    return "*" + internalPackage(kind.group()) + "." + kind.kind();
-  }
-
-  /// The Go package of a group's internal types.
-  public static String internalPackage(String group) {
-    int dot = group.indexOf('.');
-    return group.isEmpty() ? "core" : dot < 0 ? group : group.substring(0, dot);
+    return "*" + BuiltInSchemas.goPackage(kind.group()) + "." + kind.kind();
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
@@ -20,7 +21,6 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.DeleteOptions;
-import io.binnacle.kernel.operation.GoTypeNames;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -383,7 +383,7 @@ public final class ObjectDecoder {
             + "."
             + sent.kind()
             + ") to ("
-            + GoTypeNames.internalPackage(expected.group())
+            + BuiltInSchemas.goPackage(expected.group())
             + "."
             + expected.kind()
             + "): unknown conversion";

@@ -49,6 +49,7 @@ import io.binnacle.apis.flowcontrol.FlowSchemaKind;
 import io.binnacle.apis.flowcontrol.PriorityLevelConfigurationKind;
 import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.apis.kind.BuiltInResource;
+import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.networking.IngressClassKind;
 import io.binnacle.apis.networking.IngressKind;
@@ -213,7 +214,8 @@ public final class BuiltInApis {
   /// Returns the dispatcher of one server, for built-in and custom resources.
   public static OperationDispatcher dispatcher(ApiDependencies server) {
     Map<GroupVersionResource, ResourceHandlers> handlers = new HashMap<>();
-    KINDS.forEach(kind -> handlers.put(kind.resource().address(), kind.handlers(server)));
+    ClusterLookups lookups = server.lookups();
+    KINDS.forEach(kind -> handlers.put(kind.resource().address(), kind.handlers(server, lookups)));
     return server.engine().dispatcher(handlers);
   }
 }

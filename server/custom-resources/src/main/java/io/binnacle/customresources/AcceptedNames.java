@@ -1,7 +1,6 @@
 package io.binnacle.customresources;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.customresources.DefinitionConditions.Condition;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -33,7 +32,7 @@ record AcceptedNames(ObjectValue names, Condition condition) {
               definition.object("status", "acceptedNames").orElse(ObjectValue.empty());
           used.resources.add(names.text("plural").orElse(""));
           used.resources.add(names.text("singular").orElse(""));
-          used.resources.addAll(TextLists.textsIn(names.items(SHORT_NAMES)));
+          used.resources.addAll(names.texts(SHORT_NAMES));
           used.kinds.add(names.text("kind").orElse(""));
           used.kinds.add(names.text("listKind").orElse(""));
         }
@@ -64,9 +63,9 @@ record AcceptedNames(ObjectValue names, Condition condition) {
         condition = conflict(member, inUseMessage(name));
       }
     }
-    List<String> acceptedShortNames = TextLists.textsIn(accepted.items(SHORT_NAMES));
+    List<String> acceptedShortNames = accepted.texts(SHORT_NAMES);
     List<String> conflicts =
-        TextLists.textsIn(requested.items(SHORT_NAMES)).stream()
+        requested.texts(SHORT_NAMES).stream()
             .filter(name -> !acceptedShortNames.contains(name) && used.resources.contains(name))
             .map(AcceptedNames::inUseMessage)
             .distinct()

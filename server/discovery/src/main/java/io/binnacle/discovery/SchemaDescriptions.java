@@ -1,6 +1,7 @@
 package io.binnacle.discovery;
 
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.jar.JarResource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,10 +29,7 @@ final class SchemaDescriptions {
   /// Returns the descriptions of the types and fields whose names match.
   static SchemaDescriptions load(Predicate<String> nameFilter) {
     Map<String, String> texts = new HashMap<>();
-    InputStream stream = BuiltInSchemas.class.getResourceAsStream("descriptions.txt");
-    if (stream == null) {
-      throw new IllegalStateException("the jar lacks descriptions.txt");
-    }
+    InputStream stream = JarResource.open(BuiltInSchemas.class, "descriptions.txt");
     try (BufferedReader reader =
         new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {

@@ -1,13 +1,10 @@
 package io.binnacle.discovery;
 
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,17 +31,10 @@ final class SchemaExtras {
 
   static SchemaExtras load() {
     SchemaExtras extras = new SchemaExtras();
-    try (InputStream stream = SchemaExtras.class.getResourceAsStream("extras.txt")) {
-      if (stream == null) {
-        throw new IllegalStateException("the jar lacks extras.txt");
-      }
-      new String(stream.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.isBlank() && !line.startsWith("#"))
-          .forEach(extras::read);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    JarResource.text(SchemaExtras.class, "extras.txt")
+        .lines()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .forEach(extras::read);
     return extras;
   }
 

@@ -33,8 +33,13 @@ public final class BuiltInSchemas {
   /// Returns the OpenAPI name of a type. It has only the first label of the group:
   /// `io.k8s.api.networking.v1.Ingress`.
   public static String nameOf(GroupVersionKind type) {
-    String label = type.group().isEmpty() ? "core" : type.group().split("\\.", 2)[0];
+    String label = goPackage(type.group());
     String prefix = PACKAGES.getOrDefault(label, "io.k8s.api." + label + ".");
     return prefix + type.version() + "." + type.kind();
+  }
+
+  /// Returns the name of the Go package of an API group: its first label, or `core`.
+  public static String goPackage(String group) {
+    return group.isEmpty() ? "core" : group.split("\\.", 2)[0];
   }
 }

@@ -3,7 +3,6 @@ package io.binnacle.apimachinery.metadata;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -126,8 +125,8 @@ public final class ObjectMetaRules {
 
   private static void checkNoNewFinalizers(
       List<FieldError> errors, ObjectValue metadata, ObjectValue before) {
-    Set<String> added = new TreeSet<>(TextLists.textsIn(metadata.items("finalizers")));
-    added.removeAll(TextLists.textsIn(before.items("finalizers")));
+    Set<String> added = new TreeSet<>(metadata.texts("finalizers"));
+    added.removeAll(before.texts("finalizers"));
     if (!added.isEmpty()) {
       errors.add(
           FieldError.forbidden(
@@ -198,7 +197,7 @@ public final class ObjectMetaRules {
 
   private static List<FieldError> finalizerErrors(ObjectValue metadata) {
     List<FieldError> errors = new ArrayList<>();
-    List<String> finalizers = TextLists.textsIn(metadata.items("finalizers"));
+    List<String> finalizers = metadata.texts("finalizers");
     for (String finalizer : finalizers) {
       addInvalid(errors, "finalizers", finalizer, NameRules.labelKey(finalizer));
     }

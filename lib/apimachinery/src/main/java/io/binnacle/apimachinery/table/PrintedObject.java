@@ -1,7 +1,6 @@
 package io.binnacle.apimachinery.table;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -88,19 +87,12 @@ public record PrintedObject(ObjectValue object, Instant now) {
 
   /// Returns the objects in the list at `path`.
   public List<ObjectValue> children(String... path) {
-    return objects(object.items(path));
-  }
-
-  public static List<ObjectValue> objects(List<Value> items) {
-    return items.stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast)
-        .toList();
+    return object.objects(path);
   }
 
   /// Returns the texts in the list at `path`.
   public List<String> texts(String... path) {
-    return TextLists.textsIn(object.items(path));
+    return object.texts(path);
   }
 
   /// Returns the time since the timestamp at `path`; `<unknown>` if there is none.
@@ -145,7 +137,7 @@ public record PrintedObject(ObjectValue object, Instant now) {
   }
 
   private String containers(String field, String... path) {
-    return PrintedObject.objects(child(path).items("containers")).stream()
+    return child(path).objects("containers").stream()
         .map(container -> container.text(field).orElse(""))
         .collect(Collectors.joining(","));
   }

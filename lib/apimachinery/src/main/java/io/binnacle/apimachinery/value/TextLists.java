@@ -1,12 +1,11 @@
 package io.binnacle.apimachinery.value;
 
 import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.Collection;
 import java.util.List;
 
-/// Converts between lists of strings and lists in JSON.
+/// Converts lists of strings to lists in JSON.
 public final class TextLists {
   private TextLists() {}
 
@@ -21,13 +20,5 @@ public final class TextLists {
 
   public static ListValue sorted(Collection<String> texts) {
     return of(texts.stream().sorted().toList());
-  }
-
-  /// Returns the strings among the items of a list, and skips items of other types.
-  public static List<String> textsIn(List<Value> items) {
-    return items.stream()
-        .filter(TextValue.class::isInstance)
-        .map(item -> ((TextValue) item).text())
-        .toList();
   }
 }

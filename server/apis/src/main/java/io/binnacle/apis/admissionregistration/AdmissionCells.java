@@ -46,7 +46,7 @@ final class AdmissionCells {
             .map(name -> name + ": " + labels.text(name).orElse("") + ",")
             .collect(Collectors.joining());
     String expressions =
-        PrintedObject.objects(selector.items("matchExpressions")).stream()
+        selector.objects("matchExpressions").stream()
             .map(AdmissionCells::goRequirement)
             .collect(Collectors.joining());
     return "&LabelSelector{MatchLabels:map[string]string{"

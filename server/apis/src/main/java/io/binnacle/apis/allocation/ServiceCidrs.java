@@ -1,7 +1,6 @@
 package io.binnacle.apis.allocation;
 
 import io.binnacle.apimachinery.address.Cidr;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -27,7 +26,7 @@ public final class ServiceCidrs {
   }
 
   public static List<Cidr> networks(ObjectValue serviceCidr) {
-    return TextLists.textsIn(serviceCidr.items("spec", "cidrs")).stream()
+    return serviceCidr.texts("spec", "cidrs").stream()
         .flatMap(text -> Cidr.parse(text).stream())
         .toList();
   }

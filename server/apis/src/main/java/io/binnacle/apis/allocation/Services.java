@@ -1,7 +1,6 @@
 package io.binnacle.apis.allocation;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -53,11 +52,11 @@ public final class Services {
   }
 
   public static List<String> families(ObjectValue service) {
-    return TextLists.textsIn(service.items("spec", "ipFamilies"));
+    return service.texts("spec", "ipFamilies");
   }
 
   public static List<String> clusterIps(ObjectValue service) {
-    return TextLists.textsIn(service.items("spec", "clusterIPs"));
+    return service.texts("spec", "clusterIPs");
   }
 
   /// Formats a list of strings as Go prints it in messages.

@@ -2,14 +2,11 @@ package io.binnacle.apis.bootstrap;
 
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,13 +75,8 @@ public record SystemObjects(String serviceAddress, int securePort) implements Bo
   }
 
   private static Value readFile() {
-    try (InputStream stream = SystemObjects.class.getResourceAsStream("objects.yaml")) {
-      if (stream == null) {
-        throw new IllegalStateException("the jar lacks objects.yaml");
-      }
-      return YamlReader.parse(new String(stream.readAllBytes(), StandardCharsets.UTF_8)).value();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    try {
+      return YamlReader.parse(JarResource.text(SystemObjects.class, "objects.yaml")).value();
     } catch (MalformedException e) {
       throw new IllegalStateException("objects.yaml", e);
     }

@@ -65,7 +65,7 @@ public record ApiDependencies(
     return new ProxyBackends(connectSteps(), kubelets(), random);
   }
 
-  ClusterLookups lookups() {
+  public ClusterLookups lookups() {
     ServiceIpRanges ranges = new StoredServiceIpRanges(engine.store(), engine.catalog().get());
     return new ClusterLookups(
         new AllocationSources(families, ranges, allocations(), random),

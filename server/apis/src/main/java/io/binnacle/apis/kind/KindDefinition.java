@@ -68,11 +68,11 @@ public record KindDefinition(
   }
 
   /// Binds the strategy and the operations of the kind to one server.
-  public ResourceHandlers handlers(ApiDependencies server) {
+  public ResourceHandlers handlers(ApiDependencies server, ClusterLookups lookups) {
     Map<Route, Operation> bound = new HashMap<>();
     operations.forEach((route, operation) -> bound.put(route, operation.apply(server)));
     return new ResourceHandlers(
-        strategy.apply(server.lookups()), deletion, relatedWrites.apply(server), bound);
+        strategy.apply(lookups), deletion, relatedWrites.apply(server), bound);
   }
 
   /// Returns the object without the fields of disabled features.

@@ -2,7 +2,6 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
@@ -141,9 +140,7 @@ final class ResourceClaimStatusAuthorization {
             && field.text("key").orElse("").equals("metadata.name")
             && field.text("operator").orElse("").equals("In");
     List<String> names =
-        selectsByName
-            ? TextLists.textsIn(((ObjectValue) fields.getFirst()).items("values"))
-            : List.of();
+        selectsByName ? ((ObjectValue) fields.getFirst()).texts("values") : List.of();
     return names.size() == 1 ? names : List.of();
   }
 }

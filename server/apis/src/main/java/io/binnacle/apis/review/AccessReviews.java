@@ -71,12 +71,11 @@ public final class AccessReviews {
             ? AccessReviewValidation.subjectErrors(review)
             : AccessReviewValidation.localSubjectErrors(review, namespace));
     String name = review.text("spec", "user").orElse("");
-    List<String> groups = TextLists.textsIn(review.items("spec", "groups"));
+    List<String> groups = review.texts("spec", "groups");
     Map<String, List<String>> extra = new HashMap<>();
     review
         .object("spec", "extra")
-        .ifPresent(
-            all -> all.names().forEach(key -> extra.put(key, TextLists.textsIn(all.items(key)))));
+        .ifPresent(all -> all.names().forEach(key -> extra.put(key, all.texts(key))));
     UserInfo user = new UserInfo(name, review.text("spec", "uid").orElse(""), groups, extra);
     return withDecision(review, accessRequest(user, review));
   }
@@ -146,7 +145,7 @@ public final class AccessReviews {
     if (token.isEmpty()) {
       throw ApiErrors.badRequest("token is required for TokenReview in authentication");
     }
-    List<String> requestedAudiences = TextLists.textsIn(review.items("spec", "audiences"));
+    List<String> requestedAudiences = review.texts("spec", "audiences");
     List<String> audiences = requestedAudiences.isEmpty() ? ownAudiences : requestedAudiences;
     List<String> rejections = new ArrayList<>();
     Optional<AuthenticationResult.Authenticated> found =

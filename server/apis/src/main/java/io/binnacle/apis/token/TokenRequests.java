@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.RandomUuids;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apis.token.TokenClaims.Binding;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
@@ -89,7 +88,7 @@ public final class TokenRequests {
               + ")");
     }
     Instant now = clock.instant();
-    List<String> audiences = TextLists.textsIn(request.items("spec", "audiences"));
+    List<String> audiences = request.texts("spec", "audiences");
     if (audiences.isEmpty()) {
       audiences = settings.audiences();
     }

@@ -3,7 +3,6 @@ package io.binnacle.apis.printing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.table.IncludeObject;
-import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apis.Kinds;
 import io.binnacle.apis.golden.RecordedAnswers;
@@ -31,7 +30,7 @@ class TableGoldenTest {
   }
 
   private void check(ObjectValue recorded) {
-    List<ObjectValue> steps = PrintedObject.objects(recorded.items("steps"));
+    List<ObjectValue> steps = recorded.objects("steps");
     ObjectValue object = steps.getFirst().object("answer").orElseThrow();
     TablePrinter printer =
         Kinds.of(resource(steps.getFirst().text("do").orElseThrow())).printer().get();

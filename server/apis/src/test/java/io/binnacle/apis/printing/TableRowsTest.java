@@ -3,7 +3,6 @@ package io.binnacle.apis.printing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.table.IncludeObject;
-import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apis.Kinds;
 import io.binnacle.apis.golden.FactTables;
@@ -31,7 +30,7 @@ class TableRowsTest {
     String resource = table.text("resource").orElseThrow();
     TablePrinter printer =
         (resource.equals("scale") ? WorkloadScale.PRINTER : Kinds.of(resource).printer()).get();
-    return PrintedObject.objects(table.items("rows")).stream()
+    return table.objects("rows").stream()
         .map(
             row ->
                 DynamicTest.dynamicTest(

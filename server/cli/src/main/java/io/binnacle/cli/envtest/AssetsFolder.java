@@ -1,12 +1,11 @@
 package io.binnacle.cli.envtest;
 
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -64,7 +63,7 @@ public record AssetsFolder(Path java, Path jar) {
     List<String> help = new ArrayList<>(List.of("Usage: " + name + " [FLAGS]", "", "Flags:"));
     flags.forEach(flag -> help.add("  --" + flag));
     String script =
-        template()
+        JarResource.text(AssetsFolder.class, "program.sh")
             .replace("@PROGRAM@", name)
             .replace("@HELP@", String.join("\n", help))
             .replace("@VERSION@", ServerVersion.KUBERNETES)
@@ -87,15 +86,6 @@ public record AssetsFolder(Path java, Path jar) {
         .cache(jar.toFile(), javaHome, Runtime.getRuntime().maxMemory(), "--ephemeral")
         .map(File::toPath)
         .orElse(Path.of(""));
-  }
-
-  private static String template() throws IOException {
-    try (InputStream stream = AssetsFolder.class.getResourceAsStream("program.sh")) {
-      if (stream == null) {
-        throw new IllegalStateException("program.sh is missing");
-      }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 
   /// Returns a path as a single word of a shell script.

@@ -1,5 +1,6 @@
 package io.binnacle.cli.envtest;
 
+import io.binnacle.apimachinery.jar.JarResource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,10 +51,7 @@ record KnownFlags(Map<String, KnownFlag> byName) {
 
   private static KnownFlags read(String file) {
     Map<String, KnownFlag> flags = new LinkedHashMap<>();
-    InputStream stream = KnownFlags.class.getResourceAsStream(file);
-    if (stream == null) {
-      throw new IllegalStateException(file + " is missing");
-    }
+    InputStream stream = JarResource.open(KnownFlags.class, file);
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {

@@ -1,6 +1,7 @@
 package io.binnacle.observability.dashboard;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -10,7 +11,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /// Serves the page `/binnacle/ui` with its stylesheet and its script. Thread-safe.
@@ -42,8 +42,8 @@ public final class PageHandler implements PathHandler {
               307, "text/plain", List.of(new Header("Location", "../ui")), List.of()));
 
   private static Response file(String name, String contentType) {
-    try (InputStream stream = PageHandler.class.getResourceAsStream(name)) {
-      byte[] content = Objects.requireNonNull(stream, name).readAllBytes();
+    try (InputStream stream = JarResource.open(PageHandler.class, name)) {
+      byte[] content = stream.readAllBytes();
       return new Response.Content(200, contentType, HEADERS, List.of(content));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

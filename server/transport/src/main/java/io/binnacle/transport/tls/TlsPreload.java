@@ -1,9 +1,6 @@
 package io.binnacle.transport.tls;
 
 import io.binnacle.spi.SpiException;
-import java.security.GeneralSecurityException;
-import java.security.KeyPairGenerator;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
 import java.util.Optional;
 
@@ -11,17 +8,6 @@ import java.util.Optional;
 /// goes into a table that the JDK computes at the first use of the curve P-256.
 public final class TlsPreload {
   private TlsPreload() {}
-
-  /// Computes only that table, for a client.
-  public static void prepareCurve() {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec("secp256r1"));
-      var _ = generator.generateKeyPair();
-    } catch (GeneralSecurityException e) {
-      // The client reports the same failure when it needs the algorithm.
-    }
-  }
 
   /// Makes a certificate and a TLS context in memory, and drops them.
   public static void run() {

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -9,10 +10,6 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,22 +35,16 @@ public final class GoPodStructs {
 
   private static Map<String, List<Member>> read() {
     Map<String, List<Member>> types = new LinkedHashMap<>();
-    try (InputStream in = GoPodStructs.class.getResourceAsStream("go-pod-structs.txt")) {
-      if (in == null) {
-        throw new IllegalStateException("go-pod-structs.txt is not on the class path");
+    List<Member> members = new ArrayList<>();
+    for (String line :
+        JarResource.text(GoPodStructs.class, "go-pod-structs.txt").lines().toList()) {
+      if (line.startsWith(" ")) {
+        String[] parts = line.strip().split(" ", -1);
+        members.add(new Member(parts[0], parts[1], parts[2]));
+      } else if (!line.startsWith("#")) {
+        members = new ArrayList<>();
+        types.put(line, members);
       }
-      List<Member> members = new ArrayList<>();
-      for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
-        if (line.startsWith(" ")) {
-          String[] parts = line.strip().split(" ", -1);
-          members.add(new Member(parts[0], parts[1], parts[2]));
-        } else if (!line.startsWith("#")) {
-          members = new ArrayList<>();
-          types.put(line, members);
-        }
-      }
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
     }
     return Map.copyOf(types);
   }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.quota;
 
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.ValidatedField;
@@ -50,7 +49,7 @@ final class ResourceQuotaRules implements KindRules {
     ValidatedField spec = object.field("spec");
     checkSpec(spec);
     ValidatedField scopes = spec.field("scopes");
-    Set<String> before = new HashSet<>(TextLists.textsIn(old.items("spec", "scopes")));
+    Set<String> before = new HashSet<>(old.texts("spec", "scopes"));
     Set<String> after = new HashSet<>();
     scopes.items().forEach(scope -> after.add(scope.text()));
     if (!after.equals(before)) {

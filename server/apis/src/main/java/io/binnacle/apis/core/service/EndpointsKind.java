@@ -38,10 +38,10 @@ public final class EndpointsKind {
     List<String> all = new ArrayList<>();
     for (ObjectValue subset : o.children("subsets")) {
       List<String> addresses =
-          PrintedObject.objects(subset.items("addresses")).stream()
+          subset.objects("addresses").stream()
               .map(address -> address.text("ip").orElse(""))
               .toList();
-      List<ObjectValue> ports = PrintedObject.objects(subset.items("ports"));
+      List<ObjectValue> ports = subset.objects("ports");
       if (ports.isEmpty()) {
         all.addAll(addresses);
       }

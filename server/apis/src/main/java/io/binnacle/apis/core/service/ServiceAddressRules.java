@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
@@ -32,7 +31,7 @@ public final class ServiceAddressRules {
     List<ValidatedField> all = addresses.items();
     requireMatchingFirst(spec.field("clusterIP"), addresses);
     checkFamilies(spec);
-    if (!checkNotation(addresses, TextLists.textsIn(old.items("spec", "clusterIPs")))) {
+    if (!checkNotation(addresses, old.texts("spec", "clusterIPs"))) {
       return;
     }
     if (all.size() > 1

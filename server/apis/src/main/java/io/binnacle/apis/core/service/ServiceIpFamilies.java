@@ -2,7 +2,6 @@ package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.allocation.Services;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -77,8 +76,8 @@ final class ServiceIpFamilies {
     ObjectValue service = submitted;
     boolean single = policy(service).equals(SINGLE);
     for (String member : List.of("clusterIPs", "ipFamilies")) {
-      List<String> now = TextLists.textsIn(service.items("spec", member));
-      List<String> before = TextLists.textsIn(old.items("spec", member));
+      List<String> now = service.texts("spec", member);
+      List<String> before = old.texts("spec", member);
       if (single && now.equals(before) && now.size() > 1) {
         service = service.withAt(ListValue.of(Value.of(now.getFirst())), "spec", member);
       } else if (!single && !now.isEmpty() && now.size() < before.size()) {

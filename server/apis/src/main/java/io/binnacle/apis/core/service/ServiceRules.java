@@ -3,7 +3,6 @@ package io.binnacle.apis.core.service;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.LoadBalancerStatusRules;
@@ -65,7 +64,7 @@ final class ServiceRules implements KindRules {
     ports.items().forEach(port -> checkPort(port, ports.size() > 1, names));
     SelectorRules.checkLabels(spec.field("selector"));
     checkAffinity(spec);
-    List<String> storedAddresses = TextLists.textsIn(old.items("spec", "externalIPs"));
+    List<String> storedAddresses = old.texts("spec", "externalIPs");
     for (ValidatedField address : spec.field("externalIPs").items()) {
       if (AddressRules.checkLegacyIp(address, storedAddresses)) {
         AddressRules.checkEndpointIp(address);

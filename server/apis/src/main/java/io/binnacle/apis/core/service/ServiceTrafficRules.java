@@ -2,7 +2,6 @@ package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apis.allocation.Services;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.PortRules;
@@ -56,9 +55,7 @@ final class ServiceTrafficRules {
         ranges.reportForbidden(LOAD_BALANCER_ONLY);
       }
       List<String> storedRanges =
-          TextLists.textsIn(old.items("spec", "loadBalancerSourceRanges")).stream()
-              .map(String::strip)
-              .toList();
+          old.texts("spec", "loadBalancerSourceRanges").stream().map(String::strip).toList();
       ranges.items().forEach(r -> AddressRules.checkLegacyCidr(r, r.text().strip(), storedRanges));
     } else if (annotation.isPresent()) {
       if (!isLoadBalancer) {

@@ -1,19 +1,18 @@
 package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.warning.AnnotationWarnings;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Prints the table cells that PersistentVolumes and their claims share.
 final class VolumeCells {
-  private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
-
   private VolumeCells() {}
 
   static String storageClassName(PrintedObject o) {
     return o.child("metadata", "annotations")
-        .text(CLASS_ANNOTATION)
+        .text(AnnotationWarnings.BETA_CLASS_ANNOTATION)
         .orElse(o.text("spec", "storageClassName"));
   }
 
