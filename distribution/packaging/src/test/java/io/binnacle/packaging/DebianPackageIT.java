@@ -5,7 +5,7 @@ import static io.binnacle.packaging.Programs.run;
 import static io.binnacle.packaging.Programs.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -130,7 +130,7 @@ class DebianPackageIT {
 
     /// Returns the output of a command of root that must succeed.
     String shell(String command) throws Exception {
-      Ended ended = run(commandLine(command), "");
+      ProcessResult ended = run(commandLine(command), "");
       assertThat(ended.status()).as("%s%n%s%s", command, ended.out(), ended.err()).isZero();
       return ended.out();
     }

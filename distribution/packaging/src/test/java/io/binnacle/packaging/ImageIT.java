@@ -4,7 +4,7 @@ import static io.binnacle.packaging.Programs.run;
 import static io.binnacle.packaging.Programs.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -49,7 +49,7 @@ class ImageIT {
       for (String collector : List.of("-XX:+UseSerialGC", "-XX:+UseG1GC")) {
         Map<String, String> environment = image.environment();
         environment.put("BINNACLE_JAVA_OPTIONS", collector + " -Xlog:class+load:stdout");
-        Ended version =
+        ProcessResult version =
             run(container.inside(image.user(), environment, List.of("binnacle", "version")), "");
         assertThat(succeeded(version).lines())
             .filteredOn(line -> line.contains(" io.binnacle.cli.Main "))

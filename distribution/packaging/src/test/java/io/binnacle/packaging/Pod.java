@@ -5,7 +5,7 @@ import static io.binnacle.packaging.Json.text;
 import static io.binnacle.packaging.Json.texts;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,12 +51,12 @@ final class Pod {
   }
 
   /// Does what `kubectl exec -i` does.
-  Ended exec(String input, String... command) throws Exception {
+  ProcessResult exec(String input, String... command) throws Exception {
     return Programs.run(commandLine(container(), List.of(command)), input);
   }
 
   /// Does what `kubectl exec -i -c INIT-CONTAINER` does.
-  Ended execInInitContainer(String input, String... command) throws Exception {
+  ProcessResult execInInitContainer(String input, String... command) throws Exception {
     ObjectValue container = objects(object, "spec", "initContainers").getFirst();
     return Programs.run(commandLine(container, List.of(command)), input);
   }

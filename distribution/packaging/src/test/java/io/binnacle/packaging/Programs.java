@@ -2,7 +2,7 @@ package io.binnacle.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,12 +22,12 @@ final class Programs {
     return succeeded(run(List.of(command), ""));
   }
 
-  static Ended run(List<String> command, String input) throws Exception {
-    return Ended.of(command, Path.of("."), Map.of(), input, TIMEOUT);
+  static ProcessResult run(List<String> command, String input) throws Exception {
+    return ProcessResult.of(command, Path.of("."), Map.of(), input, TIMEOUT);
   }
 
   /// Returns the standard output.
-  static String succeeded(Ended ended) {
+  static String succeeded(ProcessResult ended) {
     assertThat(ended.status()).as("exit status after%n%s%s", ended.out(), ended.err()).isZero();
     return ended.out();
   }

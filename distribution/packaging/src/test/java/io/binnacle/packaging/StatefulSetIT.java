@@ -7,7 +7,7 @@ import static io.binnacle.packaging.Programs.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ class StatefulSetIT {
     first.startContainer();
     first.awaitReady();
 
-    Ended withoutToken = pods.get(1).execInInitContainer("", SCRIPT, "join");
+    ProcessResult withoutToken = pods.get(1).execInInitContainer("", SCRIPT, "join");
     assertThat(withoutToken.status()).isEqualTo(2);
     assertThat(withoutToken.err()).contains("binnacle member token");
 

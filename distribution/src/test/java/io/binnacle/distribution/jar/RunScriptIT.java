@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.testing.Checkout;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
 import java.io.File;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class RunScriptIT {
   @Test
   @Tag(Tier.FULL)
   void buildsAndServesFromAnyPathInAnAsciiLocale() throws Exception {
-    Ended ended =
+    ProcessResult ended =
         shell(
             UNPACK
                 + """
@@ -68,7 +68,8 @@ class RunScriptIT {
   @Test
   @Tag(Tier.FULL)
   void saysWhatToInstallWhenMavenFindsNoSuitableJdk() throws Exception {
-    Ended ended = shell(UNPACK + "./run", Map.of("MAVEN_OPTS", "-Dtoolchain.jdk.version=[999,)"));
+    ProcessResult ended =
+        shell(UNPACK + "./run", Map.of("MAVEN_OPTS", "-Dtoolchain.jdk.version=[999,)"));
 
     assertThat(ended.status()).isEqualTo(1);
     assertThat(ended.err().lines().filter(line -> !line.startsWith("  downloaded")))
@@ -77,19 +78,20 @@ class RunScriptIT {
 
   @Test
   void saysWhatToInstallWhenThereIsNoJava() throws Exception {
-    Ended ended = shell("\"$CHECKOUT/run\"", Map.of("PATH", folder.toString(), "JAVA_HOME", ""));
+    ProcessResult ended =
+        shell("\"$CHECKOUT/run\"", Map.of("PATH", folder.toString(), "JAVA_HOME", ""));
 
-    assertThat(ended).isEqualTo(new Ended(1, "", NO_JDK + "\n"));
+    assertThat(ended).isEqualTo(new ProcessResult(1, "", NO_JDK + "\n"));
   }
 
-  private Ended shell(String script, Map<String, String> more) throws Exception {
+  private ProcessResult shell(String script, Map<String, String> more) throws Exception {
     Map<String, String> environment = new HashMap<>();
     environment.put("CHECKOUT", Checkout.root().toString());
     environment.put(
         "PATH", ExampleBuild.maven().getParent() + File.pathSeparator + System.getenv("PATH"));
     environment.put("BINNACLE_FAST_START", "false");
     environment.putAll(more);
-    return Ended.of(
+    return ProcessResult.of(
         List.of("/bin/sh", "-c", script), folder, environment, "", Duration.ofMinutes(15));
   }
 }

@@ -3,7 +3,7 @@ package io.binnacle.distribution.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement.Door;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -115,8 +115,9 @@ final class JarCluster implements Served {
     List<String> command = JarServer.command();
     command.addAll(List.of(words));
     command.addAll(List.of("--data-dir", data(1).toString()));
-    Ended ended =
-        Ended.of(command, directory, Map.of("BINNACLE_FAST_START", "false"), "", ENDS_WITHIN);
+    ProcessResult ended =
+        ProcessResult.of(
+            command, directory, Map.of("BINNACLE_FAST_START", "false"), "", ENDS_WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     return ended.out();
   }

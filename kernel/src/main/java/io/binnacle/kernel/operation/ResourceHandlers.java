@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param operations the operations that handle a route instead of the generic ones
 public record ResourceHandlers(
     Strategy strategy,
-    Deletion deletion,
+    DeletionStrategy deletion,
     RelatedWrites relatedWrites,
     Map<Route, Operation> operations) {
   /// A verb on the resource or on one of its subresources.
@@ -26,7 +26,7 @@ public record ResourceHandlers(
   /// Returns the handlers of a resource that needs nothing beyond its own strategy.
   public static ResourceHandlers generic(ServedResource resource) {
     return new ResourceHandlers(
-        resource.strategy(), Deletion.DEFAULT, RelatedWrites.NONE, Map.of());
+        resource.strategy(), DeletionStrategy.DEFAULT, RelatedWrites.NONE, Map.of());
   }
 
   /// Returns the resource's own operation for a request; empty if the generic one handles it.

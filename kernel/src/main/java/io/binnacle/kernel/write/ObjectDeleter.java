@@ -2,8 +2,8 @@ package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.operation.DeleteOptions;
-import io.binnacle.kernel.operation.Deletion;
 import io.binnacle.kernel.operation.DeletionPlan;
+import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -50,7 +50,7 @@ public final class ObjectDeleter {
   /// The attempts of one deletion. Confined to the request's thread.
   private final class Attempts {
     private final RequestTarget target;
-    private final Deletion deletion;
+    private final DeletionStrategy deletion;
     private final DeleteOptions options;
     private final boolean needsAdmission;
     private ObjectValue result = ObjectValue.empty();

@@ -9,7 +9,7 @@ import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.StorageMetrics;
-import io.binnacle.kernel.operation.Deletion;
+import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.RelatedWrites;
@@ -62,7 +62,7 @@ class ResourceEngineTest extends EngineClient {
           new Random(1));
 
   private Strategy strategy = MadeUpResource.GIZMOS.strategy();
-  private Deletion deletion = Deletion.DEFAULT;
+  private DeletionStrategy deletion = DeletionStrategy.DEFAULT;
   private RelatedWrites relatedWrites = RelatedWrites.NONE;
   private Map<Route, Operation> operations = Map.of();
 
@@ -184,7 +184,7 @@ class ResourceEngineTest extends EngineClient {
   @Test
   void ownFinalizersKeepAnObjectAfterItsLastFinalizerIsRemoved() {
     deletion =
-        new Deletion() {
+        new DeletionStrategy() {
           @Override
           public boolean hasOwnFinalizers(ObjectValue object) {
             return !object.items("spec", "locks").isEmpty();

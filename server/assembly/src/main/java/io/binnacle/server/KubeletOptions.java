@@ -1,6 +1,6 @@
 package io.binnacle.server;
 
-import io.binnacle.apis.proxy.Connections;
+import io.binnacle.apis.proxy.ProxySettings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.OutboundTls;
 import io.binnacle.transport.tls.Pki;
@@ -27,7 +27,8 @@ public record KubeletOptions(
 
   /// The defaults of kube-apiserver.
   public static KubeletOptions defaults() {
-    return new KubeletOptions(Connections.USUAL_ADDRESS_TYPES, Optional.empty(), Optional.empty());
+    return new KubeletOptions(
+        ProxySettings.USUAL_ADDRESS_TYPES, Optional.empty(), Optional.empty());
   }
 
   /// Checks that the files can be read, without connecting.

@@ -4,7 +4,7 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.admissionregistration.PolicyParameterCheck;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.kind.ApiDependencies;
-import io.binnacle.apis.proxy.Connections;
+import io.binnacle.apis.proxy.ProxySettings;
 import io.binnacle.apis.rbac.EscalationCheck;
 import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
@@ -255,7 +255,7 @@ final class ServerStorage implements AutoCloseable {
                 dependencies.objects(),
                 dependencies.time().clock(),
                 dependencies.random()),
-            new Connections(
+            new ProxySettings(
                 new Proxy(new OutboundClient(components.keys().outboundTls())),
                 options.kubelets().addressTypes(),
                 request ->

@@ -198,8 +198,8 @@ public final class FlowControlMetrics {
   }
 
   /// Returns the meter of a priority level.
-  LevelMeter levelMeter(String level) {
-    return new LevelMeter(this, level);
+  PriorityLevelMeter levelMeter(String level) {
+    return new PriorityLevelMeter(this, level);
   }
 
   /// Returns the counter of the requests that wait for seats.

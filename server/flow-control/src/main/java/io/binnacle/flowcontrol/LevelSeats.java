@@ -19,7 +19,7 @@ final class LevelSeats {
   private final ReentrantLock lock = new ReentrantLock();
   private final LongSupplier nanoTime;
   private final DelayedExecutor delayedExecutor;
-  private final LevelMeter meter;
+  private final PriorityLevelMeter meter;
   private final SeatDemand demand;
   private final FairQueues queues = new FairQueues();
 
@@ -58,7 +58,7 @@ final class LevelSeats {
       PriorityLevelSpec spec,
       LongSupplier nanoTime,
       DelayedExecutor delayedExecutor,
-      LevelMeter meter) {
+      PriorityLevelMeter meter) {
     this.meter = meter;
     this.spec = spec;
     this.nanoTime = nanoTime;

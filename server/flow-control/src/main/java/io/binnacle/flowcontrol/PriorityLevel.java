@@ -60,7 +60,7 @@ final class PriorityLevel {
       PriorityLevelSpec spec,
       LongSupplier nanoTime,
       DelayedExecutor delayedExecutor,
-      LevelMeter meter) {
+      PriorityLevelMeter meter) {
     this.spec = spec;
     this.limits = new Limits(0, 0, 0);
     this.seats = new LevelSeats(spec, nanoTime, delayedExecutor, meter);

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ record Background(Process process, Path output) implements AutoCloseable {
   /// Sends a signal that Java cannot send, such as `STOP`.
   void signal(String name) throws Exception {
     List<String> command = List.of("sh", "-c", "kill -" + name + " " + process.pid());
-    Ended ended = Ended.of(command, Path.of("."), Map.of(), "", WITHIN);
+    ProcessResult ended = ProcessResult.of(command, Path.of("."), Map.of(), "", WITHIN);
     assertThat(ended.status()).as("%s: %s; %s", command, ended.err(), printed()).isZero();
   }
 

@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -146,7 +146,8 @@ public final class CaseProgram {
   }
 
   private static void run(Path directory, String... command) throws Exception {
-    Ended ended = Ended.of(List.of(command), directory, Map.of(), "", INSTALLED_WITHIN);
+    ProcessResult ended =
+        ProcessResult.of(List.of(command), directory, Map.of(), "", INSTALLED_WITHIN);
     assertThat(ended.status())
         .as("%s: %s%s", String.join(" ", command), ended.out(), ended.err())
         .isZero();

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ record Cases(int fewest, Duration within) {
   /// Runs the program, of whose cases all have to pass.
   void pass(List<String> command, Path directory, Map<String, String> environment)
       throws Exception {
-    Ended ended = Ended.of(command, directory, environment, "", within);
+    ProcessResult ended = ProcessResult.of(command, directory, environment, "", within);
     assertThat(ended.out().lines())
         .as("cases; on standard error: %s", ended.err())
         .hasSizeGreaterThanOrEqualTo(fewest)

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -191,7 +191,7 @@ class ChartsIT {
   }
 
   private String refusalOf(String... arguments) throws Exception {
-    Ended ended = server.run(GoProgram.KUBECTL, "", arguments);
+    ProcessResult ended = server.run(GoProgram.KUBECTL, "", arguments);
     assertThat(ended.status()).as(ended.out()).isEqualTo(1);
     return ended.err();
   }

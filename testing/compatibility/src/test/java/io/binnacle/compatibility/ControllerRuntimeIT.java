@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -85,8 +85,8 @@ class ControllerRuntimeIT {
       GoProgram program = GoProgram.controllerRuntimeSuite(suite);
       Path home = Files.createTempDirectory(folder, "server");
       try (Served server = arrangement.start(home)) {
-        Ended ended =
-            Ended.of(
+        ProcessResult ended =
+            ProcessResult.of(
                 List.of(
                     program.path().toString(),
                     "-test.skip=" + SKIPPED_WITHOUT_GINKGO,

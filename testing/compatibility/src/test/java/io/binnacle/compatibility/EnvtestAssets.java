@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ record EnvtestAssets(String name, Path folder) {
   static EnvtestAssets ofJar(Path folder) throws Exception {
     List<String> command = new ArrayList<>(JarServer.command());
     command.addAll(List.of("envtest-assets", folder.toString()));
-    Ended written = Ended.of(command, Path.of("."), Map.of(), "", WRITTEN_WITHIN);
+    ProcessResult written = ProcessResult.of(command, Path.of("."), Map.of(), "", WRITTEN_WITHIN);
     assertThat(written.status()).as(written.err()).isZero();
     return new EnvtestAssets("Binnacle", folder);
   }
@@ -46,15 +46,17 @@ record EnvtestAssets(String name, Path folder) {
   /// Runs a command that uses envtest.
   ///
   /// @param variables set on top of those that tell envtest of this folder
-  Ended run(Path directory, List<String> command, Map<String, String> variables) throws Exception {
+  ProcessResult run(Path directory, List<String> command, Map<String, String> variables)
+      throws Exception {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("KUBEBUILDER_ASSETS", folder.toString());
     environment.put("KUBEBUILDER_CONTROLPLANE_START_TIMEOUT", STARTS_WITHIN);
-    return Ended.of(command, directory, environment, "", ENDS_WITHIN);
+    return ProcessResult.of(command, directory, environment, "", ENDS_WITHIN);
   }
 
   /// Runs a test suite in the folder of its sources, as `go test` does.
-  Ended run(GoProgram suite, Map<String, String> variables, String... flags) throws Exception {
+  ProcessResult run(GoProgram suite, Map<String, String> variables, String... flags)
+      throws Exception {
     List<String> command = new ArrayList<>(List.of(suite.path().toString()));
     command.addAll(List.of("-test.v", "-test.skip=" + DOWNLOADING, "-ginkgo.no-color"));
     command.addAll(List.of(flags));

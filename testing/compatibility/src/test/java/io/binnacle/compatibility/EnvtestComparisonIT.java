@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -94,7 +94,7 @@ class EnvtestComparisonIT {
 
   private static String start(EnvtestAssets assets) throws Exception {
     List<String> command = List.of(GoProgram.ENVTEST.path().toString(), String.valueOf(STARTS));
-    Ended ended = assets.run(assets.folder(), command, Map.of());
+    ProcessResult ended = assets.run(assets.folder(), command, Map.of());
     assertThat(ended.status()).as(ended.err()).isZero();
     List<Long> taken = ended.out().lines().map(Long::valueOf).sorted().toList();
     return taken.get(STARTS / 2) + " ms";
@@ -108,7 +108,8 @@ class EnvtestComparisonIT {
     static Outcome of(GoProgram suite, EnvtestAssets assets) throws Exception {
       Path program = suite.path();
       long begin = System.nanoTime();
-      Ended ended = assets.run(suite, Map.of(), "-ginkgo.skip=" + String.join("|", SKIPPED));
+      ProcessResult ended =
+          assets.run(suite, Map.of(), "-ginkgo.skip=" + String.join("|", SKIPPED));
       Duration took = Duration.ofNanos(System.nanoTime() - begin);
       Path log = program.resolveSibling(program.getFileName() + "." + assets.name() + ".txt");
       Files.writeString(log, ended.out() + ended.err());
@@ -117,7 +118,7 @@ class EnvtestComparisonIT {
     }
 
     /// Ginkgo counts its specs itself; the tests beside them count one each.
-    private static long count(Pattern pattern, Ended ended) {
+    private static long count(Pattern pattern, ProcessResult ended) {
       return pattern
           .matcher(ended.out())
           .results()

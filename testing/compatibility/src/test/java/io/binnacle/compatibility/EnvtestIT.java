@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.Checkout;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class EnvtestIT {
 
   @Test
   void theSuiteOfControllerRuntimesClientPasses() throws Exception {
-    Ended ended = assets.run(GoProgram.controllerRuntimeSuite("client"), VARIABLES);
+    ProcessResult ended = assets.run(GoProgram.controllerRuntimeSuite("client"), VARIABLES);
     assertThat(ended.out()).contains("Passed | 0 Failed").contains("\nPASS");
     assertThat(ended.status()).as(ended.out()).isZero();
   }
@@ -45,7 +45,7 @@ class EnvtestIT {
     Path example = Checkout.resolve("examples");
     Path project = folder.resolve("website-operator");
     copy(example.resolve("website-operator"), project);
-    Ended ended = assets.run(project, List.of("go", "test", "./..."), VARIABLES);
+    ProcessResult ended = assets.run(project, List.of("go", "test", "./..."), VARIABLES);
     assertThat(ended.out()).contains("ok  \texample.com/website-operator/internal/controller");
     assertThat(ended.status()).as("%s%s", ended.out(), ended.err()).isZero();
   }

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -98,7 +98,7 @@ final class EtcdCases {
   }
 
   private static String run(List<String> command, Path folder) throws Exception {
-    Ended ended = Ended.of(command, folder, Map.of(), "", WITHIN);
+    ProcessResult ended = ProcessResult.of(command, folder, Map.of(), "", WITHIN);
     assertThat(ended.status()).as("%s: %s%s", command, ended.out(), ended.err()).isZero();
     return ended.out();
   }

@@ -6,7 +6,7 @@ import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.FreshStores;
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
@@ -77,7 +77,8 @@ class EtcdCasesIT {
             "-test.timeout=2m",
             "-test.run=^" + one.name() + "$");
     Map<String, String> stores = Map.of("STORES", "127.0.0.1:" + port);
-    Ended ended = Ended.of(command, one.folder(), stores, "", Duration.ofMinutes(3));
+    ProcessResult ended =
+        ProcessResult.of(command, one.folder(), stores, "", Duration.ofMinutes(3));
     Files.writeString(outputOf(one.name()), ended.out() + ended.err());
     return ended.status() == 0 && ended.out().contains("--- PASS: " + one.name() + " ");
   }

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ record GoModule(String name) {
   Path folder() throws Exception {
     GO.require();
     List<String> command = List.of("go", "mod", "download", "-json", name);
-    Ended ended = Ended.of(command, versions(), Map.of(), "", FETCHED_WITHIN);
+    ProcessResult ended = ProcessResult.of(command, versions(), Map.of(), "", FETCHED_WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     Map<String, Object> fetched = Values.map(Values.load(ended.out().replace("\t", " ")));
     Path folder = Path.of(String.valueOf(fetched.get("Dir")));

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,7 +190,7 @@ public final class GoProgram {
   Path sourceFolder() throws Exception {
     GO.require();
     List<String> command = List.of("go", "list", "-f", "{{.Dir}}", sources);
-    Ended ended = Ended.of(command, moduleFolder(), Map.of(), "", BUILT_WITHIN);
+    ProcessResult ended = ProcessResult.of(command, moduleFolder(), Map.of(), "", BUILT_WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     return Path.of(ended.out().strip());
   }
@@ -216,7 +216,8 @@ public final class GoProgram {
     List<String> command = new ArrayList<>(building);
     command.addAll(
         List.of("-trimpath", "-ldflags", versionFlags(), "-o", target.toString(), sources));
-    Ended ended = Ended.of(command, moduleFolder(), FEWER_COLLECTIONS, "", BUILT_WITHIN);
+    ProcessResult ended =
+        ProcessResult.of(command, moduleFolder(), FEWER_COLLECTIONS, "", BUILT_WITHIN);
     assertThat(ended.status()).as("go build of %s: %s", name, ended.err()).isZero();
   }
 

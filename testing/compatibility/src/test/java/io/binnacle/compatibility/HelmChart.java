@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ record HelmChart(String module, String folder) {
   }
 
   private static String run(Path work, String... command) throws Exception {
-    Ended ended = Ended.of(List.of(command), work, Map.of(), "", RENDERED_WITHIN);
+    ProcessResult ended = ProcessResult.of(List.of(command), work, Map.of(), "", RENDERED_WITHIN);
     assertThat(ended.status()).as("%s: %s", String.join(" ", command), ended.err()).isZero();
     return ended.out();
   }

@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.time.Duration;
@@ -131,7 +131,7 @@ class HelmIT extends KubectlTest {
     command.add(helm.path().toString());
     command.addAll(List.of("--namespace", namespace));
     command.addAll(List.of(arguments));
-    Ended ended = Ended.of(command, folder, environment, "", ENDS_WITHIN);
+    ProcessResult ended = ProcessResult.of(command, folder, environment, "", ENDS_WITHIN);
     assertThat(ended.status())
         .as("helm %s: %s", String.join(" ", arguments), ended.err() + ended.out())
         .isZero();

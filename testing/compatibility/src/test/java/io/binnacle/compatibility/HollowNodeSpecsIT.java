@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -87,7 +87,7 @@ class HollowNodeSpecsIT {
       List<String> arguments = new ArrayList<>(List.of(server(), stage, results().toString()));
       arguments.addAll(List.of(flags));
       Path home = Files.createDirectory(folder.resolve(stage));
-      Ended ended = script.run(arguments, home, STAGE_ENDS_WITHIN);
+      ProcessResult ended = script.run(arguments, home, STAGE_ENDS_WITHIN);
       assertThat(ended.status()).as("in %s:%n%s%s", home, ended.out(), ended.err()).isZero();
     }
     return states();

@@ -1,7 +1,7 @@
 package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +25,7 @@ record IsolatedScript(Path file, Map<String, String> environment) {
     return options;
   }
 
-  Ended run(List<String> arguments, Path folder, Duration within)
+  ProcessResult run(List<String> arguments, Path folder, Duration within)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(IN_OWN_NAMESPACES);
     // Root keeps its users, to whom kubelets give files.
@@ -36,6 +36,6 @@ record IsolatedScript(Path file, Map<String, String> environment) {
     environment.forEach((name, value) -> command.add(name + "=" + value));
     command.addAll(List.of("bash", file.toString()));
     command.addAll(arguments);
-    return Ended.of(command, folder, Map.of(), "", within);
+    return ProcessResult.of(command, folder, Map.of(), "", within);
   }
 }

@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +57,7 @@ final class IsolatedServer implements AutoCloseable {
   }
 
   /// Runs a client in the server's network, as the administrator.
-  Ended run(GoProgram client, String input, String... arguments) throws Exception {
+  ProcessResult run(GoProgram client, String input, String... arguments) throws Exception {
     String target = "--target=" + server.process().pid();
     List<String> command =
         new ArrayList<>(List.of("nsenter", target, "--user", "--net", "--preserve-credentials"));
@@ -67,12 +67,12 @@ final class IsolatedServer implements AutoCloseable {
         Map.of(
             "KUBECONFIG", folder.resolve("data/admin.kubeconfig").toString(),
             "HOME", folder.toString());
-    return Ended.of(command, folder, environment, input, ENDS_WITHIN);
+    return ProcessResult.of(command, folder, environment, input, ENDS_WITHIN);
   }
 
   /// What a client prints that is expected to do well.
   String ok(GoProgram client, String input, String... arguments) throws Exception {
-    Ended ended = run(client, input, arguments);
+    ProcessResult ended = run(client, input, arguments);
     assertThat(ended.status())
         .as("%s: %s%nthe server's log:%n%s", String.join(" ", arguments), ended.err(), log())
         .isZero();

@@ -1,7 +1,7 @@
 package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,7 +83,7 @@ final class KubeApiServer implements Served {
     process.awaitOutput("Serving securely");
     process.await(
         "readiness",
-        () -> Ended.of(ask, folder, Map.of(), "", Duration.ofMinutes(1)).status() == 0);
+        () -> ProcessResult.of(ask, folder, Map.of(), "", Duration.ofMinutes(1)).status() == 0);
   }
 
   @Override

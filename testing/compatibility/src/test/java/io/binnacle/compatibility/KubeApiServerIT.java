@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
@@ -132,10 +132,10 @@ class KubeApiServerIT {
   }
 
   private String createAccountWithOneRetry(String name) throws Exception {
-    Ended first = kubectl.run("", "create", "serviceaccount", name);
+    ProcessResult first = kubectl.run("", "create", "serviceaccount", name);
     if (first.status() != 0) {
       IO.println("retried after: " + first.err());
-      Ended second = kubectl.run("", "create", "serviceaccount", name);
+      ProcessResult second = kubectl.run("", "create", "serviceaccount", name);
       assertThat(second.err()).matches("(?s)|.*already exists.*");
     }
     return "serviceaccount/" + name;

@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class Kubectl {
 
   /// What a command prints that reads from standard input.
   String okWith(String input, String... arguments) throws Exception {
-    Ended ended = run(input, arguments);
+    ProcessResult ended = run(input, arguments);
     assertThat(ended.status())
         .as("status of kubectl %s: %s", String.join(" ", arguments), ended.err() + ended.out())
         .isZero();
@@ -67,15 +67,15 @@ final class Kubectl {
   }
 
   String failsWith(String input, String... arguments) throws Exception {
-    Ended ended = run(input, arguments);
+    ProcessResult ended = run(input, arguments);
     assertThat(ended.status())
         .as("status of kubectl %s, which printed %s", String.join(" ", arguments), ended.out())
         .isEqualTo(1);
     return ended.err();
   }
 
-  Ended run(String input, String... arguments) throws Exception {
-    return Ended.of(command(arguments), folder, environment(), input, ENDS_WITHIN);
+  ProcessResult run(String input, String... arguments) throws Exception {
+    return ProcessResult.of(command(arguments), folder, environment(), input, ENDS_WITHIN);
   }
 
   /// Writes a file and gives its name.

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -117,7 +117,7 @@ class KubectlApplyIT extends KubectlTest {
     kubectl.ok("apply", "-f", manifest);
     assertThat(kubectl.ok("diff", "-f", manifest)).isEmpty();
     kubectl.file("two.yaml", TWO.replace("k: \"2\"", "k: \"3\""));
-    Ended different = kubectl.run("", "diff", "-f", manifest);
+    ProcessResult different = kubectl.run("", "diff", "-f", manifest);
     assertThat(different.status()).isEqualTo(1);
     assertThat(different.out().lines()).contains("-  k: \"2\"", "+  k: \"3\"");
     assertThat(kubectl.ok("get", "cm", "two", "-o", "jsonpath={.data.k}")).isEqualTo("2");

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +49,7 @@ class KubectlClusterIT extends KubectlTest {
   @Test
   void tellsWhoMayDoWhat() throws Exception {
     assertThat(kubectl.ok("auth", "can-i", "delete", "nodes")).contains("yes\n");
-    Ended stranger = kubectl.run("", "auth", "can-i", "get", "pods", "--as=stranger");
+    ProcessResult stranger = kubectl.run("", "auth", "can-i", "get", "pods", "--as=stranger");
     assertThat(stranger.out()).isEqualTo("no\n");
     assertThat(stranger.status()).isEqualTo(1);
     assertThat(kubectl.ok("auth", "can-i", "--list"))

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -138,7 +138,7 @@ class KubectlNodeIT extends KubectlTest {
       String upper = "x".repeat(300_000);
       assertThat(one.okWith(upper, "exec", "-i", "p", "-c", "a", "--", "tr", "x", "Y"))
           .isEqualTo("Y".repeat(300_000));
-      Ended failed =
+      ProcessResult failed =
           one.run("", "exec", "p", "-c", "a", "--", "sh", "-c", "echo o; echo e >&2; exit 7");
       assertThat(failed.status()).isEqualTo(7);
       assertThat(failed.out()).isEqualTo("o\n");

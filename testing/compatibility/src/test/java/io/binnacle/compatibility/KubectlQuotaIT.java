@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -51,14 +51,14 @@ class KubectlQuotaIT extends KubectlTest {
   @Test
   void manyAtOnceGetWhatIsGrantedAndNoMore() throws Exception {
     quota("configmaps=" + GRANTED);
-    List<Callable<Ended>> commands = new ArrayList<>();
+    List<Callable<ProcessResult>> commands = new ArrayList<>();
     for (int i = 0; i < AT_ONCE; i++) {
       String name = "settings-" + i;
       commands.add(() -> kubectl.run("", "create", "configmap", name));
     }
     int made = 0;
     try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
-      for (Future<Ended> ended : threads.invokeAll(commands)) {
+      for (Future<ProcessResult> ended : threads.invokeAll(commands)) {
         if (ended.get().status() == 0) {
           made++;
         } else {
@@ -126,7 +126,7 @@ class KubectlQuotaIT extends KubectlTest {
 
   @Test
   void clientsAreWarned() throws Exception {
-    Ended ended =
+    ProcessResult ended =
         kubectl.run(
             "",
             "run",

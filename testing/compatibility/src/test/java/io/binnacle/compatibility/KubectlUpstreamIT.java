@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -74,7 +74,8 @@ class KubectlUpstreamIT {
     environment.put("BINNACLE_FAST_START", "false");
     Path script = ModulePaths.SOURCES.resolve("kubectl/groups.sh");
 
-    Ended ended = new IsolatedScript(script, environment).run(controlPlane, folder, ENDS_WITHIN);
+    ProcessResult ended =
+        new IsolatedScript(script, environment).run(controlPlane, folder, ENDS_WITHIN);
 
     assertThat(ended.status()).as("see %s:%n%s%s", results, ended.out(), ended.err()).isZero();
     assertThat(Files.readAllLines(outcomes))

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +61,7 @@ class KustomizeIT extends KubectlTest {
     String overlay = overlay("testing");
     kubectl.ok("apply", "-k", overlay);
     kubectl.ok("scale", "deployment/testing-web", "--replicas=7");
-    Ended diff = kubectl.run("", "diff", "-k", overlay);
+    ProcessResult diff = kubectl.run("", "diff", "-k", overlay);
     assertThat(diff.status()).isEqualTo(1);
     assertThat(diff.out().lines())
         .contains("-  replicas: 7", "+  replicas: 1")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
@@ -27,8 +27,9 @@ class OpenIdConnectIT {
 
   private static String token(OpenIdProvider provider, String user, String client, Path folder)
       throws Exception {
-    Ended login =
-        Ended.of(provider.login(user, client), folder, Map.of(), "", Duration.ofSeconds(30));
+    ProcessResult login =
+        ProcessResult.of(
+            provider.login(user, client), folder, Map.of(), "", Duration.ofSeconds(30));
     Matcher token = TOKEN.matcher(login.out());
     assertThat(token.find()).as(login.err()).isTrue();
     return token.group(1);

@@ -2,7 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -77,7 +77,8 @@ final class OpenIdProvider implements AutoCloseable {
   }
 
   private static void run(Path directory, String... command) throws Exception {
-    Ended ended = Ended.of(List.of(command), directory, Map.of(), "", INSTALLED_WITHIN);
+    ProcessResult ended =
+        ProcessResult.of(List.of(command), directory, Map.of(), "", INSTALLED_WITHIN);
     assertThat(ended.status())
         .as("%s: %s%s", String.join(" ", command), ended.out(), ended.err())
         .isZero();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Checkout;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -57,7 +57,7 @@ class ProceduresIT {
       Files.writeString(page.resolve("%04d".formatted(i)), blocks.get(i).text());
     }
     Path file = procedures().resolve("scripts").resolve(script + ".sh");
-    Ended ended =
+    ProcessResult ended =
         new IsolatedScript(procedures().resolve("harness.sh"), environment(folder))
             .run(List.of(file.toString()), folder, WITHIN);
     assertThat(ended.status()).as("in %s:%n%s%s", folder, ended.out(), ended.err()).isZero();

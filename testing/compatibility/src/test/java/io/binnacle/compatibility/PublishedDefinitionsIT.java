@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -69,7 +69,7 @@ class PublishedDefinitionsIT extends KubectlTest {
         .isNotEmpty()
         .allMatch(line -> line.endsWith(" serverside-applied"));
     long deadline = System.nanoTime() + ESTABLISHED_WITHIN.toNanos();
-    Ended ended;
+    ProcessResult ended;
     do {
       // It does not wait while a definition has no conditions at all.
       ended = kubectl.run("", "wait", "--for=condition=Established", "-f", paths);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Checkout;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class UpgradeIT {
   static void findJars() throws Exception {
     Path root = Checkout.root();
     List<String> command = List.of("sh", "testing/build-tools/release-jar", LAST_RELEASE);
-    Ended built = Ended.of(command, root, Map.of(), "", Duration.ofMinutes(30));
+    ProcessResult built = ProcessResult.of(command, root, Map.of(), "", Duration.ofMinutes(30));
     assertThat(built.status()).as(built.err()).isZero();
     oldJar = Path.of(built.out().strip());
     newJar = JarServer.jar();
@@ -294,7 +294,7 @@ class UpgradeIT {
     }
   }
 
-  private static String succeeded(Ended command) {
+  private static String succeeded(ProcessResult command) {
     assertThat(command.status()).as(command.err()).isZero();
     return command.out();
   }

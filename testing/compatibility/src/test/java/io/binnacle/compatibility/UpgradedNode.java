@@ -3,7 +3,7 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,13 +106,13 @@ final class UpgradedNode implements AutoCloseable {
     List<String> command = java(commandJar);
     command.addAll(List.of(words));
     command.add("--data-dir=data");
-    Ended ended = Ended.of(command, home, ENVIRONMENT, "", WITHIN);
+    ProcessResult ended = ProcessResult.of(command, home, ENVIRONMENT, "", WITHIN);
     assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
     return ended.out();
   }
 
   /// Runs kubectl against this node.
-  Ended kubectl(String input, String... words) throws Exception {
+  ProcessResult kubectl(String input, String... words) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -120,7 +120,7 @@ final class UpgradedNode implements AutoCloseable {
                 "--kubeconfig=data/admin.kubeconfig",
                 "--cache-dir=" + Files.createTempDirectory(home, "cache")));
     command.addAll(List.of(words));
-    return Ended.of(command, home, Map.of(), input, WITHIN);
+    return ProcessResult.of(command, home, Map.of(), input, WITHIN);
   }
 
   /// Makes the store write a snapshot, and returns the name of its file.

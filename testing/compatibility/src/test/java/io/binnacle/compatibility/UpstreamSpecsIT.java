@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class UpstreamSpecsIT {
                 "-e2e-verify-service-account=false",
                 "-ginkgo.no-color"));
     specs.forEach(spec -> command.add("-ginkgo.focus=" + Pattern.quote(spec)));
-    Ended ended = Ended.of(command, folder, Map.of(), "", ENDS_WITHIN);
+    ProcessResult ended = ProcessResult.of(command, folder, Map.of(), "", ENDS_WITHIN);
     assertThat(ended.out())
         .as("specs, of which each line has to mean one; on standard error: %s", ended.err())
         .contains("-- " + specs.size() + " Passed | 0 Failed");

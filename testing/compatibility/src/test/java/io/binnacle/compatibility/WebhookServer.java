@@ -7,7 +7,7 @@ import com.google.gson.reflect.TypeToken;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -145,7 +145,7 @@ final class WebhookServer implements AutoCloseable {
             PASSWORD,
             "-keystore",
             store.toString());
-    Ended ended = Ended.of(command, folder, Map.of(), "", MADE_WITHIN);
+    ProcessResult ended = ProcessResult.of(command, folder, Map.of(), "", MADE_WITHIN);
     assertThat(ended.status()).as("keytool: %s", ended.out() + ended.err()).isZero();
     return store;
   }

@@ -97,12 +97,13 @@ public final class HttpsServer implements AutoCloseable {
     } catch (IOException | InterruptedException e) {
       LOG.atDebug()
           .addKeyValue("cause", e.getMessage())
-          .log("a client's connection to the kubelet of the hollow nodes failed");
+          .log("hollow kubelet: the connection to a client failed");
       exchange.abort(e);
     } catch (RuntimeException defect) {
       LOG.atError()
           .setCause(defect)
-          .log("cannot answer a request to the kubelet of the hollow nodes");
+          .addKeyValue("path", exchange.request().path())
+          .log("hollow kubelet: internal error while handling a request; report this as a bug");
       exchange.abort(defect);
     }
   }

@@ -32,7 +32,7 @@ record CronField(BitSet numbers, boolean isAny) {
     private long parse(String text) throws ParseException {
       int name = List.of(names.split(" ", -1)).indexOf(text.toLowerCase(Locale.ROOT));
       if (name >= 0 && !text.isEmpty()) {
-        return first + name;
+        return (long) first + name;
       }
       return number(text);
     }

@@ -1,8 +1,8 @@
 package io.binnacle.apis.apiextensions;
 
 import io.binnacle.kernel.operation.DeleteOptions;
-import io.binnacle.kernel.operation.Deletion;
 import io.binnacle.kernel.operation.DeletionPlan;
+import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.PreconditionErrors;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -15,14 +15,14 @@ import java.util.List;
 
 /// Decides what the first deletion of a CustomResourceDefinition does: the definition becomes
 /// Terminating and gets a finalizer, so that it stays until its objects are deleted. Pure.
-final class CustomResourceDefinitionDeletion implements Deletion {
+final class CustomResourceDefinitionDeletion implements DeletionStrategy {
   private static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
   @Override
   public DeletionPlan plan(
       RequestTarget target, ObjectValue definition, DeleteOptions options, Instant now) {
     if (Metadata.isBeingDeleted(definition)) {
-      return Deletion.super.plan(target, definition, options, now);
+      return DeletionStrategy.super.plan(target, definition, options, now);
     }
     PreconditionErrors.throwIfUnmet(definition, target.definition().address(), options);
     List<String> finalizers = new ArrayList<>(Metadata.finalizers(definition));

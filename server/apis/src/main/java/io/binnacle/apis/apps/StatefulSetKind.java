@@ -9,7 +9,7 @@ import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.core.podspec.DisabledPodFeatures;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
-import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -56,7 +56,7 @@ public final class StatefulSetKind {
               computed("apps.v1.StatefulSetSpec", StatefulSetKind::withTypesOfClaimTemplates))
           .disabledFeatures(DisabledPodFeatures.at("spec.template.spec"))
           .disabledFeatures(
-              DisabledFeature.of(
+              DisabledFeatureGate.of(
                   "MaxUnavailableStatefulSet", "spec.updateStrategy.rollingUpdate.maxUnavailable"))
           .nameRule(ObjectNameRule.DNS_LABEL)
           .rules(new StatefulSetRules())

@@ -6,9 +6,9 @@ import io.binnacle.apis.allocation.ServiceIpRanges;
 import io.binnacle.apis.allocation.StoredAllocations;
 import io.binnacle.apis.allocation.StoredServiceIpRanges;
 import io.binnacle.apis.proxy.ConnectSteps;
-import io.binnacle.apis.proxy.Connections;
 import io.binnacle.apis.proxy.KubeletLocator;
 import io.binnacle.apis.proxy.ProxyBackends;
+import io.binnacle.apis.proxy.ProxySettings;
 import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.kernel.engine.ResourceEngine;
@@ -37,7 +37,7 @@ public record ApiDependencies(
     Function<ResourceAccess, Optional<String>> denialReason,
     AccessReviews reviews,
     TokenRequests tokens,
-    Connections connections,
+    ProxySettings proxySettings,
     Supplier<Optional<String>> storeProblem,
     Clock clock,
     RandomGenerator random) {
@@ -50,7 +50,7 @@ public record ApiDependencies(
   }
 
   public Proxy proxy() {
-    return connections.proxy();
+    return proxySettings.proxy();
   }
 
   public ConnectSteps connectSteps() {
@@ -58,7 +58,7 @@ public record ApiDependencies(
   }
 
   public KubeletLocator kubelets() {
-    return new KubeletLocator(connectSteps(), connections.addressTypes());
+    return new KubeletLocator(connectSteps(), proxySettings.addressTypes());
   }
 
   public ProxyBackends proxyBackends() {

@@ -22,7 +22,7 @@ import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.scale.WorkloadScale;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
-import io.binnacle.kernel.operation.Deletion;
+import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RelatedWrites;
@@ -58,7 +58,7 @@ public final class KindBuilder {
   private final List<SubresourceDefinition> subresources = new ArrayList<>();
   private final Map<Route, Function<ApiDependencies, Operation>> operations = new HashMap<>();
   private final List<TypeDefault> defaults = new ArrayList<>();
-  private final List<DisabledFeature> disabledFeatures = new ArrayList<>();
+  private final List<DisabledFeatureGate> disabledFeatures = new ArrayList<>();
   private final Map<String, List<Check>> metadataChecks = new HashMap<>();
   private final Map<String, ResetFields> resetFields = new HashMap<>();
 
@@ -73,7 +73,7 @@ public final class KindBuilder {
   private KindTraits traits = KindTraits.plain();
   private BiFunction<KindTraits, ClusterLookups, Strategy> strategy =
       (given, _) -> new PlainStrategy(given);
-  private Deletion deletion = Deletion.DEFAULT;
+  private DeletionStrategy deletion = DeletionStrategy.DEFAULT;
   private Function<ApiDependencies, RelatedWrites> relatedWrites = _ -> RelatedWrites.NONE;
   private ObjectNameRule nameRule = ObjectNameRule.DNS_SUBDOMAIN;
   private boolean qualifiedFinalizers = true;
@@ -209,7 +209,7 @@ public final class KindBuilder {
   }
 
   /// Replaces the default rules for deletion.
-  public KindBuilder deletion(Deletion own) {
+  public KindBuilder deletion(DeletionStrategy own) {
     deletion = own;
     return this;
   }
@@ -230,12 +230,12 @@ public final class KindBuilder {
     return this;
   }
 
-  public KindBuilder disabledFeatures(DisabledFeature... more) {
+  public KindBuilder disabledFeatures(DisabledFeatureGate... more) {
     return disabledFeatures(List.of(more));
   }
 
   /// Adds features whose fields writes drop.
-  public KindBuilder disabledFeatures(List<DisabledFeature> more) {
+  public KindBuilder disabledFeatures(List<DisabledFeatureGate> more) {
     disabledFeatures.addAll(more);
     return this;
   }

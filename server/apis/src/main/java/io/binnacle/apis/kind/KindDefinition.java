@@ -8,7 +8,7 @@ import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
-import io.binnacle.kernel.operation.Deletion;
+import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RelatedWrites;
 import io.binnacle.kernel.operation.ResourceHandlers;
@@ -43,14 +43,14 @@ public record KindDefinition(
     Optional<String> deprecation,
     Function<ClusterLookups, Strategy> strategy,
     List<TypeDefault> defaults,
-    List<DisabledFeature> disabledFeatures,
+    List<DisabledFeatureGate> disabledFeatures,
     MetadataRules metadata,
     KindRules rules,
     KindWarnings warnings,
     Function<String, ResetFields> resetFields,
     FieldLabels fieldLabels,
     Supplier<TablePrinter> printer,
-    Deletion deletion,
+    DeletionStrategy deletion,
     Function<ApiDependencies, RelatedWrites> relatedWrites,
     Map<Route, Function<ApiDependencies, Operation>> operations) {
   public KindDefinition {
@@ -80,7 +80,7 @@ public record KindDefinition(
   /// @param old the stored object; empty on creation
   public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
     ObjectValue result = object;
-    for (DisabledFeature feature : disabledFeatures) {
+    for (DisabledFeatureGate feature : disabledFeatures) {
       result = feature.drop(result, old);
     }
     return result;

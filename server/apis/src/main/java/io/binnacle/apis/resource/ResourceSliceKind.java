@@ -5,7 +5,7 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.validation.ValidatedField;
@@ -26,9 +26,9 @@ public final class ResourceSliceKind {
           .strategy(ResourceSliceStrategy::new)
           .defaults(computed("resource.v1.Device", ResourceSliceKind::withAllocationMultipliers))
           .disabledFeatures(
-              DisabledFeature.of(
+              DisabledFeatureGate.of(
                   "DRANodeAllocatableResources", "spec.devices.*.nodeAllocatableResourceMappings"),
-              DisabledFeature.of(
+              DisabledFeatureGate.of(
                   "DRAListTypeAttributes",
                   "spec.devices.*.attributes.*.bools",
                   "spec.devices.*.attributes.*.ints",

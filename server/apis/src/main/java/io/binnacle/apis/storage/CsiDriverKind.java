@@ -6,7 +6,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
@@ -38,7 +38,7 @@ public final class CsiDriverKind {
               constant("storage.v1.CSIDriverSpec", "requiresRepublish", Value.of(false)),
               constant("storage.v1.CSIDriverSpec", "seLinuxMount", Value.of(false)))
           .disabledFeatures(
-              DisabledFeature.of("VolumeLimitScaling", "spec.preventPodSchedulingIfMissing"))
+              DisabledFeatureGate.of("VolumeLimitScaling", "spec.preventPodSchedulingIfMissing"))
           .rules(new CsiDriverRules())
           .warnings(new CsiDriverWarnings())
           .table(CsiDriverKind.class, CsiDriverKind::cells)

@@ -3,7 +3,7 @@ package io.binnacle.apis.engine;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.kind.ApiDependencies;
-import io.binnacle.apis.proxy.Connections;
+import io.binnacle.apis.proxy.ProxySettings;
 import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.apis.token.TokenSettings;
@@ -86,9 +86,9 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                     new CachedObjectReader(catalog, ServerTime.system()),
                     clock,
                     random),
-                new Connections(
+                new ProxySettings(
                     new Proxy(new OutboundClient(TestBackendTls.create())),
-                    Connections.USUAL_ADDRESS_TYPES,
+                    ProxySettings.USUAL_ADDRESS_TYPES,
                     _ -> Optional.empty()),
                 Optional::empty,
                 clock,

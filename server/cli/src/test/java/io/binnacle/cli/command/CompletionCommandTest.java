@@ -2,7 +2,7 @@ package io.binnacle.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class CompletionCommandTest {
   void bashOffersWhatTheHelpLists(String line, String offered) throws Exception {
     List<String> command = new ArrayList<>(List.of("bash", "-c", TAB, "bash"));
     command.addAll(List.of(line.split(" ", -1)));
-    Ended bash = Ended.of(command, folder, Map.of(), "", Duration.ofMinutes(1));
+    ProcessResult bash = ProcessResult.of(command, folder, Map.of(), "", Duration.ofMinutes(1));
     assertThat(bash.out().strip()).as(bash.err()).isEqualTo(offered);
   }
 }

@@ -2,7 +2,7 @@ package io.binnacle.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.testing.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,8 @@ class IdleGarbageCollectionTest {
             "-cp",
             System.getProperty("java.class.path"),
             IdleProcess.class.getName());
-    Ended ended = Ended.of(command, Path.of("."), Map.of(), "", Duration.ofMinutes(1));
+    ProcessResult ended =
+        ProcessResult.of(command, Path.of("."), Map.of(), "", Duration.ofMinutes(1));
     assertThat(ended.status()).as(ended.err()).isZero();
   }
 

@@ -1,8 +1,8 @@
 package io.binnacle.apis.core.namespace;
 
 import io.binnacle.kernel.operation.DeleteOptions;
-import io.binnacle.kernel.operation.Deletion;
 import io.binnacle.kernel.operation.DeletionPlan;
+import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.GarbageCollectionFinalizers;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.PreconditionErrors;
@@ -14,7 +14,7 @@ import java.time.Instant;
 
 /// Decides what the deletion of a Namespace does: the Namespace becomes Terminating and stays until
 /// the namespace controller has deleted its objects. Pure.
-final class NamespaceDeletion implements Deletion {
+final class NamespaceDeletion implements DeletionStrategy {
 
   @Override
   public DeletionPlan plan(

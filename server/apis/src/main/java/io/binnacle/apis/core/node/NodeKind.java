@@ -13,7 +13,7 @@ import static io.binnacle.kernel.operation.Verb.UPDATE;
 
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.proxy.ProxyOperation;
@@ -60,8 +60,8 @@ public final class NodeKind {
               computed("core.v1.NodeSpec", NodeKind::withMatchingPodCidrs),
               computed("core.v1.NodeStatus", NodeKind::withAllocatable))
           .disabledFeatures(
-              DisabledFeature.of("DynamicKubeletConfig", "spec.configSource"),
-              DisabledFeature.of("DynamicKubeletConfig", "status.config"))
+              DisabledFeatureGate.of("DynamicKubeletConfig", "spec.configSource"),
+              DisabledFeatureGate.of("DynamicKubeletConfig", "status.config"))
           .metadataChecks("", AS_NEW, AS_CHANGED)
           .rules(new NodeRules())
           .warnings(KindWarnings.onCreateAndUpdate(NodeKind::checkNode))

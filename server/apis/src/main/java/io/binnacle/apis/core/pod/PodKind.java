@@ -12,7 +12,7 @@ import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apis.core.podspec.DisabledPodFeatures;
 import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.apis.kind.ApiDependencies;
-import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.DisabledFeatureGate;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.proxy.ProxyOperation;
@@ -83,7 +83,7 @@ public final class PodKind {
           .defaults(PodDefaults.all())
           .disabledFeatures(DisabledPodFeatures.at("spec"))
           .disabledFeatures(
-              DisabledFeature.of(
+              DisabledFeatureGate.of(
                   "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"))
           .metadataChecks("", AS_CHANGED, AS_NEW)
           .metadataChecks("ephemeralcontainers", AS_NEW)
@@ -132,7 +132,7 @@ public final class PodKind {
         server.connectSteps(),
         server.kubelets(),
         server.proxy(),
-        server.connections().authorizer(),
+        server.proxySettings().authorizer(),
         kubeletPath);
   }
 

@@ -1,27 +1,27 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apis.kind.DisabledFeature;
+import io.binnacle.apis.kind.DisabledFeatureGate;
 import java.util.List;
 
 /// The fields of a pod specification whose feature gates are disabled.
 public final class DisabledPodFeatures {
-  private static final List<DisabledFeature> ALL =
+  private static final List<DisabledFeatureGate> ALL =
       List.of(
-          DisabledFeature.of(
+          DisabledFeatureGate.of(
               "ContainerStopSignals",
               "containers.*.lifecycle?.stopSignal",
               "initContainers.*.lifecycle?.stopSignal",
               "ephemeralContainers.*.lifecycle?.stopSignal"),
-          DisabledFeature.of(
+          DisabledFeatureGate.of(
               "ClusterTrustBundleProjection", "volumes.*.projected.sources.*.clusterTrustBundle"),
-          DisabledFeature.of(
+          DisabledFeatureGate.of(
               "PodCertificateRequest", "volumes.*.projected.sources.*.podCertificate"),
-          DisabledFeature.of("GenericWorkload", "schedulingGroup"));
+          DisabledFeatureGate.of("GenericWorkload", "schedulingGroup"));
 
   private DisabledPodFeatures() {}
 
   /// Returns the features for a kind that has its pod specification at a path.
-  public static List<DisabledFeature> at(String podSpec) {
+  public static List<DisabledFeatureGate> at(String podSpec) {
     return ALL.stream().map(feature -> feature.below(podSpec)).toList();
   }
 }

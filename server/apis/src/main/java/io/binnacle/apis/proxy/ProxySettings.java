@@ -7,12 +7,12 @@ import java.util.List;
 ///
 /// @param addressTypes the address types of nodes, the preferred one first
 /// @param authorizer checks the permission to create, which connecting to pods needs
-public record Connections(Proxy proxy, List<String> addressTypes, ConnectAuthorizer authorizer) {
+public record ProxySettings(Proxy proxy, List<String> addressTypes, ConnectAuthorizer authorizer) {
   /// kube-apiserver's default order.
   public static final List<String> USUAL_ADDRESS_TYPES =
       List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");
 
-  public Connections {
+  public ProxySettings {
     addressTypes = List.copyOf(addressTypes);
   }
 }

@@ -3,13 +3,13 @@ package io.binnacle.flowcontrol;
 import io.binnacle.kernel.metrics.TimingHistogram;
 
 /// Measures for how long a priority level is how full. Thread-safe.
-final class LevelMeter {
+final class PriorityLevelMeter {
   private final TimingHistogram.Series waitingRequests;
   private final TimingHistogram.Series handledRequests;
   private final TimingHistogram.Series seats;
   private final TimingHistogram.Series demand;
 
-  LevelMeter(FlowControlMetrics metrics, String level) {
+  PriorityLevelMeter(FlowControlMetrics metrics, String level) {
     this.waitingRequests = metrics.levelRequests.labelValues("waiting", level);
     this.handledRequests = metrics.levelRequests.labelValues("executing", level);
     this.seats = metrics.levelSeats.labelValues("executing", level);

@@ -5,9 +5,9 @@ import java.time.Instant;
 
 /// Decides what a DELETE does to the objects of a resource. The default methods suit most kinds.
 /// Pure.
-public interface Deletion {
+public interface DeletionStrategy {
   /// Follows the grace period, `metadata.finalizers` and the propagation policy.
-  Deletion DEFAULT = new Deletion() {};
+  DeletionStrategy DEFAULT = new DeletionStrategy() {};
 
   default DeletionPlan plan(
       RequestTarget target, ObjectValue object, DeleteOptions options, Instant now) {

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// What a command that ended left behind.
-public record Ended(int status, String out, String err) {
+public record ProcessResult(int status, String out, String err) {
 
   /// Runs a command to its end.
   ///
   /// @param environment set on top of the tests' own environment
   /// @param input what the command reads from standard input
-  public static Ended of(
+  public static ProcessResult of(
       List<String> command,
       Path directory,
       Map<String, String> environment,
@@ -47,7 +47,7 @@ public record Ended(int status, String out, String err) {
                 + Files.readString(out)
                 + Files.readString(err));
       }
-      return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));
+      return new ProcessResult(process.exitValue(), Files.readString(out), Files.readString(err));
     } finally {
       Files.deleteIfExists(out);
       Files.deleteIfExists(err);

@@ -15,16 +15,17 @@ import java.util.stream.Stream;
 ///
 /// @param gate the name of the feature gate
 /// @param paths the steps to each of its fields
-public record DisabledFeature(String gate, List<List<String>> paths) {
+public record DisabledFeatureGate(String gate, List<List<String>> paths) {
   /// @param paths steps joined by dots. The step `*` is every item or member. A field whose step
   ///   ends in `?` is dropped too if nothing is left in it.
-  public static DisabledFeature of(String gate, String... paths) {
-    return new DisabledFeature(gate, Arrays.stream(paths).map(DisabledFeature::steps).toList());
+  public static DisabledFeatureGate of(String gate, String... paths) {
+    return new DisabledFeatureGate(
+        gate, Arrays.stream(paths).map(DisabledFeatureGate::steps).toList());
   }
 
   /// Returns the same feature for an object that has its fields below a path.
-  public DisabledFeature below(String root) {
-    return new DisabledFeature(
+  public DisabledFeatureGate below(String root) {
+    return new DisabledFeatureGate(
         gate,
         paths.stream()
             .map(path -> Stream.concat(steps(root).stream(), path.stream()).toList())
