@@ -14,7 +14,9 @@ from typing import Any
 try:
     import yaml
 except ModuleNotFoundError:
-    sys.exit(f"PyYAML is not installed for {sys.executable}. Run testing/build-tools/install-tools or 'pip install pyyaml'.")
+    sys.exit(
+        f"PyYAML is not installed for {sys.executable}. Run testing/build-tools/install-tools or 'pip install pyyaml'."
+    )
 
 Json = Any
 JsonObject = dict[str, Json]
