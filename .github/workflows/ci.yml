@@ -35,8 +35,8 @@ jobs:
         with:
           name: test-reports-default
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
+            **/target/surefire-reports
+            **/target/failsafe-reports
           retention-days: 14
           overwrite: true
 
@@ -89,7 +89,7 @@ jobs:
         with:
           name: test-reports-full
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
+            **/target/surefire-reports
+            **/target/failsafe-reports
           retention-days: 14
           overwrite: true

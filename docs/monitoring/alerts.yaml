@@ -1,4 +1,4 @@
-# Alert rules for Prometheus: what an operator of Binnacle must act on.
+# Prometheus alerting rules for Binnacle. See docs/operations/monitoring.md.
 groups:
   - name: binnacle
     rules:
@@ -7,35 +7,35 @@ groups:
         for: 3m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          action: "Look at its log and whether its process runs; see docs/troubleshooting.md."
+          summary: "{{ $labels.instance }} is not responding"
+          action: "Check that the process is running, and read its log. See docs/operations/troubleshooting.md."
       - alert: NoLeader
         expr: etcd_server_has_leader == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} knows no leader: writes fail"
-          action: "Start the members that are down, or repair the network between them; more than half must reach each other."
+          summary: "{{ $labels.instance }} has no leader, so writes fail"
+          action: "Start the members that are down, or fix the network. A majority of the members must be able to reach each other."
       - alert: StoreFull
         expr: binnacle_storage_quota_reached == 1
         labels: {severity: critical}
         annotations:
-          summary: "The store takes no more data"
-          action: "Delete objects, or raise --storage-quota together with the heap."
+          summary: "The store has reached its quota and rejects new data"
+          action: "Delete objects, or raise --storage-quota together with the heap size."
       - alert: StoreNearlyFull
         expr: binnacle_storage_used_bytes / binnacle_storage_quota_bytes > 0.8
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "The store is {{ $value | humanizePercentage }} full"
-          action: "Find out which resource grows (apiserver_storage_objects), before writes are refused."
+          action: "Use apiserver_storage_objects to find the growing resource before writes are rejected."
       - alert: SlowDisk
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} to store a write"
-          action: "Give the data directory a faster disk, or one of its own."
+          summary: "p99 fsync latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          action: "Move the data directory to a faster or dedicated disk."
       - alert: RequestsFail
         expr: |
           sum by (instance) (rate(apiserver_request_total{code=~"5.."}[5m]))
@@ -44,7 +44,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail"
-          action: "Look for errors in its log."
+          action: "Check the server's log for errors."
       - alert: RequestsSlow
         expr: |
           histogram_quantile(0.99, sum by (instance, le) (
@@ -52,57 +52,57 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Of a hundred requests to {{ $labels.instance }} one takes {{ $value | humanizeDuration }}"
-          action: "Look for \"slow request\" in its log, which tells the step that takes long."
+          summary: "p99 request latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          action: "Search the server's log for \"slow request\" to see which step is slow."
       - alert: RequestsRefused
         expr: sum by (instance, priority_level) (rate(apiserver_flowcontrol_rejected_requests_total[5m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses requests of the priority level {{ $labels.priority_level }}"
-          action: "Find out who sends so many; see docs/flow-control.md."
+          summary: "{{ $labels.instance }} is rejecting requests at priority level {{ $labels.priority_level }}"
+          action: "Find the client that sends too many requests. See docs/operations/flow-control.md."
       - alert: AuditEventsLost
         expr: sum by (instance, plugin) (increase(apiserver_audit_error_total[10m])) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has lost audit events ({{ $labels.plugin }})"
-          action: "The log says why; see docs/audit.md."
+          action: "Check the server's log for the cause. See docs/security/audit.md."
       - alert: ObjectsNotDecrypted
         expr: sum by (instance, resource) (rate(apiserver_storage_transformation_operations_total{status!="OK"}[5m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot encrypt or decrypt {{ $labels.resource }}"
-          action: "The log names the objects; see docs/encryption.md."
+          action: "Check the server's log for the affected objects. See docs/security/encryption.md."
       - alert: ApiUnavailable
         expr: aggregator_unavailable_apiservice == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The server of the aggregated API {{ $labels.name }} does not answer"
-          action: "kubectl describe apiservice {{ $labels.name }}"
+          summary: "The aggregated API {{ $labels.name }} is unavailable"
+          action: "Run kubectl describe apiservice {{ $labels.name }} to see the cause."
       - alert: ControllerBehind
         expr: min_over_time(workqueue_depth[15m]) > 100
         labels: {severity: warning}
         annotations:
           summary: "The controller {{ $labels.name }} has {{ $value }} objects waiting"
-          action: "Look for its errors in the log, and at workqueue_retries_total."
+          action: "Check the server's log for errors from this controller, and check workqueue_retries_total."
       - alert: CertificateExpires
         expr: binnacle_certificate_expiration_timestamp_seconds - time() < 7 * 86400
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.file }} expires in {{ $value | humanizeDuration }}"
-          action: "Replace it; see docs/certificates.md."
+          action: "Renew or replace the certificate. See docs/security/certificates.md."
       - alert: FileBroken
         expr: binnacle_file_broken == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.file }} was changed and cannot be used"
-          action: "Correct it; the log says what is wrong. What it held before is still in force."
+          summary: "{{ $labels.file }} has changed and cannot be loaded"
+          action: "Fix the error that the server's log reports. The server still uses the file's previous content."
       - alert: BackupOld
         expr: time() - binnacle_backup_newest_timestamp_seconds > 2 * 86400
         labels: {severity: warning}
         annotations:
           summary: "The newest backup is {{ $value | humanizeDuration }} old"
-          action: "The log says why backups fail."
+          action: "Check the server's log for backup failures. See docs/operations/backup-and-restore.md."

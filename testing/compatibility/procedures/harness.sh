@@ -1,6 +1,6 @@
 # Runs the script in the first argument with the functions below; see README.md.
 #
-# ProceduresIT starts this in namespaces of its own, in a folder that has blocks/PAGE/NUMBER for each code block of docs/.
+# ProceduresIT starts this in namespaces of its own, in a folder that has blocks/PAGE/NUMBER for each code block in docs/.
 # A line of the script that fails is reported with the last output, and the script goes on.
 
 # shellcheck disable=SC2317,SC2329 # the sourced script calls these functions

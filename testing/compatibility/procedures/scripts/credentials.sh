@@ -1,27 +1,44 @@
-page authentication
+page security/authentication
 save '# token,user,uid,groups' tokens.csv
 save 's3cret,ann' passwords.csv
 openssl ecparam -name prime256v1 -genkey -noout -out old.key
 quietly openssl ec -in old.key -pubout -out old.pub
 cp old.key signing.key
 cp old.pub keys.pub
-page authorization
-run 'abac.authorization' 'binnacle dev=binnacle dev --data-dir DATA --token-auth-file tokens.csv --basic-auth-file passwords.csv \
+page security/authorization
+run 'abac.authorization' 'jar dev=jar dev --data-dir DATA --token-auth-file tokens.csv --basic-auth-file passwords.csv \
   --service-account-signing-key-file signing.key --service-account-key-file keys.pub'
 prints 'yes' kubectl auth can-i list pods --as alice
 refuses 'no' kubectl auth can-i delete pods --as alice
 failing=1 run 'auth can-i --list'
 printed 'selfsubjectreviews'
 
-page authentication
-prints 'devs ops' as_token 31ada4fd-adec-460c-809a-9e56ceb75269 auth whoami
+page security/authentication
+static_token=31ada4fd-adec-460c-809a-9e56ceb75269
+prints 'devs ops' as_token "$static_token" auth whoami
 run '--user ann:s3cret'
 printed 'APIVersions'
+run 'token create'
+eventually prints 'ann' as_token "$(head --lines=1 "$OUTPUT")" auth whoami
 
-page tokens
+# The kubectl side of "Log in with OIDC". A stub that returns a static token replaces kubelogin; OpenIdConnectIT has a provider.
+cat > login << EOF
+#!/bin/sh
+echo '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "status": {"token": "$static_token"}}'
+EOF
+chmod +x login
+cp DATA/pki/ca.crt .
+run 'clusterrolebinding oidc-devs'
+save 'oidc-login' oidc.kubeconfig "command: kubectl=command: $WORK/login"
+run 'oidc.kubeconfig auth whoami'
+printed 'devs ops'
+
+page security/service-accounts
 run 'create serviceaccount builder'
-run 'auth whoami' binnacle-data=DATA
+run 'auth whoami'
 printed 'system:serviceaccount:default:builder'
+run 'binnacle.jar token create'
+prints 'default:builder' as_token "$(head --lines=1 "$OUTPUT")" auth whoami
 run 'TokenReview'
 printed 'authenticated: true'
 run 'openid-configuration'
@@ -29,18 +46,17 @@ printed '"ES256"'
 run 'kubernetes.io/service-account-token'
 prints 'default:builder' as_token "$(tail --lines=1 "$OUTPUT")" auth whoami
 
-page certificates
+page security/certificates
 run 'kubeconfig create'
+run 'clusterrolebinding devs'
 printed 'devs'
 eventually quietly kubectl --kubeconfig ann.kubeconfig get pods
 run 'openssl req'
+run 'certificate approve'
 prints 'devs' as_token '' --client-certificate ann.crt --client-key ann.key auth whoami
-run 'token create'
-mapfile -t tokens < "$OUTPUT"
-prints 'default:builder' as_token "${tokens[0]}" auth whoami
-eventually prints 'ann' as_token "${tokens[1]}" auth whoami
 
-# The steps of "Replace the signing key of service accounts".
+# The steps of "Rotate the signing key".
+page security/service-accounts
 accepted_keys() { [[ $(kubectl get --raw /openid/v1/jwks | jq '.keys | length') == "$1" ]]; }
 signs_otherwise() { new=$(kubectl create token builder) && [[ ${new%%.*} != "${old%%.*}" ]]; }
 old=$(kubectl create token builder)

@@ -4,7 +4,7 @@ readable() { prints "$(echo -n "$1" | base64)" kubectl get secret "$1" -o yaml; 
 create() { quietly kubectl create secret generic "$1" --from-literal=word="$1"; }
 
 # The audit log goes first: it needs a server without encryption, as the next step does.
-page audit
+page security/audit
 save 'kind: Policy' policy.yaml
 run '--audit-log-path' 'dev=dev --data-dir DATA'
 create stored-before
@@ -16,7 +16,7 @@ printed $'admin\t/api/v1/namespaces/default/configmaps/gone\t200'
 refuses '0' grep --count "$(echo -n stored-before | base64)" audit.log
 stop
 
-page encryption
+page security/encryption
 run '--encrypt-secrets'
 create stored-after
 in_plain_text stored-before
@@ -26,7 +26,7 @@ nowhere_in_plain_text stored-before
 readable stored-before
 stop
 
-# From --encrypt-secrets to a file, and then the steps of "Replace a key".
+# From --encrypt-secrets to a file, and then the steps of "Rotate the encryption key".
 key1=$(head -c 32 /dev/urandom | base64)
 key2=$(head -c 32 /dev/urandom | base64)
 save 'kind: EncryptionConfiguration' encryption.yaml "# head -c 32 /dev/urandom | base64=$key1"
@@ -43,15 +43,16 @@ use() { sed "$1" page.yaml > next.yaml && mv next.yaml encryption.yaml && eventu
 only_key2="s|key1|key2|; s|$key1|$key2|"
 use "/secret: /a\\      - {name: key2, secret: $key2}"
 use "/keys:/a\\      - {name: key2, secret: $key2}"
-# Step 4 before step 3 is the mistake of "When a key is missing".
+# Step 4 before step 3 is the mistake of "Troubleshoot a missing key".
 use "$only_key2"
 readable stored-after
-prints 'secrets with the secretbox key "key2"' binnacle status --data-dir DATA
+quietly binnacle status --data-dir DATA
+sample 'secrets with the secretbox key "key2"'
 stop
 quietly binnacle "${with_file[@]}"
 run 'kubectl delete --raw' NAMESPACE=default NAME=lost
 printed Success
-page troubleshooting
+page operations/troubleshooting
 explained 'no matching key was found' kubectl get secret stored-after
 printed 'the object is encrypted with the secretbox key "key1"'
 use "/keys:/a\\      - {name: key2, secret: $key2}"
@@ -60,7 +61,7 @@ quietly binnacle secrets reencrypt --data-dir DATA
 use "$only_key2"
 readable stored-after
 
-# The end of the encryption.
+# The steps of "Disable encryption".
 use "$only_key2; /identity/d; /providers:/a\\  - identity: {}"
 quietly binnacle secrets reencrypt --data-dir DATA
 stop

@@ -1,50 +1,51 @@
-page etcd
+page guides/etcd-api
 run 'dev --etcd-port' '2379=2379 --consul-port 8501'
-page command-line
+page reference/command-line
 sample 'binnacle is ready at https://127.0.0.1:6443 (kubeconfig: binnacle-data/admin.kubeconfig)'
-page etcd
+page guides/etcd-api
+run 'export ETCDCTL_ENDPOINTS'
 run 'etcdctl put'
 printed 'hello'
 printed '/registry/namespaces/default'
 run '/v1/kv/greeting'
 printed "$(echo -n hello | base64)"
+run 'certs etcd-client'
+prints 'hello' env ETCDCTL_CERT=certs/coredns.crt ETCDCTL_KEY=certs/coredns.key etcdctl get greeting
+refuses 'permission denied' env ETCDCTL_CERT=certs/coredns.crt ETCDCTL_KEY=certs/coredns.key etcdctl get /registry/ --prefix
 
-# This server stands in for the kubeadm cluster; EtcdSnapshotCommandsTest has a snapshot of a real one.
+# This server stands in for the kubeadm cluster. EtcdSnapshotCommandsTest imports a snapshot of a real one.
 export KUBECONFIG=$WORK/binnacle-data/admin.kubeconfig
 quietly kubectl create secret generic kept
 mkdir etc/kubernetes
 cp -a binnacle-data/pki etc/kubernetes/pki
-page encryption
+page security/encryption
 save 'kind: EncryptionConfiguration' encryption.yaml "# head -c 32 /dev/urandom | base64=$(head -c 32 /dev/urandom | base64)"
-page etcd-snapshots
+page operations/etcd-migration
+run 'etcdctl snapshot save'
 run 'import --etcd-snapshot'
 sample 'start the server with'
-# Without the ConfigMap of kubeadm the issuer is not known; this cluster had the default.
+# Without kubeadm's ConfigMap the issuer is unknown. This cluster used the default.
 flags=$(grep '^ *--' "$OUTPUT" | grep --invert-match 'not in the snapshot')
 stop
 # shellcheck disable=SC2086 # a list of flags
 quietly binnacle server --name a $flags
 quietly kubectl get secret kept
 quietly binnacle backup FILE --data-dir data
-run 'binnacle.jar export'
+run 'export snapshot.db --data-dir'
+run 'export snapshot.db --backup'
+run 'etcdutl snapshot restore'
 test -s etcd-data/member/snap/db
 stop
 
-page etcd-nodes
-run 'dev --data-dir DATA --etcd-port'
-printed '/registry/namespaces/default'
-run 'certs etcd-client'
-prints 'hello' env ETCDCTL_CERT=certs/coredns.crt ETCDCTL_KEY=certs/coredns.key etcdctl get greeting
-refuses 'permission denied' env ETCDCTL_CERT=certs/coredns.crt ETCDCTL_KEY=certs/coredns.key etcdctl get /registry/ --prefix
-stop
-
+page guides/etcd-api
 run 'dev --store-only' DATA=alone
-page command-line
+page reference/command-line
 sample 'binnacle serves etcd at https://127.0.0.1:2379'
 stop
 
-page etcd-nodes
+page guides/etcd-api
 run 'server --store-only --name a'
+run 'server --store-only --name b'
 export ETCDCTL_CACERT=tmp/a/pki/etcd/ca.crt ETCDCTL_CERT=tmp/a/pki/etcd/client.crt ETCDCTL_KEY=tmp/a/pki/etcd/client.key
 quietly etcdctl put /registry/greeting hello
 prints 'hello' env ETCDCTL_ENDPOINTS=https://127.0.0.1:2479 etcdctl get /registry/greeting

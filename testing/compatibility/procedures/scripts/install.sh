@@ -1,5 +1,5 @@
-# The files of a cluster from the package, for two of its nodes. The package's own tests run the rest of the page.
-page install
+# Starts two servers from the package's configuration files. The package's own tests cover the rest of the page.
+page operations/install
 save 'init: true' node-1.yaml 0.0.0.0=127.0.0.1 node-1.example.com=127.0.0.1
 quietly binnacle server --config node-1.yaml
 read -r token hash < <(binnacle member token --config node-1.yaml)
@@ -8,7 +8,7 @@ save 'ca-hash:' node-2.yaml lib/binnacle=lib/binnacle-2 0.0.0.0=127.0.0.2 node-1
 quietly binnacle server --config node-2.yaml
 prints node-2 binnacle member list --config node-1.yaml
 
-# The first node starts without init from then on.
+# The first server restarts without init.
 stop
 sed --in-place '/^init:/d' node-1.yaml
 quietly binnacle server --config node-1.yaml &

@@ -1,89 +1,63 @@
-# Without controllers, as admission.md wants it for its quota.
 quietly binnacle dev --data-dir DATA --controllers='-*' --scheduler=false --nodes 0
 
-# Prometheus goes first: it takes five seconds to find its targets.
-page monitoring
-run 'create serviceaccount prometheus'
-save 'scrape_configs' prometheus.yml
-echo 'global: {scrape_interval: 2s}' >> prometheus.yml
-cp DATA/pki/ca.crt "$DOCS/monitoring/alerts.yaml" .
-quietly until-ready 'ready to receive' prometheus --config.file=prometheus.yml --storage.tsdb.path=tsdb
-
-page server-side-apply
-run 'cat > settings.yaml'
-run 'field-manager=shaper'
-printed 'manager: shaper'
-failing=1 run 'field-manager=painter'
-sample 'Apply failed with 1 conflict: conflict with "kubectl": .data.color'
-run 'curl'
+# Server-side apply, which guides/clients describes without commands.
+settings() { echo "{\"apiVersion\": \"v1\", \"kind\": \"ConfigMap\", \"metadata\": {\"name\": \"settings\"}, \"data\": $1}"; }
+apply() { kubectl apply --server-side "${@:2}" -f - <<< "$(settings "$1")"; }
+quietly apply '{"color": "blue", "size": "1"}'
+quietly apply '{"shape": "round"}' --field-manager=shaper
+prints 'manager: shaper' kubectl get configmap settings --show-managed-fields -o yaml
+refuses 'Apply failed with 1 conflict: conflict with "kubectl": .data.color' apply '{"color": "red"}' --field-manager=painter
+quietly apply '{"color": "red"}' --field-manager=painter --force-conflicts
+quietly kubectl proxy --port 8001
+quietly curl --fail -X PATCH -H 'Content-Type: application/apply-patch+yaml' -d "$(settings '{mine: "yes"}')" \
+  'http://127.0.0.1:8001/api/v1/namespaces/default/configmaps/settings?fieldManager=me'
 prints '{"color":"red","mine":"yes","shape":"round","size":"1"}' kubectl get configmap settings -o 'jsonpath={.data}'
 
-page admission
-run 'approver-of-example'
-quietly kubectl create clusterrolebinding approver --clusterrole=approver-of-example --user=approver
-quietly openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout web.key -subj /CN=web -out web.csr
-for signer in example.com example.org; do
-  quietly kubectl create -f - <<< "{\"apiVersion\": \"certificates.k8s.io/v1\", \"kind\": \"CertificateSigningRequest\",
-    \"metadata\": {\"name\": \"$signer\"},
-    \"spec\": {\"request\": \"$(base64 -w0 web.csr)\", \"signerName\": \"$signer/web\", \"usages\": [\"client auth\"]}}"
-done
-quietly kubectl --as approver certificate approve example.com
-refuses 'not permitted to approve' kubectl --as approver certificate approve example.org
-run 'kind: LimitRange'
-printed '{"limits":{"cpu":"200m"},"requests":{"cpu":"100m"}}'
-failing=1 run 'create quota'
-printed 'exceeded quota: few, requested: configmaps=1, used: configmaps=2, limited: configmaps=2'
-
-page admission-policies
-failing=1 run 'few-replicas'
-printed "with binding 'few-replicas' denied request: at most 5 replicas, not 9"
-
-page pod-security
-failing=1 run '--privileged'
-printed 'violates PodSecurity "baseline:latest": privileged'
-run 'enforce=restricted'
-printed 'existing pods in namespace "team" violate'
-run 'enforce=privileged'
-quietly kubectl run -n shop root --image=busybox --privileged
-
-# Nothing listens where the webhook should be, which is the trouble that the page mends.
-page admission-webhooks
-run 'kind: ValidatingWebhookConfiguration' "BASE64 OF THE AUTHORITY'S CERTIFICATE=$(base64 -w0 ca.crt)"
-quietly kubectl label namespace shop checked=yes
-eventually refuses 'failed calling webhook "configmaps.example.com"' kubectl create configmap -n shop one --dry-run=server
-run 'grep apiserver_admission_webhook'
-printed 'configmaps.example.com'
-run 'kubectl delete' NAME=example
-eventually quietly kubectl create configmap -n shop one
-
-page custom-resources
+page guides/custom-resources
 cp "$DOCS/../examples/website-operator/config/crd/example.com_websites.yaml" crds.yaml
 run 'crds.yaml'
 quietly kubectl create --validate=false -f - <<< '{"apiVersion": "example.com/v1", "kind": "Website",
   "metadata": {"name": "shop", "finalizers": ["example.com/kept"]}, "spec": {"html": "hello"}}'
+
+# The CRD gets a second version. Nothing listens at the webhook's address, so conversion fails as the page shows.
+quietly kubectl patch crd websites.example.com --type json --patch '[
+  {"op": "copy", "from": "/spec/versions/0", "path": "/spec/versions/1"},
+  {"op": "replace", "path": "/spec/versions/1/name", "value": "v2"},
+  {"op": "replace", "path": "/spec/versions/1/storage", "value": false}]'
+run 'openssl req'
+run 'strategy: Webhook'
+eventually refuses 'conversion webhook for' kubectl get websites.v2.example.com shop
+failing=1 run 'websites.v2.example.com'
+sample 'conversion webhook for example.com/v1, Kind=Website failed: '
+quietly kubectl patch crd websites.example.com --type merge --patch '{"spec": {"conversion": {"strategy": "None", "webhook": null}}}'
+eventually quietly kubectl get websites.v2.example.com shop
+
 quietly kubectl delete crd websites.example.com --wait=false
 eventually prints 'Terminating' kubectl get crd websites.example.com -o 'jsonpath={.status.conditions}'
 run 'kubectl get KIND' KIND=websites NAME=websites.example.com
 printed 'shop'
 printed 'CustomResource deletion is in progress'
 
-page flow-control
-run 'grep -i pf-'
-printed "$(kubectl get flowschema exempt -o 'jsonpath=Flowschema-Uid: {.metadata.uid}')"
-run 'dump_priority_levels'
-printed 'workload-low'
-
-page nodes
-failing=1 run 'kind: Node'
-failing=2 run 'kubectl patch node far'
-
-# No server is behind it; KubectlAggregatedIT has one.
-page aggregation
-failing=1 run 'kind: APIService' "LS0tLS1CRUdJTi...=$(base64 -w0 ca.crt)" 'kubectl wait=kubectl wait --timeout 1s'
+# No server is behind the APIService; KubectlAggregatedIT has one.
+failing=1 run 'kind: APIService' "LS0tLS1CRUdJTi...=$(base64 -w0 DATA/pki/ca.crt)" 'kubectl wait=kubectl wait --timeout 1s'
 run 'describe apiservice'
 printed 'ServiceNotFound'
+quietly kubectl delete apiservice v1.toys.example.com
 
-query() { curl --silent --fail http://127.0.0.1:9090/api/v1/"$1"; }
-eventually prints '"job":"apiserver"' query 'query?query=apiserver_request_total'
-eventually prints '"job":"etcd"' query 'query?query=etcd_server_has_leader'
-prints '"alerting"' query rules
+page guides/real-nodes
+quietly kubectl create -f - <<< '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "far"}}'
+quietly kubectl create -f - <<< '{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"},
+  "spec": {"nodeName": "far", "containers": [{"name": "web", "image": "nginx"}]}}'
+explained 'no preferred addresses found' kubectl logs web
+quietly kubectl patch node far --subresource=status -p '{"status": {
+  "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}], "daemonEndpoints": {"kubeletEndpoint": {"Port": 1}}}}'
+explained 'dial tcp ADDRESS:PORT: connect: connection refused' kubectl logs web
+explained 'dial tcp ADDRESS:PORT: connect: connection refused' kubectl exec web -- ls
+stop
+
+# kubectl stands in for the kubelet.
+run '--bind-address' ADDRESS=127.0.0.1
+run 'kubeconfig create' NAME=far
+quietly env KUBECONFIG=kubelet.kubeconfig kubectl get node far
+refuses 'Forbidden' env KUBECONFIG=kubelet.kubeconfig kubectl get secrets
+stop

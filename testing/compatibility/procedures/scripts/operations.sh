@@ -1,10 +1,10 @@
-page operations
+page operations/maintenance
 quietly binnacle dev --data-dir DATA --backup-dir backups --backup-interval 1s --backup-keep 2
 
 run 'kubectl proxy'
 prints '<title>' curl --silent --fail http://127.0.0.1:8001/binnacle/ui
 refuses 'Forbidden' kubectl --as jane get --raw /binnacle/status
-run 'create clusterrole look'
+run 'create clusterrole dashboard'
 for path in ui status load objects; do
   eventually quietly kubectl --as jane get --raw /binnacle/$path
 done
@@ -21,28 +21,39 @@ prints 'services/default/far' kubectl get ipaddresses
 quietly kubectl delete servicecidr more --wait=false
 eventually prints 'Terminating' kubectl get servicecidr more -o 'jsonpath={.status.conditions}'
 
+page operations/backup-and-restore
 quietly kubectl create secret generic kept --from-literal=word=before
 run 'binnacle.jar backup FILE --data-dir DATA' FILE=plain
 test "$(stat --format=%a plain)" = 600
 run '> backup.key'
 quietly kubectl create secret generic lost
-run 'binnacle.jar verify' '[=' ']='
+run 'binnacle.jar verify'
 sample 'FILE: good: revision'
 head --bytes=2000 plain > ./cut
 refuses 'binnacle: cut: ' binnacle verify cut
 two_backups() { [[ $(compgen -G 'backups/binnacle-*Z.backup' | wc --lines) == 2 ]]; }
 eventually two_backups
 
+page operations/maintenance
 figure() { kubectl get --raw /binnacle/status | jq ".store.$1"; }
 revision=$(figure revision)
 run '/binnacle/compact' 1000="$revision"
 test "$(figure compactedRevision)" -ge "$revision"
+run 'binnacle.jar defragment'
+printed 'defragmented'
 
 stop
 quietly binnacle verify DATA
-mkdir NEW
+page operations/backup-and-restore
+run 'binnacle.jar restore'
+sample 'NEW: restored revision'
 cp -a DATA/pki NEW/pki
-run 'binnacle.jar restore' '[=' ']=' NAME=raft-mapdb
+quietly binnacle dev --data-dir NEW
 # By the kubeconfig of the lost server.
 prints "$(echo -n before | base64)" kubectl get secret kept -o yaml
 refuses 'NotFound' kubectl get secret lost
+stop
+
+page operations/sizing
+run '-Xmx2g'
+quietly kubectl --kubeconfig binnacle-data/admin.kubeconfig get namespaces

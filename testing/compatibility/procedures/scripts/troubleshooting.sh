@@ -1,10 +1,8 @@
 export KUBECONFIG=$WORK/binnacle-data/admin.kubeconfig
 
-page controllers
-run 'rollout status'
-printed 'hollow-0'
+quietly binnacle dev
 
-page troubleshooting
+page operations/troubleshooting
 explained '--data-dir DIR: in use by process N' binnacle dev --secure-port 0
 explained '--secure-port: cannot listen on HOST:PORT: Address already in use' binnacle dev --data-dir other
 explained '--bind-address: this machine cannot listen on ADDRESS' binnacle dev --data-dir other --bind-address 10.0.0.1
@@ -19,10 +17,8 @@ stop
 explained 'URL: cannot be reached' binnacle status
 explained '--store NAME: DIR holds a store of OTHER' binnacle dev --store h2
 
-# The server has a new data directory, and the client its old kubeconfig.
+# The server has a new data directory, and the client still has the old kubeconfig.
 mv binnacle-data old-data
-page sizing
-run '-Xmx2g'
-page troubleshooting
+quietly binnacle dev
 explained 'x509: certificate signed by unknown authority' kubectl --kubeconfig old-data/admin.kubeconfig get namespaces
 quietly kubectl get namespaces

@@ -4,6 +4,7 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.ExampleBuild;
+import io.binnacle.distribution.server.Walkthrough;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
@@ -52,7 +53,7 @@ class PluginPagesIT {
   @Test
   void theGuideLeadsFromAnEmptyFolderToAPolicy(@TempDir Path empty) throws Exception {
     try (Walkthrough reader = new Walkthrough(empty)) {
-      reader.follow(Files.readString(Checkout.resolve("docs/plugins.md")));
+      reader.follow(Files.readString(Checkout.resolve("docs/getting-started/plugin.md")));
       reader.run(KUBECTL + "get deployment web -o jsonpath='{.spec.replicas}'", "3");
     }
   }

@@ -57,7 +57,7 @@ class EncryptionOnNodeTest {
   private static final Optional<ExtensionChoice> KEY_PROVIDER =
       Optional.of(ExtensionChoice.of(ExtensionPoint.ENCRYPTION, FakeKeyProvider.NAME, "test"));
 
-  /// A metric of key services in the table of `docs/encryption.md`, with its labels.
+  /// A metric of key services in the table of `docs/security/encryption.md`, with its labels.
   private static final Pattern METRIC =
       Pattern.compile("(?m)^\\| `(apiserver_envelope_encryption_(?:key_id|dek)\\w+)\\{(.*?)}`");
 
@@ -305,7 +305,7 @@ class EncryptionOnNodeTest {
 
   private static void hasTheDocumentedMetrics(Node node) throws Exception {
     String scrape = node.get("/metrics").text();
-    String docs = Files.readString(Checkout.resolve("docs/encryption.md"));
+    String docs = Files.readString(Checkout.resolve("docs/security/encryption.md"));
     List<MatchResult> metrics = METRIC.matcher(docs).results().toList();
     assertThat(metrics).hasSize(4);
     for (MatchResult metric : metrics) {

@@ -2,7 +2,7 @@ package io.binnacle.testing;
 
 /**
  * JUnit tags for the suites of the long tier, which {@code mvn verify -Plong -Dsuite=NAME} selects.
- * CONTRIBUTING.md describes each suite.
+ * testing/README.md describes each suite.
  *
  * <p>A test of a faster tier can also belong to a suite, where {@link TestRun} makes it run longer.
  */

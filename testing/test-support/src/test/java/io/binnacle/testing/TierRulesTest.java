@@ -79,7 +79,7 @@ class TierRulesTest {
       String name = (String) suite.get(null);
       assertThat(sourcesWith("@Tag\\(Suite\\." + suite.getName() + "\\)")).as(name).isNotEmpty();
       assertThat(known).contains(name);
-      assertThat(read("CONTRIBUTING.md")).contains("\n| `" + name + "` |");
+      assertThat(read("testing/README.md")).contains("\n| `" + name + "` |");
     }
   }
 

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares the metrics of a server with what `docs/monitoring.md`, the alert rules and the
-/// dashboard say of them.
+/// Compares the metrics of a server with what `docs/operations/monitoring.md`, the alert rules and
+/// the dashboard say of them.
 class MonitoringTest {
   private static final Path DOCS = Checkout.resolve("docs");
   private static final Pattern ROW =
@@ -137,7 +137,7 @@ class MonitoringTest {
   record Row(String metric, List<String> labels, String here) {}
 
   static Stream<Row> rows() throws IOException {
-    return ROW.matcher(Files.readString(DOCS.resolve("monitoring.md")))
+    return ROW.matcher(Files.readString(DOCS.resolve("operations/monitoring.md")))
         .results()
         .map(
             row ->
