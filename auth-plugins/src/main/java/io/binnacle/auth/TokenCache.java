@@ -1,5 +1,6 @@
 package io.binnacle.auth;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.crypto.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +8,6 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -18,13 +18,7 @@ public final class TokenCache<V> {
   private static final int MAX_TOKENS = 4_096;
 
   /// Guarded by itself.
-  private final Map<String, Cached<V>> cached =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Cached<V>> eldest) {
-          return size() > MAX_TOKENS;
-        }
-      };
+  private final Map<String, Cached<V>> cached = new LruMap<>(MAX_TOKENS);
 
   private record Cached<V>(V value, Instant validUntil) {}
 

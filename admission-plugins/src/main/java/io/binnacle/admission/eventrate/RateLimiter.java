@@ -1,6 +1,6 @@
 package io.binnacle.admission.eventrate;
 
-import io.binnacle.admission.RecentEntries;
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.admission.AdmissionRequest;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class RateLimiter {
     this.limit = limit;
     this.key = BucketKey.of(limit.type()).orElseThrow();
     this.ticker = ticker;
-    this.buckets = new RecentEntries<>(limit.cacheSize() == 0 ? DEFAULT_SIZE : limit.cacheSize());
+    this.buckets = new LruMap<>(limit.cacheSize() == 0 ? DEFAULT_SIZE : limit.cacheSize());
   }
 
   /// Takes a token for the Event in a request.

@@ -1,6 +1,6 @@
 package io.binnacle.admission.imagepolicy;
 
-import io.binnacle.admission.RecentEntries;
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.time.Duration;
@@ -15,7 +15,7 @@ final class ReviewCache {
   private final Clock clock;
 
   /// The answers by the questions.
-  private final Map<ObjectValue, Answer> answers = new RecentEntries<>(SIZE);
+  private final Map<ObjectValue, Answer> answers = new LruMap<>(SIZE);
 
   private record Answer(ObjectValue status, Instant end) {}
 

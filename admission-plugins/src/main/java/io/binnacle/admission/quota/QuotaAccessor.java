@@ -1,12 +1,12 @@
 package io.binnacle.admission.quota;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,13 +20,7 @@ final class QuotaAccessor {
 
   /// The quotas as this server last wrote them, by namespace and name. They are kept because the
   /// cache from which quotas are read may lag behind.
-  private final Map<String, ObjectValue> writtenQuotas =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, ObjectValue> eldest) {
-          return size() > CACHE_SIZE;
-        }
-      };
+  private final Map<String, ObjectValue> writtenQuotas = new LruMap<>(CACHE_SIZE);
 
   QuotaAccessor(ControllerClient client) {
     this.client = client;

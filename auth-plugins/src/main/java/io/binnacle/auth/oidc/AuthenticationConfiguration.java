@@ -12,12 +12,12 @@ import java.util.Set;
 ///
 /// @param jwt the issuers of tokens
 /// @param anonymous the section `anonymous` as it stands in the file
-record AuthenticationConfiguration(List<Jwt> jwt, Optional<ObjectValue> anonymous) {
+record AuthenticationConfiguration(List<JwtConfiguration> jwt, Optional<ObjectValue> anonymous) {
   private static final String GROUP = "apiserver.config.k8s.io/";
   private static final Set<String> VERSIONS = Set.of("v1", "v1beta1", "v1alpha1");
 
   /// An issuer of tokens, with the rules that validate its tokens and map their claims to a user.
-  record Jwt(
+  record JwtConfiguration(
       Issuer issuer,
       List<ClaimValidationRule> claimValidationRules,
       ClaimMappings claimMappings,
@@ -76,10 +76,10 @@ record AuthenticationConfiguration(List<Jwt> jwt, Optional<ObjectValue> anonymou
         file.object("anonymous"));
   }
 
-  private static Jwt jwt(ObjectValue item) {
+  private static JwtConfiguration jwt(ObjectValue item) {
     ObjectValue issuer = item.object("issuer").orElse(ObjectValue.empty());
     ObjectValue mappings = item.object("claimMappings").orElse(ObjectValue.empty());
-    return new Jwt(
+    return new JwtConfiguration(
         new Issuer(
             text(issuer, "url"),
             text(issuer, "discoveryURL"),

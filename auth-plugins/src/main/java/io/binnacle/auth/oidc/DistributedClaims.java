@@ -1,7 +1,7 @@
 package io.binnacle.auth.oidc;
 
 import io.binnacle.auth.InvalidTokenException;
-import io.binnacle.auth.SignedToken;
+import io.binnacle.auth.Jwt;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -51,8 +51,8 @@ final class DistributedClaims {
     if (url.isEmpty()) {
       return claims;
     }
-    SignedToken token =
-        SignedToken.parse(client.get(url, endpoint.text("access_token").orElse("")))
+    Jwt token =
+        Jwt.parse(client.get(url, endpoint.text("access_token").orElse("")))
             .filter(parsed -> !parsed.issuer().isEmpty())
             .orElseThrow(
                 () -> failure("getting untrusted issuer from endpoint " + url + " failed"));

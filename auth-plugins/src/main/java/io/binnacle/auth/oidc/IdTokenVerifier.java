@@ -5,8 +5,8 @@ import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
 import io.binnacle.auth.InvalidTokenException;
+import io.binnacle.auth.Jwt;
 import io.binnacle.auth.RegisteredClaims;
-import io.binnacle.auth.SignedToken;
 import io.binnacle.spi.SpiException;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,7 +32,7 @@ record IdTokenVerifier(
   private static final Duration LEEWAY = Duration.ofMinutes(1);
 
   /// Returns the issuer that a token names, without verifying anything.
-  static String untrustedIssuer(SignedToken token) {
+  static String untrustedIssuer(Jwt token) {
     // Google's tokens name their issuer in two ways.
     return token.issuer().equals("accounts.google.com") ? GOOGLE : token.issuer();
   }
@@ -41,7 +41,7 @@ record IdTokenVerifier(
   ///
   /// @throws InvalidTokenException when the token is refused
   /// @throws SpiException when the keys of the issuer cannot be read
-  Claims verify(SignedToken token) throws InvalidTokenException, SpiException {
+  Claims verify(Jwt token) throws InvalidTokenException, SpiException {
     String algorithm = token.header().getAlgorithm().getName();
     if (!algorithms.contains(algorithm)) {
       throw new InvalidTokenException(
@@ -97,7 +97,7 @@ record IdTokenVerifier(
     }
   }
 
-  private boolean hasValidSignature(SignedToken token) throws SpiException {
+  private boolean hasValidSignature(Jwt token) throws SpiException {
     Provider.KeySet cached = provider.keys();
     if (isSignedByAny(token, cached.keys())) {
       return true;
@@ -106,14 +106,14 @@ record IdTokenVerifier(
     return !newer.equals(cached) && isSignedByAny(token, newer.keys());
   }
 
-  private static boolean isSignedByAny(SignedToken token, List<JWK> keys) {
+  private static boolean isSignedByAny(Jwt token, List<JWK> keys) {
     String id = token.keyId();
     return keys.stream()
         .filter(key -> id.isEmpty() || id.equals(key.getKeyID()))
         .anyMatch(key -> isSignedBy(token, key));
   }
 
-  private static boolean isSignedBy(SignedToken token, JWK key) {
+  private static boolean isSignedBy(Jwt token, JWK key) {
     try {
       return key instanceof AsymmetricJWK asymmetric
           && token.isSignedBy(

@@ -1,9 +1,9 @@
 package io.binnacle.auth.oidc;
 
 import io.binnacle.auth.InvalidTokenException;
-import io.binnacle.auth.SignedToken;
+import io.binnacle.auth.Jwt;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.Jwt;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.JwtConfiguration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import java.time.Clock;
@@ -23,7 +23,11 @@ record JwtAuthenticator(
 
   /// @param algorithms the algorithms that tokens may be signed with
   static JwtAuthenticator of(
-      Jwt jwt, ClaimRules rules, List<String> algorithms, Clock clock, IssuerMetrics issuerMetrics)
+      JwtConfiguration jwt,
+      ClaimRules rules,
+      List<String> algorithms,
+      Clock clock,
+      IssuerMetrics issuerMetrics)
       throws SpiException {
     Issuer issuer = jwt.issuer();
     ProviderClient client =
@@ -49,7 +53,7 @@ record JwtAuthenticator(
         issuerMetrics);
   }
 
-  AuthenticationResult authenticate(SignedToken token) throws SpiException {
+  AuthenticationResult authenticate(Jwt token) throws SpiException {
     Instant started = verifier.clock().instant();
     AuthenticationResult result = verify(token);
     issuerMetrics.recordToken(
@@ -58,7 +62,7 @@ record JwtAuthenticator(
     return result;
   }
 
-  private AuthenticationResult verify(SignedToken token) throws SpiException {
+  private AuthenticationResult verify(Jwt token) throws SpiException {
     Claims claims;
     try {
       claims = verifier.verify(token);

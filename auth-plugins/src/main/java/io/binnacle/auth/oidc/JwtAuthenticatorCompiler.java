@@ -4,7 +4,7 @@ import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimMappings;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimValidationRule;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.ExtraMapping;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.Jwt;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.JwtConfiguration;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.UserValidationRule;
 import io.binnacle.auth.oidc.ClaimRules.Condition;
 import io.binnacle.auth.oidc.ClaimRules.Extra;
@@ -60,7 +60,7 @@ final class JwtAuthenticatorCompiler {
   }
 
   /// @param path the path of the authenticator in the configuration, such as `jwt[0]`
-  ClaimRules compile(Jwt jwt, String path) {
+  ClaimRules compile(JwtConfiguration jwt, String path) {
     new IssuerCheck(errors, path + ".issuer").check(jwt.issuer(), disallowedIssuers);
     Map<String, String> required = new HashMap<>();
     List<Condition> claimConditions =

@@ -1,6 +1,6 @@
 package io.binnacle.auth.oidc;
 
-import io.binnacle.auth.SignedToken;
+import io.binnacle.auth.Jwt;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -101,7 +101,7 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
 
   private Loaded load() throws SpiException {
     AuthenticationConfiguration parsed = configuration.read(context);
-    List<AuthenticationConfiguration.Jwt> jwt = parsed.jwt();
+    List<AuthenticationConfiguration.JwtConfiguration> jwt = parsed.jwt();
     FieldErrors errors = new FieldErrors();
     if (jwt.size() > MAX_ISSUERS) {
       errors.tooMany("jwt", jwt.size(), MAX_ISSUERS);
@@ -136,7 +136,7 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
                     "enabled should be set to true when conditions are defined"));
     throwIfAny(errors);
     Map<String, JwtAuthenticator> byIssuer = new HashMap<>();
-    for (AuthenticationConfiguration.Jwt entry : jwt) {
+    for (AuthenticationConfiguration.JwtConfiguration entry : jwt) {
       String url = entry.issuer().url();
       ClaimRules compiled = rules.get(url);
       if (compiled != null) {
@@ -173,7 +173,7 @@ final class OidcAuthenticator implements Authenticator, Lifecycle, Checkable {
     if (credentials.bearerToken().isEmpty() || byIssuer.isEmpty()) {
       return AuthenticationResult.noOpinion();
     }
-    Optional<SignedToken> token = SignedToken.parse(credentials.bearerToken().get());
+    Optional<Jwt> token = Jwt.parse(credentials.bearerToken().get());
     Optional<JwtAuthenticator> authenticator =
         token.map(IdTokenVerifier::untrustedIssuer).map(byIssuer::get);
     return authenticator.isEmpty()

@@ -4,7 +4,7 @@ import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimMappings;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimOrExpression;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.ClaimValidationRule;
 import io.binnacle.auth.oidc.AuthenticationConfiguration.Issuer;
-import io.binnacle.auth.oidc.AuthenticationConfiguration.Jwt;
+import io.binnacle.auth.oidc.AuthenticationConfiguration.JwtConfiguration;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -95,7 +95,7 @@ public record OidcConfiguration(
     }
   }
 
-  private Jwt issuer() throws SpiException {
+  private JwtConfiguration issuer() throws SpiException {
     String url = issuerUrl.orElseThrow();
     String prefix =
         switch (usernamePrefix) {
@@ -103,7 +103,7 @@ public record OidcConfiguration(
           case "" -> usernameClaim.equals("email") ? "" : url + "#";
           default -> usernamePrefix;
         };
-    return new Jwt(
+    return new JwtConfiguration(
         new Issuer(url, "", certificateAuthority(), List.of(clientId.orElseThrow()), "", ""),
         requiredClaims.entrySet().stream()
             .map(claim -> new ClaimValidationRule(claim.getKey(), claim.getValue(), "", ""))

@@ -142,7 +142,7 @@ final class Provider {
         LOG.atWarn()
             .addKeyValue("issuer", issuer)
             .addKeyValue("reason", e.getMessage())
-            .log("cannot read the keys of an OpenID provider; still using its previous keys");
+            .log("cannot read the keys of an OIDC provider; still using its previous keys");
       }
       throw e;
     } finally {

@@ -6,7 +6,7 @@ import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.auth.InvalidTokenException;
-import io.binnacle.auth.SignedToken;
+import io.binnacle.auth.Jwt;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
 import java.security.PublicKey;
@@ -78,11 +78,11 @@ final class TokenVerifier {
   ///
   /// @throws InvalidTokenException when this server is the issuer, but the signature is wrong
   Optional<TokenClaims> verify(String token) throws InvalidTokenException, SpiException {
-    Optional<SignedToken> parsed = SignedToken.parse(token);
+    Optional<Jwt> parsed = Jwt.parse(token);
     if (parsed.isEmpty()) {
       return Optional.empty();
     }
-    SignedToken signed = parsed.get();
+    Jwt signed = parsed.get();
     boolean isLegacy = signed.issuer().equals(TokenClaims.LEGACY_ISSUER);
     if (!isLegacy && !trust().issuers().contains(signed.issuer())) {
       return Optional.empty();

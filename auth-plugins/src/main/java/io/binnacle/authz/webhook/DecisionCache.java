@@ -1,5 +1,6 @@
 package io.binnacle.authz.webhook;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
@@ -7,7 +8,6 @@ import io.binnacle.spi.authorization.Decision;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,13 +22,7 @@ final class DecisionCache {
   private final Duration authorizedTtl;
   private final Duration unauthorizedTtl;
 
-  private final Map<AccessRequest, CachedDecision> decisions =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<AccessRequest, CachedDecision> eldest) {
-          return size() > MAX_DECISIONS;
-        }
-      };
+  private final Map<AccessRequest, CachedDecision> decisions = new LruMap<>(MAX_DECISIONS);
 
   private record CachedDecision(Decision decision, Instant expires) {}
 

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.spi.model.ObjectKey;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,19 +12,10 @@ final class AbsentOwners {
 
   /// The absent owners, each with whether it exists in another namespace, where it cannot own the
   /// object.
-  private final Map<Owner, Boolean> owners = new LimitedMap();
+  private final Map<Owner, Boolean> owners = new LruMap<>(MAX_REMEMBERED);
 
   /// @param kind the kind and its group, e.g. `Deployment.apps`
   private record Owner(String kind, ObjectKey key, String uid) {}
-
-  /// Forgets the owner that was added first when there are too many.
-  @SuppressWarnings("serial") // never serialized
-  private static final class LimitedMap extends LinkedHashMap<Owner, Boolean> {
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<Owner, Boolean> eldest) {
-      return size() > MAX_REMEMBERED;
-    }
-  }
 
   /// @param isElsewhere whether the owner exists, but in another namespace
   synchronized void add(String kind, ObjectKey key, String uid, boolean isElsewhere) {

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.serviceaccount;
 
 import io.binnacle.controllers.meta.ObjectMeta;
-import io.binnacle.controllers.meta.PemFiles;
 import io.binnacle.controllers.meta.SortedJson;
+import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -53,7 +53,7 @@ final class SecretTokenSigner {
 
   /// @param keyFile a file with an ECDSA or RSA key
   static SecretTokenSigner read(Path keyFile, String issuer, Clock clock) throws SpiException {
-    PrivateKey key = PemFiles.read(keyFile).privateKey();
+    PrivateKey key = PemFile.read(keyFile).privateKey();
     return new SecretTokenSigner(key, Algorithm.of(key), issuer, clock);
   }
 

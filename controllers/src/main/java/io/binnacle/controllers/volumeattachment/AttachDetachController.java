@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Creates and deletes the VolumeAttachments of nodes, and writes to the status of nodes which
-/// volumes are attached. It reconciles nodes, and leaves volumes other than [KnownVolumes] alone.
+/// volumes are attached. It reconciles nodes, and leaves volumes other than [CsiVolumes] alone.
 final class AttachDetachController implements Controller {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final Function<ObjectValue, List<String>> NODE_OF_ATTACHMENT =
@@ -40,7 +40,7 @@ final class AttachDetachController implements Controller {
   private final Informer.Index attachmentsByNode;
   private final Informer.Index attachmentsByVolume;
   private final WantedVolumes wantedVolumes;
-  private final KnownVolumes knownVolumes;
+  private final CsiVolumes knownVolumes;
   private final DetachPolicy detachPolicy;
   private final AttachmentEvents events = new AttachmentEvents();
 
@@ -50,7 +50,7 @@ final class AttachDetachController implements Controller {
     attachmentsByNode = attachments.index(NODE_OF_ATTACHMENT);
     attachmentsByVolume = attachments.index(VOLUME_OF_ATTACHMENT);
     wantedVolumes = new WantedVolumes(context);
-    knownVolumes = new KnownVolumes(context.informer(WantedVolumes.VOLUMES));
+    knownVolumes = new CsiVolumes(context.informer(WantedVolumes.VOLUMES));
     detachPolicy = new DetachPolicy(context.clock(), !settings.disableForceDetachOnTimeout());
   }
 
@@ -188,7 +188,7 @@ final class AttachDetachController implements Controller {
         .isPresent();
   }
 
-  /// Whether an entry in the status of a node is for one of the [KnownVolumes].
+  /// Whether an entry in the status of a node is for one of the [CsiVolumes].
   private boolean isKnown(Attachment entry, Map<String, ObjectValue> existing) {
     ObjectValue attachment = existing.get(entry.name());
     return attachment == null

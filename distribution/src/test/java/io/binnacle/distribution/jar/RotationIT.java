@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.files.PemFile;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import io.binnacle.transport.tls.AuthorityHash;
-import io.binnacle.transport.tls.PemFile;
 import io.binnacle.transport.tls.ServingIdentity;
 import java.io.IOException;
 import java.net.URI;

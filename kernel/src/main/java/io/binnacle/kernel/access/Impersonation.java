@@ -1,9 +1,10 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.kernel.audit.AuditTrail;
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.metrics.AccessMetrics;
 import io.binnacle.kernel.trace.Latency;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,13 +40,7 @@ public final class Impersonation {
 
   /// The mode that last allowed each requester to impersonate, by the requester's name.
   private final Map<String, ImpersonationMode> lastModes =
-      Collections.synchronizedMap(
-          new LinkedHashMap<>(16, 0.75f, true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, ImpersonationMode> eldest) {
-              return size() > MAX_REMEMBERED_REQUESTERS;
-            }
-          });
+      Collections.synchronizedMap(new LruMap<>(MAX_REMEMBERED_REQUESTERS));
 
   public Impersonation(AuthorizationChain authorization, AccessMetrics metrics) {
     this.authorization = authorization;

@@ -4,7 +4,7 @@ import io.binnacle.apis.bootstrap.ExtensionApiserverAuthentication;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.FrontProxyTls;
-import io.binnacle.transport.tls.PemFile;
+import io.binnacle.transport.tls.KeyPairFiles;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class ClientAuthorityPublisher {
     List<X509Certificate> current = authorities.get();
     List<String> texts = new ArrayList<>();
     for (X509Certificate authority : current) {
-      texts.add(PemFile.text(authority));
+      texts.add(KeyPairFiles.pem(authority));
     }
     reconciler.reconcile(
         new ExtensionApiserverAuthentication(texts, frontProxy.authorityPem(), dropped));

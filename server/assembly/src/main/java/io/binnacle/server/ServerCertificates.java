@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.files.FileWatcher;
+import io.binnacle.files.PemFile;
 import io.binnacle.server.CertificateOptions.KeyPairPaths;
 import io.binnacle.server.CertificateOptions.NamedCertificate;
 import io.binnacle.spi.SpiException;
@@ -8,7 +9,6 @@ import io.binnacle.transport.tls.AuthorityRotation;
 import io.binnacle.transport.tls.FrontProxyTls;
 import io.binnacle.transport.tls.OutboundTls;
 import io.binnacle.transport.tls.PeerTls;
-import io.binnacle.transport.tls.PemFile;
 import io.binnacle.transport.tls.Pki;
 import io.binnacle.transport.tls.ServiceAccountKeys;
 import io.binnacle.transport.tls.ServingCertificates;

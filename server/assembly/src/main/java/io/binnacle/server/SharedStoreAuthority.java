@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.files.PemFile;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
@@ -11,7 +12,6 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.transport.tls.AuthorityHash;
-import io.binnacle.transport.tls.PemFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

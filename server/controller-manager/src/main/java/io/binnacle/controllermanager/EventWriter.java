@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.controllermanager.EventRecorder.Occurrence;
 import io.binnacle.kernel.time.ServerTime;
@@ -15,7 +16,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -58,9 +58,9 @@ final class EventWriter {
   /// The Events that wait to be written. Guarded by the lock.
   private final Queue<PendingEvent> pending = new ArrayDeque<>();
 
-  private final Map<Repetition, WrittenEvent> written = new LimitedMap<>();
-  private final Map<SimilarEvents, SimilarCount> similar = new LimitedMap<>();
-  private final Map<EventSubject, Budget> budgets = new LimitedMap<>();
+  private final Map<Repetition, WrittenEvent> written = new LruMap<>(MAX_REMEMBERED);
+  private final Map<SimilarEvents, SimilarCount> similar = new LruMap<>(MAX_REMEMBERED);
+  private final Map<EventSubject, Budget> budgets = new LruMap<>(MAX_REMEMBERED);
 
   private record PendingEvent(
       ControllerClient client, String component, Occurrence occurrence, Instant time) {}
@@ -81,15 +81,6 @@ final class EventWriter {
 
   /// How many more Events a controller can record about an object.
   private record Budget(double remaining, Instant last) {}
-
-  /// Forgets the entry that was added first when there are too many.
-  @SuppressWarnings("serial") // never serialized
-  private static final class LimitedMap<K, V> extends LinkedHashMap<K, V> {
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-      return size() > MAX_REMEMBERED;
-    }
-  }
 
   EventWriter(ServerTime time) {
     this.clock = time.clock();

@@ -6,7 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Points fabric8's default configuration at a [RejectingServer] while at least one test needs it.
+/// Points fabric8's default configuration at a [ForbiddenApiServer] while at least one test needs
+/// it.
 ///
 /// That configuration comes from system properties, which all threads share. So it cannot point at
 /// the control plane of a test: a parallel test would reach it too. Thread-safe.
@@ -14,12 +15,12 @@ final class DefaultClientGuard {
   private static int users;
   private static @Nullable DefaultClientGuard active;
 
-  private final RejectingServer server;
+  private final ForbiddenApiServer server;
   private final KubeconfigFile kubeconfig;
   private final Map<String, @Nullable String> originalProperties = new HashMap<>();
 
   private DefaultClientGuard() {
-    server = new RejectingServer();
+    server = new ForbiddenApiServer();
     try {
       kubeconfig = KubeconfigFile.write(server.kubeconfig());
     } catch (RuntimeException e) {

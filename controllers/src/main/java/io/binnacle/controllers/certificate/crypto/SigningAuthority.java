@@ -5,7 +5,7 @@ import io.binnacle.apimachinery.crypto.Certificates;
 import io.binnacle.apimachinery.crypto.DistinguishedName;
 import io.binnacle.apimachinery.crypto.PemBlock;
 import io.binnacle.apimachinery.crypto.SubjectAltName;
-import io.binnacle.controllers.meta.PemFiles;
+import io.binnacle.files.PemFile;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
@@ -57,8 +57,8 @@ public final class SigningAuthority {
   public static SigningAuthority read(Path certificateFile, Path keyFile) throws SpiException {
     try {
       return new SigningAuthority(
-          new JcaX509CertificateHolder(PemFiles.read(certificateFile).certificates().getFirst()),
-          PemFiles.read(keyFile).privateKey());
+          new JcaX509CertificateHolder(PemFile.read(certificateFile).certificates().getFirst()),
+          PemFile.read(keyFile).privateKey());
     } catch (CertificateException e) {
       throw SpiException.misconfigured(certificateFile + ": " + e.getMessage());
     }

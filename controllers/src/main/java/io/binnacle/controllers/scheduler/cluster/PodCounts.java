@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -15,13 +15,7 @@ final class PodCounts {
   /// The maximum number of cached counts.
   private static final int MAX_CACHED = 128;
 
-  private final Map<String, CachedCount> cache =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, CachedCount> eldest) {
-          return size() > MAX_CACHED;
-        }
-      };
+  private final Map<String, CachedCount> cache = new LruMap<>(MAX_CACHED);
 
   private record CachedCount(
       List<PodSelector> selectors, boolean includesTerminating, Map<String, Integer> byNode) {

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.token;
 
+import io.binnacle.apimachinery.schema.Base64Text;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -7,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -34,10 +34,9 @@ public record BootstrapTokenSecret(ObjectValue secret) {
 
   /// Returns a decoded value; `""` if it is missing or malformed.
   public String data(String key) {
-    // Objects of earlier releases can have line breaks in their base64.
-    String base64 = secret.text("data", key).orElse("").replace("\n", "").replace("\r", "");
     try {
-      return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+      return new String(
+          Base64Text.bytes(secret.text("data", key).orElse("")), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException malformed) {
       return "";
     }

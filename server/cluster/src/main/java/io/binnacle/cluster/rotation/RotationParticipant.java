@@ -5,7 +5,7 @@ import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.transport.tls.AuthorityRotation;
-import io.binnacle.transport.tls.PemFile;
+import io.binnacle.transport.tls.KeyPairFiles;
 import io.binnacle.transport.tls.PkiRotation;
 import io.binnacle.transport.tls.RotationPhase;
 import java.time.Clock;
@@ -154,7 +154,7 @@ public final class RotationParticipant {
       throws SpiException {
     if (own.isEmpty()) {
       boolean hasItsAuthority =
-          PemFile.text(pki.signingAuthority()).equals(record.signingAuthority());
+          KeyPairFiles.pem(pki.signingAuthority()).equals(record.signingAuthority());
       if (hasItsAuthority && record.sealed().isPresent()) {
         pki.enter(pki.unseal(record.id(), record.sealed().get()));
         logEntered(record);

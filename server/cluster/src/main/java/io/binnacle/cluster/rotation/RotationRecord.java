@@ -3,7 +3,7 @@ package io.binnacle.cluster.rotation;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.transport.tls.AuthorityRotation;
-import io.binnacle.transport.tls.PemFile;
+import io.binnacle.transport.tls.KeyPairFiles;
 import io.binnacle.transport.tls.PkiRotation;
 import io.binnacle.transport.tls.RotationPhase;
 import java.time.Instant;
@@ -37,8 +37,8 @@ record RotationRecord(
         rotation.id(),
         rotation.phase(),
         now,
-        PemFile.text(rotation.oldAuthority()),
-        PemFile.text(rotation.newAuthority()),
+        KeyPairFiles.pem(rotation.oldAuthority()),
+        KeyPairFiles.pem(rotation.newAuthority()),
         rotation.phase() == RotationPhase.STARTED
             ? Optional.of(pki.seal(rotation))
             : Optional.empty(),

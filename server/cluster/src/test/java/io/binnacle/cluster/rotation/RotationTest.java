@@ -16,7 +16,7 @@ import io.binnacle.tck.storage.ReferenceStore;
 import io.binnacle.testing.Tier;
 import io.binnacle.transport.tls.EtcdPki;
 import io.binnacle.transport.tls.HandClock;
-import io.binnacle.transport.tls.PemFile;
+import io.binnacle.transport.tls.KeyPairFiles;
 import io.binnacle.transport.tls.SharedPkiFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ class RotationTest {
   void nodesThatAreOnePhaseApartAcceptEachOtherAndTheOldAuthoritiesEnd() throws Exception {
     TestNode removed = join("removed", a);
     running.remove("removed");
-    String oldAuthority = PemFile.text(a.certificates("ca").getFirst());
+    String oldAuthority = KeyPairFiles.pem(a.certificates("ca").getFirst());
     for (String phase : List.of("start", "switch", "finish")) {
       assertThat(a.connectsTo(b)).isTrue();
       assertThat(a.accepts(removed.certificates("admin"))).isTrue();

@@ -2,6 +2,7 @@ package io.binnacle.cluster.rotation;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.files.FileWatcher;
+import io.binnacle.files.PemFile;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -17,7 +18,6 @@ import io.binnacle.transport.tls.ClientCertificates;
 import io.binnacle.transport.tls.FrontProxyTls;
 import io.binnacle.transport.tls.PeerSettings;
 import io.binnacle.transport.tls.PeerTls;
-import io.binnacle.transport.tls.PemFile;
 import io.binnacle.transport.tls.Pki;
 import io.binnacle.transport.tls.PkiRotation;
 import java.io.IOException;

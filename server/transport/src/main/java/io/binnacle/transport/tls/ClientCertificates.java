@@ -1,5 +1,6 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.spi.admission.Verdict;
 import java.security.GeneralSecurityException;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,14 +80,7 @@ public final class ClientCertificates implements CertificateVerifier {
   }
 
   private static Map<List<X509Certificate>, CachedVerdict> newCache() {
-    return Collections.synchronizedMap(
-        new LinkedHashMap<>(16, 0.75f, true) {
-          @Override
-          protected boolean removeEldestEntry(
-              Map.Entry<List<X509Certificate>, CachedVerdict> eldest) {
-            return size() > MAX_CACHED;
-          }
-        });
+    return Collections.synchronizedMap(new LruMap<>(MAX_CACHED));
   }
 
   @Override

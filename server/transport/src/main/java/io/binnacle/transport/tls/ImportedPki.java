@@ -1,5 +1,6 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.files.PemFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Files;

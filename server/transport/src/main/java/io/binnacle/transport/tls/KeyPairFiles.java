@@ -1,5 +1,6 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.files.PemFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -52,7 +53,8 @@ public record KeyPairFiles(Path certificate, Path key) {
     Pem.write(certificate, pem(identity.certificate()), ReadAccess.EVERYBODY);
   }
 
-  static String pem(X509Certificate certificate) throws SpiException {
+  /// Returns a certificate as PEM.
+  public static String pem(X509Certificate certificate) throws SpiException {
     try {
       return Pem.certificate(certificate);
     } catch (GeneralSecurityException e) {

@@ -1,11 +1,10 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
@@ -30,14 +29,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
 
   /// The refusals that were logged, so that repeated attempts do not fill the log.
   private final Set<String> logged =
-      Collections.synchronizedSet(
-          Collections.newSetFromMap(
-              new LinkedHashMap<>() {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-                  return size() > MAX_LOGGED;
-                }
-              }));
+      Collections.synchronizedSet(Collections.newSetFromMap(new LruMap<>(MAX_LOGGED)));
 
   PeerTrustManager(PeerCertificateCheck memberCheck) {
     this.memberCheck = memberCheck;

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.crypto.PemBlock;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
+import io.binnacle.files.PemFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.files.TextDecoder;
 import io.binnacle.spi.SpiException;

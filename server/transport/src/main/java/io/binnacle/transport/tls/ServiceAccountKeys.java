@@ -1,6 +1,7 @@
 package io.binnacle.transport.tls;
 
 import io.binnacle.apimachinery.crypto.KeyDecoder;
+import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

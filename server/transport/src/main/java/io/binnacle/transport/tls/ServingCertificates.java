@@ -1,11 +1,11 @@
 package io.binnacle.transport.tls;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,13 +37,7 @@ public final class ServingCertificates extends X509ExtendedKeyManager {
   /// The chosen certificates by their aliases: the TLS engine asks for a certificate and its key
   /// separately, and must get those that belong together.
   private final Map<String, ServingIdentity> chosen =
-      Collections.synchronizedMap(
-          new LinkedHashMap<>(16, 0.75f, true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, ServingIdentity> eldest) {
-              return size() > MAX_CHOSEN;
-            }
-          });
+      Collections.synchronizedMap(new LruMap<>(MAX_CHOSEN));
 
   /// A certificate for clients that ask for certain names.
   ///

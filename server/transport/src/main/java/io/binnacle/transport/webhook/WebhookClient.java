@@ -1,5 +1,6 @@
 package io.binnacle.transport.webhook;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.kernel.exchange.Header;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,13 +54,7 @@ public final class WebhookClient {
 
   /// The clients of the most recently called servers.
   private final Map<Server, ServerClient> clients =
-      Collections.synchronizedMap(
-          new LinkedHashMap<>(16, 0.75f, true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<Server, ServerClient> eldest) {
-              return size() > MAX_CLIENTS;
-            }
-          });
+      Collections.synchronizedMap(new LruMap<>(MAX_CLIENTS));
 
   /// The connections to a server of webhooks, and the credentials for it.
   private record ServerClient(PersistentClient client, WebhookUser user) {}

@@ -1,5 +1,6 @@
 package io.binnacle.transport.http;
 
+import static io.binnacle.testing.Polling.eventually;
 import static io.binnacle.transport.http.ServedFixture.send;
 import static io.binnacle.transport.http.ServedFixture.through;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,8 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,14 +92,6 @@ class SlowClientTest {
     } catch (ApiException failed) {
       return new Response.Content(
           failed.status().code(), "application/json", JsonWriter.write(failed.status().toValue()));
-    }
-  }
-
-  private static void eventually(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as(what).isLessThan(end);
-      LockSupport.parkNanos(5_000_000);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.transport.http;
 
+import static io.binnacle.testing.Polling.eventually;
 import static io.binnacle.transport.http.ServedFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,8 +24,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,14 +39,6 @@ class StreamingTest {
 
   private static BufferedReader lines(InputStream stream) {
     return new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));
-  }
-
-  private static void eventually(BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("in time").isLessThan(end);
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 
   @ParameterizedTest
@@ -124,6 +115,7 @@ class StreamingTest {
   /// It is noticed at the next frames at the latest.
   private static void isClosed(Frames frames) {
     eventually(
+        "the stream closes",
         () -> {
           frames.add("frame\n");
           return frames.closed;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.apimachinery.crypto.PemBundle;
+import io.binnacle.files.PemFile;
 import io.binnacle.spi.SpiException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package io.binnacle.transport.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.files.PemFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.access.CertificateVerifier;
 import java.nio.file.Files;

@@ -61,13 +61,13 @@ public final class LoadBenchmark {
               .formatted(
                   Report.number(server.startTime().toMillis() / 1e3),
                   Report.number(server.cpuMillis() / 1e3)));
-      Turns.Load<CostTable> ours = pass -> measureBinnacle(server, pass);
+      AlternatingLoads.Load<CostTable> ours = pass -> measureBinnacle(server, pass);
       if (options.kubeApiServer().isEmpty()) {
-        return Turns.run(threads, List.of(ours)).getFirst().table(Optional.empty());
+        return AlternatingLoads.run(threads, List.of(ours)).getFirst().table(Optional.empty());
       }
       try (KubeApiServer upstream = KubeApiServer.start(options.kubeApiServer().get())) {
         List<CostTable> costs =
-            Turns.run(threads, List.of(ours, pass -> measureUpstream(upstream, pass)));
+            AlternatingLoads.run(threads, List.of(ours, pass -> measureUpstream(upstream, pass)));
         return costs.getFirst().table(Optional.of(costs.getLast()));
       }
     }

@@ -3,6 +3,7 @@ package io.binnacle.servertests.access;
 import static io.binnacle.servertests.access.RunningServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.files.PemFile;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -10,7 +11,6 @@ import io.binnacle.server.CertificateOptions;
 import io.binnacle.server.CertificateOptions.KeyPairPaths;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.transport.tls.ClientTls;
-import io.binnacle.transport.tls.PemFile;
 import io.binnacle.transport.tls.Pki;
 import java.net.InetAddress;
 import java.net.URI;

@@ -22,7 +22,7 @@ import io.binnacle.apimachinery.schema.StringFormats;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.auth.SignedToken;
+import io.binnacle.auth.Jwt;
 import io.binnacle.cli.join.JoinTarget;
 import io.binnacle.etcd.auth.AuthState;
 import io.binnacle.kernel.exchange.Query;
@@ -242,7 +242,7 @@ final class TextParsers {
           String token =
               String.join(
                   ".", text.lines().map(l -> BASE64.encodeToString(l.getBytes(UTF_8))).toList());
-          Optional<ObjectValue> claims = SignedToken.parse(token).map(SignedToken::claims);
+          Optional<ObjectValue> claims = Jwt.parse(token).map(Jwt::claims);
           same(
               Optional.empty(),
               () -> {

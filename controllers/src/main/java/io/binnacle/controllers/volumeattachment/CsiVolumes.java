@@ -12,14 +12,14 @@ import java.util.function.Function;
 ///
 /// kube-controller-manager also attaches migrated in-tree volumes and inline volumes, under names
 /// of the same form. This controller cannot match those to pods, so they would always look unused.
-final class KnownVolumes {
-  private static final Function<ObjectValue, List<String>> STATUS_NAME = KnownVolumes::statusName;
+final class CsiVolumes {
+  private static final Function<ObjectValue, List<String>> STATUS_NAME = CsiVolumes::statusName;
 
   private final Informer volumes;
   private final Informer.Index byStatusName;
 
   /// @param volumes the informer of PersistentVolumes
-  KnownVolumes(Informer volumes) {
+  CsiVolumes(Informer volumes) {
     this.volumes = volumes;
     this.byStatusName = volumes.index(STATUS_NAME);
   }

@@ -8,10 +8,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
-class TurnsTest {
+class AlternatingLoadsTest {
   private final StringBuilder order = new StringBuilder();
 
-  private Turns.Load<String> load(String name, int slices) {
+  private AlternatingLoads.Load<String> load(String name, int slices) {
     return pass -> {
       for (int i = 0; i < slices; i++) {
         order.append(name);
@@ -24,19 +24,20 @@ class TurnsTest {
   @Test
   void loadsAlternateUntilOneIsLeft() throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      assertThat(Turns.run(threads, List.of(load("a", 2), load("b", 4)))).containsExactly("a", "b");
+      assertThat(AlternatingLoads.run(threads, List.of(load("a", 2), load("b", 4))))
+          .containsExactly("a", "b");
     }
     assertThat(order).hasToString("ababbb");
   }
 
   @Test
   void aFailureIsReported() {
-    Turns.Load<String> failing =
+    AlternatingLoads.Load<String> failing =
         _ -> {
           throw new IllegalStateException("GET /: 500");
         };
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      assertThatThrownBy(() -> Turns.run(threads, List.of(load("a", 2), failing)))
+      assertThatThrownBy(() -> AlternatingLoads.run(threads, List.of(load("a", 2), failing)))
           .hasRootCauseMessage("GET /: 500");
     }
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Nimbus' `SignedJWT` is not used: it ignores characters that are not base64, drops null claims,
 /// and converts others, such as an `aud` list with one item to a string.
-public final class SignedToken {
+public final class Jwt {
   private static final int PARTS = 3;
   private static final int MAX_HEADER_LENGTH = 32 << 10;
   private static final int REPLACEMENT_CHARACTER = 0xfffd;
@@ -34,7 +34,7 @@ public final class SignedToken {
   private final byte[] signingInput;
   private final Base64URL signature;
 
-  private SignedToken(String header, String payload, String signature) throws ParseException {
+  private Jwt(String header, String payload, String signature) throws ParseException {
     this.header = JWSHeader.parse(parseObject(header), new Base64URL(header));
     if (!this.header.isBase64URLEncodePayload()) {
       throw new ParseException("unencoded payloads are not supported", 0);
@@ -46,13 +46,13 @@ public final class SignedToken {
 
   /// Parses a token; empty if the text is not a signed JWT. As in kube-apiserver, whitespace around
   /// it is ignored, such as the newline at the end of a file.
-  public static Optional<SignedToken> parse(String text) {
+  public static Optional<Jwt> parse(String text) {
     String[] parts = text.strip().split("\\.", PARTS + 1);
     if (parts.length != PARTS || parts[0].length() > MAX_HEADER_LENGTH) {
       return Optional.empty();
     }
     try {
-      return Optional.of(new SignedToken(parts[0], parts[1], parts[2]));
+      return Optional.of(new Jwt(parts[0], parts[1], parts[2]));
     } catch (ParseException | RuntimeException malformed) {
       // Nimbus throws unchecked exceptions for some malformed headers.
       return Optional.empty();
@@ -88,7 +88,7 @@ public final class SignedToken {
     return switch (json) {
       case null -> NullValue.NULL;
       case Map<?, ?> map -> object(map);
-      case List<?> list -> new ListValue(list.stream().map(SignedToken::value).toList());
+      case List<?> list -> new ListValue(list.stream().map(Jwt::value).toList());
       case Boolean flag -> Value.of(flag);
       case Number number -> NumberValue.of(number.doubleValue());
       default -> Value.of(text(json));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SignedTokenTest {
+class JwtTest {
   private static final String HEADER = "{\"alg\":\"ES256\"}";
 
   private static String encode(String json) {
@@ -21,8 +21,8 @@ class SignedTokenTest {
 
   @Test
   void ignoresWhitespaceAroundAToken() {
-    assertThat(SignedToken.parse(" " + token(HEADER, "{\"iss\":\"a\"}") + "\n"))
-        .map(SignedToken::issuer)
+    assertThat(Jwt.parse(" " + token(HEADER, "{\"iss\":\"a\"}") + "\n"))
+        .map(Jwt::issuer)
         .contains("a");
   }
 
@@ -43,8 +43,8 @@ class SignedTokenTest {
         "e30"
       })
   void rejectsOtherEncodingsOfTheSameBytes(String rest) {
-    assertThat(SignedToken.parse(encode(HEADER) + ".e30.-_8")).isPresent();
-    assertThat(SignedToken.parse(encode(HEADER) + "." + rest)).isEmpty();
+    assertThat(Jwt.parse(encode(HEADER) + ".e30.-_8")).isPresent();
+    assertThat(Jwt.parse(encode(HEADER) + "." + rest)).isEmpty();
   }
 
   @ParameterizedTest
@@ -62,22 +62,22 @@ class SignedTokenTest {
         "null",
       })
   void rejectsAmbiguousJsonInHeaderAndPayloadAlike(String json) {
-    assertThat(SignedToken.parse(token(json, "{}"))).isEmpty();
-    assertThat(SignedToken.parse(token(HEADER, json))).isEmpty();
+    assertThat(Jwt.parse(token(json, "{}"))).isEmpty();
+    assertThat(Jwt.parse(token(HEADER, json))).isEmpty();
   }
 
   @Test
   void rejectsUnsignedTokensUnencodedPayloadsAndDeepNesting() {
-    assertThat(SignedToken.parse(token("{\"alg\":\"none\"}", "{}"))).isEmpty();
-    assertThat(SignedToken.parse(token("{\"alg\":\"ES256\",\"b64\":false}", "{}"))).isEmpty();
+    assertThat(Jwt.parse(token("{\"alg\":\"none\"}", "{}"))).isEmpty();
+    assertThat(Jwt.parse(token("{\"alg\":\"ES256\",\"b64\":false}", "{}"))).isEmpty();
     String deep = "{\"a\":" + "[".repeat(100_000) + "]".repeat(100_000) + "}";
-    assertThat(SignedToken.parse(token(HEADER, deep))).isEmpty();
+    assertThat(Jwt.parse(token(HEADER, deep))).isEmpty();
   }
 
   @Test
   void replacesUnpairedSurrogates() {
-    assertThat(SignedToken.parse(token(HEADER, "{\"iss\":\"\\ud800 \\ud83d\\ude00\"}")))
-        .map(SignedToken::issuer)
+    assertThat(Jwt.parse(token(HEADER, "{\"iss\":\"\\ud800 \\ud83d\\ude00\"}")))
+        .map(Jwt::issuer)
         .contains(Character.toString(0xfffd) + " " + Character.toString(0x1f600));
   }
 }

@@ -1,14 +1,11 @@
-package io.binnacle.transport.tls;
+package io.binnacle.files;
 
 import io.binnacle.apimachinery.crypto.PemBundle;
-import io.binnacle.files.FileErrors;
-import io.binnacle.files.TextDecoder;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 
 /// Reads files with certificates or keys.
 public final class PemFile {
@@ -25,10 +22,5 @@ public final class PemFile {
     } catch (IOException e) {
       throw SpiException.misconfigured(file + ": cannot be read: " + FileErrors.reason(e));
     }
-  }
-
-  /// Returns a certificate as PEM.
-  public static String text(X509Certificate certificate) throws SpiException {
-    return KeyPairFiles.pem(certificate);
   }
 }

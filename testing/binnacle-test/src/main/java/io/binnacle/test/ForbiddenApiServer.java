@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /// A loopback server that rejects every request with an explanation. A closed port would explain
 /// nothing, and fabric8 would retry it for more than a minute.
-final class RejectingServer implements AutoCloseable {
+final class ForbiddenApiServer implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
   private static final int FORBIDDEN = 403;
   private static final String STATUS =
@@ -24,7 +24,7 @@ final class RejectingServer implements AutoCloseable {
 
   private final HttpServer server;
 
-  RejectingServer() {
+  ForbiddenApiServer() {
     try {
       server =
           HttpServer.create(
@@ -32,7 +32,7 @@ final class RejectingServer implements AutoCloseable {
     } catch (IOException e) {
       throw new ControlPlaneException("cannot listen on " + HOST + ": " + e, e);
     }
-    server.createContext("/", RejectingServer::reject);
+    server.createContext("/", ForbiddenApiServer::reject);
     server.start();
   }
 

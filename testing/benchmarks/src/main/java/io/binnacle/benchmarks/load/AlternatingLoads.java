@@ -11,11 +11,11 @@ import java.util.concurrent.Semaphore;
 
 /// Lets the loads of several servers take turns, so that only one runs at a time. The speed of a
 /// virtual machine changes within a minute: only what is measured close together gives a ratio.
-final class Turns {
+final class AlternatingLoads {
   /// What the loads wait for, in the order of their turns. Used by the load whose turn it is.
   private final Deque<Semaphore> waiting = new ArrayDeque<>();
 
-  private Turns() {}
+  private AlternatingLoads() {}
 
   interface Load<T> {
     /// @param pass gives each of the other loads a turn, and returns when this one's next begins
@@ -24,7 +24,7 @@ final class Turns {
 
   /// Runs each load on a thread of its own, and returns their results in the same order.
   static <T> List<T> run(ExecutorService threads, List<Load<T>> loads) throws InterruptedException {
-    Turns turns = new Turns();
+    AlternatingLoads turns = new AlternatingLoads();
     List<Future<T>> running = new ArrayList<>();
     for (Load<T> load : loads) {
       Semaphore turn = new Semaphore(0);
