@@ -118,7 +118,7 @@ public final class AotCache {
    */
   private static boolean isUsable(File file) {
     try {
-      return FileTrust.isSafeToCreate(file.toPath());
+      return FileOwnershipCheck.isSafeToCreate(file.toPath());
     } catch (InvalidPathException e) {
       return false;
     }

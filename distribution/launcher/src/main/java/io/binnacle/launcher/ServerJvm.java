@@ -175,7 +175,7 @@ public final class ServerJvm {
     // Another user may have created the file since its path was chosen.
     if (cache.isPresent()
         && cache.get().isFile()
-        && !FileTrust.findWeakness(cache.get().toPath()).isPresent()) {
+        && !FileOwnershipCheck.findWeakness(cache.get().toPath()).isPresent()) {
       options.addAll(AotCache.PORTABLE_OPTIONS);
       options.add("-XX:AOTCache=" + cache.get());
       // The server also works without the cache, so the JVM need not report that it cannot use it.

@@ -2,7 +2,7 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.jar.JarProcess.Ended;
+import io.binnacle.testing.ProcessResult;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ class CommandLineIT {
 
   @Test
   void versionNamesTheVersionsThatMatter() throws Exception {
-    Ended ended = JarProcess.run(folder, "version");
+    ProcessResult ended = JarProcess.run(folder, "version");
     assertThat(ended.status()).isZero();
     assertThat(ended.out())
         .matches(
@@ -58,8 +58,8 @@ class CommandLineIT {
   @ParameterizedTest
   @MethodSource("mistakes")
   void aMistakeIsOneLineThatNamesItAndStatusTwo(Mistake mistake) throws Exception {
-    Ended ended = JarProcess.run(folder, mistake.arguments().toArray(String[]::new));
-    assertThat(ended.complaint()).startsWith("binnacle: ").contains(mistake.complaint());
+    ProcessResult ended = JarProcess.run(folder, mistake.arguments().toArray(String[]::new));
+    assertThat(ended.errorLine()).startsWith("binnacle: ").contains(mistake.complaint());
     assertThat(ended.status()).isEqualTo(2);
     assertThat(ended.out()).isEmpty();
   }
@@ -68,8 +68,8 @@ class CommandLineIT {
   void aTakenPortIsNamed() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
-      Ended ended = JarProcess.run(folder, "--secure-port", port, "--store", "memory");
-      assertThat(ended.complaint()).contains("--secure-port").contains(port);
+      ProcessResult ended = JarProcess.run(folder, "--secure-port", port, "--store", "memory");
+      assertThat(ended.errorLine()).contains("--secure-port").contains(port);
       assertThat(ended.err().lines()).hasSize(1);
       assertThat(ended.status()).isEqualTo(1);
     }
@@ -85,7 +85,7 @@ class CommandLineIT {
         store: memory
         authorization-mode: [RBAC, AlwaysAllow]
         """);
-    Ended ended =
+    ProcessResult ended =
         JarProcess.run(
             folder,
             Map.of("BINNACLE_SECURE_PORT", "1002", "BINNACLE_BIND_ADDRESS", "127.0.0.2"),
@@ -108,7 +108,7 @@ class CommandLineIT {
   @Test
   void whatPrintShowsCheckAccepts() throws Exception {
     Files.writeString(folder.resolve("b.yaml"), JarProcess.run(folder, "config", "print").out());
-    Ended ended = JarProcess.run(folder, "config", "check", "--config", "b.yaml");
+    ProcessResult ended = JarProcess.run(folder, "config", "check", "--config", "b.yaml");
     assertThat(ended.err()).isEmpty();
     assertThat(ended.status()).isZero();
   }
@@ -133,14 +133,14 @@ class CommandLineIT {
   @MethodSource("badFiles")
   void checkNamesTheKeyAtFault(BadFile file) throws Exception {
     Files.writeString(folder.resolve("b.yaml"), file.text());
-    Ended ended = JarProcess.run(folder, "config", "check", "--config", "b.yaml");
-    assertThat(ended.complaint()).contains(file.complaint());
+    ProcessResult ended = JarProcess.run(folder, "config", "check", "--config", "b.yaml");
+    assertThat(ended.errorLine()).contains(file.complaint());
     assertThat(ended.status()).isEqualTo(2);
   }
 
   @Test
   void pluginsListsWhatIsBuiltInAndActive() throws Exception {
-    Ended ended = JarProcess.run(folder, "plugins");
+    ProcessResult ended = JarProcess.run(folder, "plugins");
     assertThat(ended.status()).isZero();
     assertThat(ended.out())
         .contains("storage/raft-mapdb (active)")

@@ -2,7 +2,7 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.jar.JarProcess.Ended;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class DevModeIT {
                     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
                         .isEqualTo("rw-------"));
       }
-      Ended printed = JarProcess.run(folder, "kubeconfig", "--data-dir", "data");
+      ProcessResult printed = JarProcess.run(folder, "kubeconfig", "--data-dir", "data");
       assertThat(printed.out()).isEqualTo(Files.readString(kubeconfig));
     }
   }
@@ -108,8 +108,8 @@ class DevModeIT {
   @Test
   void aSecondProcessOnTheSameDirectoryIsRefusedWithThePidOfTheFirst() throws Exception {
     try (JarProcess server = JarProcess.ready(folder, "--store", "memory")) {
-      Ended second = JarProcess.run(folder, "--data-dir", "data", "--secure-port", "0");
-      assertThat(second.complaint())
+      ProcessResult second = JarProcess.run(folder, "--data-dir", "data", "--secure-port", "0");
+      assertThat(second.errorLine())
           .isEqualTo("binnacle: --data-dir data: in use by process " + server.process().pid());
       assertThat(second.status()).isEqualTo(1);
     }
@@ -121,8 +121,8 @@ class DevModeIT {
       assertThat(server.stop()).isZero();
     }
     Files.writeString(folder.resolve("data/pki/ca.crt"), "no certificate");
-    Ended ended = JarProcess.run(folder, "--data-dir", "data", "--secure-port", "0");
-    assertThat(ended.complaint()).contains("ca.crt");
+    ProcessResult ended = JarProcess.run(folder, "--data-dir", "data", "--secure-port", "0");
+    assertThat(ended.errorLine()).contains("ca.crt");
     assertThat(ended.status()).isIn(1, 2);
   }
 
@@ -152,8 +152,9 @@ class DevModeIT {
   void anEphemeralServerDoesNotTouchADirectoryThatIsKept() throws Exception {
     Files.createDirectories(folder.resolve("data"));
     Files.writeString(folder.resolve("data/mine.txt"), "mine");
-    Ended ended = JarProcess.run(folder, "--ephemeral", "--data-dir", "data", "--secure-port", "0");
-    assertThat(ended.complaint()).contains("--ephemeral: --data-dir data holds data");
+    ProcessResult ended =
+        JarProcess.run(folder, "--ephemeral", "--data-dir", "data", "--secure-port", "0");
+    assertThat(ended.errorLine()).contains("--ephemeral: --data-dir data holds data");
     assertThat(ended.status()).isEqualTo(2);
     assertThat(folder.resolve("data/mine.txt")).hasContent("mine");
   }
@@ -176,7 +177,7 @@ class DevModeIT {
     try (JarProcess launcher = JarProcess.ready(older, folder, "--store", "memory")) {
       assertThat(launcher.process().children()).hasSize(1);
       assertThat(launcher.stop()).isZero();
-      Ended mistake = runWith(older, "--bogus");
+      ProcessResult mistake = runWith(older, "--bogus");
       assertThat(mistake.status()).isEqualTo(2);
     }
   }
@@ -190,10 +191,10 @@ class DevModeIT {
     }
   }
 
-  private Ended runWith(String java, String... arguments) throws Exception {
+  private ProcessResult runWith(String java, String... arguments) throws Exception {
     try (JarProcess process = JarProcess.start(java, folder, Map.of(), arguments)) {
       int status = process.awaitExit(Duration.ofSeconds(30));
-      return new Ended(status, process.printed(), process.complaints());
+      return new ProcessResult(status, process.printed(), process.complaints());
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class EnvtestAssetsIT {
   @BeforeAll
   static void writeFolder() throws Exception {
     Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",tester,tester\n");
-    JarProcess.Ended ended = JarProcess.run(directory, "envtest-assets", "the assets");
+    ProcessResult ended = JarProcess.run(directory, "envtest-assets", "the assets");
     assertThat(ended.status()).as(ended.err()).isZero();
     assertThat(ended.out())
         .isEqualTo("export KUBEBUILDER_ASSETS='" + directory.resolve("the assets") + "'\n");

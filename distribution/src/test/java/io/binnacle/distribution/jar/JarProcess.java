@@ -1,8 +1,7 @@
 package io.binnacle.distribution.jar;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.ProcessResult;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,31 +36,22 @@ final class JarProcess implements AutoCloseable {
     this.err = err;
   }
 
-  /// What a command that ends by itself left behind.
-  record Ended(int status, String out, String err) {
-    /// The one line that a failure is.
-    String complaint() {
-      List<String> lines = err.lines().filter(line -> line.startsWith("binnacle: ")).toList();
-      assertThat(lines).as("complaints in: %s", err).hasSize(1);
-      return lines.getFirst();
-    }
-  }
-
   /// The Java that the tests run on.
   static String java() {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
   /// Runs a command to its end.
-  static Ended run(Path directory, String... arguments) throws Exception {
+  static ProcessResult run(Path directory, String... arguments) throws Exception {
     return run(directory, Map.of(), arguments);
   }
 
-  static Ended run(Path directory, Map<String, String> environment, String... arguments)
+  static ProcessResult run(Path directory, Map<String, String> environment, String... arguments)
       throws Exception {
     try (JarProcess started = start(java(), directory, environment, arguments)) {
       int status = started.awaitExit(READY_WITHIN);
-      return new Ended(status, Files.readString(started.out), Files.readString(started.err));
+      return new ProcessResult(
+          status, Files.readString(started.out), Files.readString(started.err));
     }
   }
 

@@ -8,6 +8,7 @@ import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
@@ -94,13 +95,13 @@ class MovesIT {
       return "--data-dir=" + data;
     }
 
-    JarProcess.Ended attempt(String... words) throws Exception {
+    ProcessResult attempt(String... words) throws Exception {
       return JarProcess.run(
           folder, Stream.concat(Stream.of(words), Stream.of(dataDir())).toArray(String[]::new));
     }
 
     String run(String... words) throws Exception {
-      JarProcess.Ended ended = attempt(words);
+      ProcessResult ended = attempt(words);
       assertThat(ended.status()).as(ended.err()).isZero();
       return ended.out();
     }
@@ -189,7 +190,7 @@ class MovesIT {
     }
     long early = a.create("early");
     a.create("unseen");
-    assertThat(a.attempt("migrate", "--to=raft-mapdb").complaint()).contains("in use by process");
+    assertThat(a.attempt("migrate", "--to=raft-mapdb").errorLine()).contains("in use by process");
     a.stop();
 
     long revision = Long.parseLong(find("revision (\\d+)", a.run("migrate", "--to=raft-mapdb")));
@@ -286,7 +287,7 @@ class MovesIT {
         for (long free : new long[] {4 << 20, 10 << 20}) {
           long size = Files.getFileStore(node.data).getUsableSpace() - free;
           assertThat(succeeds("fallocate", "-l", "" + size, ballast.toString())).isTrue();
-          assertThat(node.attempt("migrate", "--to=" + store).complaint())
+          assertThat(node.attempt("migrate", "--to=" + store).errorLine())
               .contains("the store is not replaced")
               .containsIgnoringCase("no space left");
           assertThat(node.data.resolve("store.new")).doesNotExist();
@@ -312,7 +313,7 @@ class MovesIT {
     a.process().kill();
     String report = c.run("recover");
     String confirm = find("(--confirm \\S+)", report).replace(' ', '=');
-    assertThat(c.attempt("recover", confirm).complaint()).contains("the member b seems to run");
+    assertThat(c.attempt("recover", confirm).errorLine()).contains("the member b seems to run");
     b.process().kill();
     assertThat(Long.parseLong(find("index (\\d+)", b.run("recover"))))
         .isGreaterThan(Long.parseLong(find("index (\\d+)", report)));
@@ -342,7 +343,7 @@ class MovesIT {
     }
     assertThat(a.members()).containsOnly("a", "b", "c");
     c.stop();
-    assertThat(c.attempt("recover", confirm).complaint()).contains("is not the code");
+    assertThat(c.attempt("recover", confirm).errorLine()).contains("is not the code");
     Polling.eventually(() -> b.get(CONFIG_MAPS + "/after").status() == 200);
     assertThat(b.get(CONFIG_MAPS + "/kept").status()).isEqualTo(200);
   }
@@ -402,7 +403,7 @@ class MovesIT {
       assertThat(node.run("log-level", "reset").lines()).containsExactly("*  info");
       assertThat(node.process().complaints()).contains("log levels changed");
     }
-    assertThat(api.attempt("log-level", "set", "loud").complaint()).contains("\"loud\" is not");
-    assertThat(api.attempt("log-level", "reset", "--logger=").complaint()).contains("is empty");
+    assertThat(api.attempt("log-level", "set", "loud").errorLine()).contains("\"loud\" is not");
+    assertThat(api.attempt("log-level", "reset", "--logger=").errorLine()).contains("is empty");
   }
 }

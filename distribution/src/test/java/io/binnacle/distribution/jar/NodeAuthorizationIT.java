@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
@@ -59,7 +60,7 @@ class NodeAuthorizationIT {
       assertRestrictsKubelets(restored, "c");
     }
 
-    JarProcess.Ended plan = run("recover", "--data-dir=a");
+    ProcessResult plan = run("recover", "--data-dir=a");
     Matcher confirmation = Pattern.compile("--confirm (\\S+)").matcher(plan.out() + plan.err());
     assertThat(confirmation.find()).as(plan.toString()).isTrue();
     assertThat(run("recover", "--data-dir=a", "--confirm", confirmation.group(1)).status())
@@ -93,7 +94,7 @@ class NodeAuthorizationIT {
   /// Returns the kubeconfig of the kubelet of the Node `one`.
   private Path kubeletOf(String server) throws Exception {
     Path kubeconfig = folder.resolve(server + ".kubeconfig");
-    JarProcess.Ended created =
+    ProcessResult created =
         run(
             "kubeconfig",
             "create",
@@ -124,7 +125,7 @@ class NodeAuthorizationIT {
     return server;
   }
 
-  private JarProcess.Ended run(String... words) throws Exception {
+  private ProcessResult run(String... words) throws Exception {
     return JarProcess.run(folder, Map.of(), words);
   }
 }

@@ -4,9 +4,9 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.distribution.jar.JarProcess.Ended;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
@@ -78,12 +78,12 @@ class OperationsIT {
     return Long.parseLong(object.text("metadata", "resourceVersion").orElseThrow());
   }
 
-  private Ended run(String... arguments) throws Exception {
+  private ProcessResult run(String... arguments) throws Exception {
     return JarProcess.run(folder, arguments);
   }
 
   private void succeeds(String printed, String... arguments) throws Exception {
-    Ended ended = run(arguments);
+    ProcessResult ended = run(arguments);
     assertThat(ended.status()).as(ended.err()).isZero();
     assertThat(ended.out()).matches("(?s)" + printed + "\\R");
   }
@@ -170,9 +170,9 @@ class OperationsIT {
         "restored",
         "--key-file",
         "key");
-    Ended again = run("restore", "b", "--data-dir", "restored", "--key-file", "key");
+    ProcessResult again = run("restore", "b", "--data-dir", "restored", "--key-file", "key");
     assertThat(again.status()).isEqualTo(2);
-    assertThat(again.complaint())
+    assertThat(again.errorLine())
         .isEqualTo(
             "binnacle: --data-dir restored: restored/store holds a store; name a directory without"
                 + " one");
@@ -309,8 +309,8 @@ class OperationsIT {
   }
 
   private void refused(int status, String complaint, String... arguments) throws Exception {
-    Ended ended = run(arguments);
-    assertThat(ended.complaint()).matches("binnacle: " + complaint);
+    ProcessResult ended = run(arguments);
+    assertThat(ended.errorLine()).matches("binnacle: " + complaint);
     assertThat(ended.status()).isEqualTo(status);
   }
 
@@ -338,7 +338,7 @@ class OperationsIT {
       assertThat(admin.get("/metrics").body()).contains("binnacle_storage_quota_reached 1.0");
       assertThat(admin.get("/readyz").statusCode()).isEqualTo(200);
       theClusterGoesOn(admin);
-      Ended status = run("status", "--data-dir", "data");
+      ProcessResult status = run("status", "--data-dir", "data");
       assertThat(status.out()).contains("store:    " + store).contains("quota 1048576 (reached)");
       assertThat(server.stop()).isZero();
     }
@@ -351,7 +351,7 @@ class OperationsIT {
             .isEqualTo(200);
       }
       assertThat(admin.post(CONFIG_MAPS, configMap("more", "")).statusCode()).isEqualTo(201);
-      Ended freed = run("defragment", "--data-dir", "data");
+      ProcessResult freed = run("defragment", "--data-dir", "data");
       assertThat(freed.out()).matches("defragmented: \\d+ bytes on disk before, \\d+ after\\R");
     }
   }

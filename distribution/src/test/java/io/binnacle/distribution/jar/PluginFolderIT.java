@@ -3,10 +3,10 @@ package io.binnacle.distribution.jar;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.jar.JarProcess.Ended;
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.spi.SpiVersion;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -140,7 +140,7 @@ class PluginFolderIT {
       assertThat(admin.get(CONFIG_MAPS + "/kept").statusCode()).isEqualTo(200);
       assertThat(server.stop()).isZero();
     }
-    Ended listed =
+    ProcessResult listed =
         JarProcess.run(folder, "plugins", "--plugins-dir", "plugins", "--store", "jsonl");
     assertThat(listed.out().lines().filter(line -> line.startsWith("jsonl-store")))
         .singleElement()
@@ -196,7 +196,7 @@ class PluginFolderIT {
     dropBroken("newer.jar", "", main -> main.putValue("Binnacle-Spi", "2.0"));
     dropBroken("x-twin.jar", "", main -> main.putValue("Binnacle-Plugin-Version", "2.0"));
     Files.writeString(folder.resolve("plugins/garbage.jar"), "no jar");
-    Ended listed = JarProcess.run(folder, "plugins", "--plugins-dir", "plugins");
+    ProcessResult listed = JarProcess.run(folder, "plugins", "--plugins-dir", "plugins");
     assertThat(listed.status()).isZero();
     assertThat(listed.out())
         .contains("not loaded: plugins/garbage.jar: cannot be read as a jar")
@@ -221,8 +221,8 @@ class PluginFolderIT {
         plugins-dir: plugins
         enable-admission-plugins: [required-label]
         """);
-    Ended newer = JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
-    assertThat(newer.complaint())
+    ProcessResult newer = JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
+    assertThat(newer.errorLine())
         .contains(
             "enable-admission-plugins", "\"required-label\"", "newer.jar: is built for SPI 2.0");
     assertThat(newer.status()).isEqualTo(2);
@@ -235,8 +235,9 @@ class PluginFolderIT {
         enable-admission-plugins: [required-label]
         admission: {required-label: {label: team}}
         """);
-    Ended lacking = JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
-    assertThat(lacking.complaint()).contains("required-label", "lacking.jar", "RequiredLabel");
+    ProcessResult lacking =
+        JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
+    assertThat(lacking.errorLine()).contains("required-label", "lacking.jar", "RequiredLabel");
     assertThat(lacking.status()).isEqualTo(2);
   }
 
@@ -249,8 +250,8 @@ class PluginFolderIT {
         enable-admission-plugins: [required-label]
         admission: {required-label: {lable: team}}
         """);
-    Ended ended = JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
-    assertThat(ended.complaint())
+    ProcessResult ended = JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
+    assertThat(ended.errorLine())
         .contains("admission.required-label.lable: unknown key; did you mean \"label\"?");
     assertThat(ended.status()).isEqualTo(2);
   }

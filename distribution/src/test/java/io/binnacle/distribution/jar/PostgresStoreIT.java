@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
@@ -128,7 +129,7 @@ class PostgresStoreIT {
   }
 
   private String output(String... words) throws Exception {
-    JarProcess.Ended ended = JarProcess.run(folder, words);
+    ProcessResult ended = JarProcess.run(folder, words);
     assertThat(ended.status()).as(ended.err()).isZero();
     return ended.out();
   }
@@ -236,7 +237,7 @@ class PostgresStoreIT {
   }
 
   private String complaint(String... words) throws Exception {
-    return JarProcess.run(folder, words).complaint();
+    return JarProcess.run(folder, words).errorLine();
   }
 
   @Test

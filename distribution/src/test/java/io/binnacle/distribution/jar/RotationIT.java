@@ -7,6 +7,7 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
@@ -199,12 +200,12 @@ class RotationIT {
     return List.of("--join", node("a").address(), "--token", token[0], "--ca-hash", token[1]);
   }
 
-  private JarProcess.Ended run(String... words) throws Exception {
+  private ProcessResult run(String... words) throws Exception {
     return JarProcess.run(folder, Map.of("BINNACLE_DATA_DIR", "a"), words);
   }
 
   private String output(String... words) throws Exception {
-    JarProcess.Ended ended = run(words);
+    ProcessResult ended = run(words);
     assertThat(ended.status()).as(ended.err()).isZero();
     return ended.out();
   }
@@ -216,9 +217,9 @@ class RotationIT {
   private String failure(String... words) throws Exception {
     List<String> all = new ArrayList<>(List.of("certs", "rotate"));
     all.addAll(List.of(words));
-    JarProcess.Ended ended = run(all.toArray(String[]::new));
+    ProcessResult ended = run(all.toArray(String[]::new));
     assertThat(ended.status()).as(ended.out()).isOne();
-    return ended.complaint();
+    return ended.errorLine();
   }
 
   private Path kubeconfig(String node) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class StoreOnlyIT {
   }
 
   private String output(String... words) throws Exception {
-    JarProcess.Ended ended = JarProcess.run(folder, words);
+    ProcessResult ended = JarProcess.run(folder, words);
     assertThat(ended.status()).as(ended.err()).isZero();
     return ended.out();
   }
@@ -57,7 +58,7 @@ class StoreOnlyIT {
         join = List.of("--join", admin.server(), "--token", token[0], "--ca-hash", token[1]);
       }
 
-      assertThat(JarProcess.run(folder, server("b", join)).complaint())
+      assertThat(JarProcess.run(folder, server("b", join)).errorLine())
           .endsWith("the nodes of this cluster serve the store alone: join with --store-only");
 
       try (JarProcess second = startStoreOnly("b", join)) {

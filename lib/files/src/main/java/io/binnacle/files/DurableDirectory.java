@@ -1,13 +1,10 @@
 package io.binnacle.files;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
@@ -38,7 +35,7 @@ public final class DurableDirectory {
         throw e;
       }
     }
-    force(parent);
+    Fsync.force(parent);
   }
 
   /// Returns the permissions of a directory, as `ls` shows them, if users other than its owner have
@@ -65,8 +62,8 @@ public final class DurableDirectory {
   /// Replaces a file of that name.
   public static void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    force(parentOf(to));
-    force(parentOf(from));
+    Fsync.force(parentOf(to));
+    Fsync.force(parentOf(from));
   }
 
   /// Returns the files in a directory, sorted; none if there is no such directory.
@@ -98,16 +95,5 @@ public final class DurableDirectory {
       throw new IOException(path + " has no parent directory");
     }
     return directory;
-  }
-
-  /// Writes the list of a directory's files to the disk. Forcing a file writes only its content.
-  static void force(Path directory) throws IOException {
-    // Windows cannot open a directory as a file, nor can file systems in memory.
-    if (ReadAccess.HAS_POSIX_PERMISSIONS
-        && directory.getFileSystem().equals(FileSystems.getDefault())) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
-    }
   }
 }

@@ -32,10 +32,21 @@ public final class DurableFile {
         out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
   }
 
+  /// Writes a file that only its owner can read. The file must have a single writer: its temporary
+  /// name is always `NAME.tmp`, so that the next write removes what a crash left behind.
+  public static void writePrivate(Path file, Contents contents) throws IOException {
+    write(file, file.resolveSibling(file.getFileName() + ".tmp"), ReadAccess.OWNER, contents);
+  }
+
+  /// Writes text as [#writePrivate(Path, Contents)] does.
+  public static void writePrivate(Path file, String text) throws IOException {
+    writePrivate(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
   /// Deletes a file if it exists, so that a crash does not bring it back.
   public static void delete(Path file) throws IOException {
     if (Files.deleteIfExists(file)) {
-      DurableDirectory.force(DurableDirectory.parentOf(file));
+      Fsync.force(DurableDirectory.parentOf(file));
     }
   }
 
@@ -61,6 +72,6 @@ public final class DurableFile {
     } finally {
       Files.deleteIfExists(unfinished);
     }
-    DurableDirectory.force(DurableDirectory.parentOf(file));
+    Fsync.force(DurableDirectory.parentOf(file));
   }
 }

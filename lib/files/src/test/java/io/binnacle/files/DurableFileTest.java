@@ -48,6 +48,18 @@ class DurableFileTest {
   }
 
   @Test
+  void aPrivateWriteRemovesTheTemporaryFileOfACrash() throws Exception {
+    Path file = folder.resolve("a");
+    Path unfinished = Files.writeString(folder.resolve("a.tmp"), "left by a crash");
+
+    DurableFile.writePrivate(file, "new");
+
+    assertThat(file).hasContent("new");
+    assertThat(permissions(file)).isEqualTo("rw-------");
+    assertThat(unfinished).doesNotExist();
+  }
+
+  @Test
   void directoriesThatAreMissingAreMadeAndOthersKeepTheirPermissions() throws Exception {
     Path there = Files.createDirectory(folder.resolve("there"));
     Files.setPosixFilePermissions(there, PosixFilePermissions.fromString("rwxr-x---"));

@@ -1,6 +1,5 @@
 package io.binnacle.mvcc;
 
-import java.util.function.Consumer;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// A backup of a store: its live entries and its leases at one revision.
 ///
@@ -113,7 +113,7 @@ public record Backup(long revision, SortedMap<Long, Long> leases, List<Entry> en
     }
   }
 
-  public static MessageDigest sha256() {
+  static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -2,7 +2,7 @@ package io.binnacle.test;
 
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.launcher.AotCache;
-import io.binnacle.launcher.FileTrust;
+import io.binnacle.launcher.FileOwnershipCheck;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +69,7 @@ final class ServerJar {
     try {
       if (cache.isPresent()) {
         Path copy = extract(resource, cache.get());
-        if (FileTrust.findWeakness(copy).isEmpty()) {
+        if (FileOwnershipCheck.findWeakness(copy).isEmpty()) {
           return copy;
         }
       }

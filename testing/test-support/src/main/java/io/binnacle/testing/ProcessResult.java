@@ -54,4 +54,14 @@ public record ProcessResult(int status, String out, String err) {
       Files.deleteIfExists(in);
     }
   }
+
+  /// Returns the line with which a failed `binnacle` command reports its error, and asserts that
+  /// there is exactly one.
+  public String errorLine() {
+    List<String> lines = err.lines().filter(line -> line.startsWith("binnacle: ")).toList();
+    if (lines.size() != 1) {
+      throw new AssertionError("expected one error line in: " + err);
+    }
+    return lines.get(0);
+  }
 }

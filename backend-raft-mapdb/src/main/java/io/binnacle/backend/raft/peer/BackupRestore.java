@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.files.DurableFile;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
@@ -42,7 +43,8 @@ public final class BackupRestore {
       state = state.with(entry);
     }
     StoreRevision revision = new StoreRevision(backup.revision() + revisionBump, state, List.of());
-    DurableFile.write(directory.resolve(FILE), out -> Backup.write(revision, backup.leases(), out));
+    DurableFile.writePrivate(
+        directory.resolve(FILE), out -> Backup.write(revision, backup.leases(), out));
   }
 
   /// Reads the backup in a directory, if there is one.

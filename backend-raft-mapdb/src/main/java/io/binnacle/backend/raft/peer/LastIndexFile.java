@@ -1,7 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.files.DurableFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -72,7 +72,7 @@ final class LastIndexFile {
       return;
     }
     try {
-      DurableFile.write(file, out -> out.write((index + "\n").getBytes(StandardCharsets.UTF_8)));
+      DurableFile.writePrivate(file, index + "\n");
       savedIndex = index;
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("failed to save the index of the last log entry; trying again");

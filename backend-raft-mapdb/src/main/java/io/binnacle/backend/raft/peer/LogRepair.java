@@ -2,12 +2,12 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.snapshot.SnapshotStore;
 import io.binnacle.backend.raft.snapshot.SnapshotVerifier;
+import io.binnacle.files.DurableFile;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +83,7 @@ final class LogRepair {
         .addKeyValue("term", term)
         .log("the member's term is behind its log, as after a power failure; raising it");
     String text = "term=" + term + "\nvotedFor=" + member + "\n";
-    DurableFile.write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    DurableFile.writePrivate(file, text);
   }
 
   private static void remove(RaftLogVerifier.IncompleteEntry entry) throws IOException {

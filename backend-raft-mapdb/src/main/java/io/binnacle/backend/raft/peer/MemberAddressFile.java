@@ -2,8 +2,8 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.RegisteredMember;
+import io.binnacle.files.DurableFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class MemberAddressFile {
           member.getKey() + "\t" + member.getValue().name() + "\t" + member.getValue().address());
     }
     String text = String.join("\n", lines) + (lines.isEmpty() ? "" : "\n");
-    DurableFile.write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    DurableFile.writePrivate(file, text);
     members = registry.members();
   }
 }

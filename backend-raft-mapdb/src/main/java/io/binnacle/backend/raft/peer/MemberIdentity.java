@@ -1,9 +1,9 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.files.DurableFile;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.PeerNetwork;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -119,8 +119,7 @@ record MemberIdentity(UUID cluster, String member, Origin origin) {
     String text =
         String.join(
             "\n", identity.cluster().toString(), identity.member(), identity.origin().name(), "");
-    DurableFile.write(
-        directory.resolve(FILE), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    DurableFile.writePrivate(directory.resolve(FILE), text);
     return identity;
   }
 }

@@ -9,7 +9,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
-import io.binnacle.backend.raft.snapshot.Fsync;
+import io.binnacle.files.Fsync;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;

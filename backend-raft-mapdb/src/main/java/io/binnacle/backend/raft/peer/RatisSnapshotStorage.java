@@ -1,8 +1,8 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.backend.raft.snapshot.Fsync;
 import io.binnacle.backend.raft.snapshot.SnapshotFile;
 import io.binnacle.backend.raft.snapshot.SnapshotStore;
+import io.binnacle.files.Fsync;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -1,6 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.backend.raft.snapshot.Fsync;
+import io.binnacle.files.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

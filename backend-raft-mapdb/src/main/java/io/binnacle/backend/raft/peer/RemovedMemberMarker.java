@@ -1,8 +1,8 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.files.DurableFile;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -43,9 +43,7 @@ final class RemovedMemberMarker {
 
   private static boolean writeUnlessInterrupted(Path directory, String reason) throws IOException {
     try {
-      DurableFile.write(
-          directory.resolve(FILE),
-          out -> out.write((reason + "\n").getBytes(StandardCharsets.UTF_8)));
+      DurableFile.writePrivate(directory.resolve(FILE), reason + "\n");
       return true;
     } catch (ClosedByInterruptException e) {
       Thread.interrupted();

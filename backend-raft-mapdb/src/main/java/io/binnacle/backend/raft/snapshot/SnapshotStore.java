@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.snapshot;
 
 import io.binnacle.backend.raft.machine.StoreState;
+import io.binnacle.files.Fsync;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

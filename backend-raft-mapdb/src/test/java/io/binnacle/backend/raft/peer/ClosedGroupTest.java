@@ -6,7 +6,7 @@ import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
-import io.binnacle.backend.raft.snapshot.Fsync;
+import io.binnacle.files.Fsync;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.binnacle.backend.raft.channel.NoPeerConnections;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
-import io.binnacle.backend.raft.snapshot.Fsync;
+import io.binnacle.files.Fsync;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;

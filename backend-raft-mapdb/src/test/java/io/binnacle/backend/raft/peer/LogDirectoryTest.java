@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
-import io.binnacle.backend.raft.snapshot.Fsync;
+import io.binnacle.files.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
@@ -84,10 +85,10 @@ public final class HollowKubelet implements RequestHandler {
     List<ObjectValue> pods =
         nodes.stream().flatMap(node -> cluster.podsOn(ObjectMeta.name(node)).stream()).toList();
     switch (path) {
-      case "/pods", "/pods/" -> exchange.respond(200, JSON, JsonText.of(podList(pods)));
+      case "/pods", "/pods/" -> exchange.respond(200, JSON, JsonWriter.text(podList(pods)));
       case "/metrics/resource" -> exchange.respond(200, METRICS, statistics(nodes, pods).metrics());
       case "/stats/summary" ->
-          exchange.respond(200, JSON, JsonText.of(statistics(nodes, pods).summary()));
+          exchange.respond(200, JSON, JsonWriter.text(statistics(nodes, pods).summary()));
       default -> exchange.respond(404, PLAIN, "404 page not found\n");
     }
   }

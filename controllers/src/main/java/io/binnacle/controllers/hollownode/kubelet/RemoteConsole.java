@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.controllers.hollownode.https.WebSocket;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
@@ -54,7 +55,7 @@ final class RemoteConsole implements Console {
   /// Tells the client how the command has ended.
   void finish(ObjectValue status) throws IOException {
     if (!clientHasLeft) {
-      send(ERROR, JsonText.of(status).getBytes(StandardCharsets.UTF_8));
+      send(ERROR, JsonWriter.write(status));
     }
   }
 

@@ -4,7 +4,7 @@ import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.OutputPath;
 import io.binnacle.files.ReadAccess;
-import io.binnacle.launcher.FileTrust;
+import io.binnacle.launcher.FileOwnershipCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -33,7 +33,7 @@ final class OutputFile {
       redirections.add(path.target());
     }
     for (Path redirection : redirections) {
-      if (FileTrust.isForeignInSharedDirectory(redirection)) {
+      if (FileOwnershipCheck.isForeignInSharedDirectory(redirection)) {
         throw new FileSystemException(
             file.toString(),
             null,

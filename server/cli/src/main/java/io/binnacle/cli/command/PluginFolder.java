@@ -3,7 +3,7 @@ package io.binnacle.cli.command;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.launcher.FileTrust;
+import io.binnacle.launcher.FileOwnershipCheck;
 import io.binnacle.server.StartException;
 import io.binnacle.spi.ErrorKind;
 import java.io.File;
@@ -49,12 +49,12 @@ final class PluginFolder {
   }
 
   private static Optional<String> findWeakness(Path folder) {
-    return FileTrust.findWeakness(folder)
+    return FileOwnershipCheck.findWeakness(folder)
         .or(
             () ->
                 jarsAndDirectories(folder)
                     .flatMap(entry -> Stream.concat(Stream.of(entry), jarsAndDirectories(entry)))
-                    .flatMap(path -> FileTrust.findWeakness(path).stream())
+                    .flatMap(path -> FileOwnershipCheck.findWeakness(path).stream())
                     .findFirst());
   }
 

@@ -1,8 +1,8 @@
 package io.binnacle.cli.command;
 
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.mvcc.Backup;
 import io.binnacle.server.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -147,9 +147,7 @@ final class RecoverCommand {
 
   private static String code(Salvage.Replica member) {
     byte[] identity = (member.cluster() + "\n" + member.id()).getBytes(StandardCharsets.UTF_8);
-    return member.name()
-        + "-"
-        + HexFormat.of().formatHex(Backup.sha256().digest(identity), 0, CODE_BYTES);
+    return member.name() + "-" + HexFormat.of().formatHex(Sha256.of(identity), 0, CODE_BYTES);
   }
 
   private static void requireCode(Salvage.Replica member, String given) throws SpiException {

@@ -1,8 +1,9 @@
 package io.binnacle.cli.jvm;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.binnacle.files.DurableDirectory;
 import io.binnacle.launcher.AotCache;
-import io.binnacle.launcher.FileTrust;
+import io.binnacle.launcher.FileOwnershipCheck;
 import io.binnacle.launcher.ServerJvm;
 import java.io.File;
 import java.io.IOException;
@@ -93,7 +94,7 @@ public final class CacheTraining {
       Files.createDirectories(
           cache.toAbsolutePath().getParent(),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      if (FileTrust.findWeakness(cache).isPresent()
+      if (FileOwnershipCheck.findWeakness(cache).isPresent()
           || Files.getFileStore(cache.toAbsolutePath().getParent()).getUsableSpace()
               < NEEDED_SPACE) {
         return;
@@ -144,7 +145,7 @@ public final class CacheTraining {
         if (file.toString().endsWith(".aot")) {
           caches.add(file);
         } else if (file.toString().endsWith(".aot.new") && lastUse(file).isBefore(limit)) {
-          delete(file);
+          DurableDirectory.deleteTree(file);
         }
       }
     }
@@ -156,14 +157,6 @@ public final class CacheTraining {
 
   private static Instant lastUse(Path file) {
     return Instant.ofEpochMilli(file.toFile().lastModified());
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : (Iterable<Path>) files.sorted(Comparator.reverseOrder())::iterator) {
-        Files.deleteIfExists(file);
-      }
-    }
   }
 
   /// Returns the options of the JVM that makes the cache for short-lived servers.

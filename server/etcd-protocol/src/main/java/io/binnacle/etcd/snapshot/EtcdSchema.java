@@ -1,8 +1,6 @@
 package io.binnacle.etcd.snapshot;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /// The names of etcd's buckets and of the keys in them. Numbers are big-endian.
@@ -43,13 +41,5 @@ final class EtcdSchema {
     ByteBuffer key = ByteBuffer.allocate(REVISION_BYTES + (isTombstone ? 1 : 0));
     key.putLong(main).put(REVISION_SEPARATOR).putLong(sub);
     return (isTombstone ? key.put(TOMBSTONE) : key).array();
-  }
-
-  static MessageDigest newChecksum() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

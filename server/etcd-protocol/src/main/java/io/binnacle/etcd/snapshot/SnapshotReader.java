@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnknownFieldSet;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import io.etcd.jetcd.api.KeyValue;
@@ -123,7 +124,7 @@ public final class SnapshotReader implements AutoCloseable {
   }
 
   private static void verify(MemorySegment pages, MemorySegment expected) throws SnapshotException {
-    MessageDigest checksum = EtcdSchema.newChecksum();
+    MessageDigest checksum = Sha256.newDigest();
     int step = 64 << 10;
     for (long done = 0; done < pages.byteSize(); done += step) {
       checksum.update(

@@ -3,6 +3,7 @@ package io.binnacle.etcd.snapshot;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.etcd.snapshot.BoltWriter.Row;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -52,7 +53,7 @@ public final class SnapshotWriter {
 
   /// Writes the database and its checksum. Does not close `out`.
   public void writeTo(OutputStream out) throws IOException {
-    MessageDigest checksum = EtcdSchema.newChecksum();
+    MessageDigest checksum = Sha256.newDigest();
     file.writeTo(new DigestOutputStream(out, checksum));
     out.write(checksum.digest());
     out.flush();

@@ -5,6 +5,7 @@ import static io.binnacle.servertests.fuzz.Parser.same;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.apimachinery.crypto.Sha256;
 import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
@@ -234,10 +235,7 @@ final class StoreParsers {
   }
 
   private static byte[] withSha256(byte[] bytes) {
-    return ByteBuffer.allocate(bytes.length + SHA_BYTES)
-        .put(bytes)
-        .put(Backup.sha256().digest(bytes))
-        .array();
+    return ByteBuffer.allocate(bytes.length + SHA_BYTES).put(bytes).put(Sha256.of(bytes)).array();
   }
 
   /// The header gets its checksum. What is read to the end is what was written.

@@ -10,13 +10,13 @@ import java.util.List;
  * Recognizes a user private group: one that has the name of a user and no other member. Systems
  * that create such groups use the umask 002, so all of the user's files are group-writable.
  */
-final class PrivateGroup {
+final class UserPrivateGroup {
   private static final int NAME = 0;
   private static final int GROUP_ID = 2;
   private static final int GROUP_MEMBERS = 3;
   private static final int USER_GROUP_ID = 3;
 
-  private PrivateGroup() {}
+  private UserPrivateGroup() {}
 
   /** Groups of a directory service do not count, since their members cannot be listed here. */
   static boolean isOfCurrentUser(int gid) {

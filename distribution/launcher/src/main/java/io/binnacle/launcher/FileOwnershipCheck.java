@@ -17,13 +17,13 @@ import java.util.Optional;
  *
  * <p>This class runs in a JVM without a cache, where each lambda would cost milliseconds.
  */
-public final class FileTrust {
+public final class FileOwnershipCheck {
   private static final int MAX_LINKS = 40;
   private static final int STICKY = 01000;
   private static final int GROUP_WRITE = 0020;
   private static final int OTHERS_WRITE = 0002;
 
-  private FileTrust() {}
+  private FileOwnershipCheck() {}
 
   /**
    * Returns how another user could change a file or the entries of a directory, or swap it by means
@@ -145,7 +145,7 @@ public final class FileTrust {
       if (!mayBeShared && hasMode(OTHERS_WRITE)) {
         return Optional.of(path + " is writable by all users");
       }
-      if (!mayBeShared && hasMode(GROUP_WRITE) && !PrivateGroup.isOfCurrentUser(gid)) {
+      if (!mayBeShared && hasMode(GROUP_WRITE) && !UserPrivateGroup.isOfCurrentUser(gid)) {
         return Optional.of(path + " is writable by its group");
       }
       return Optional.empty();

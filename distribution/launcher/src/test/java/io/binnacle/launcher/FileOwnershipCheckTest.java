@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Cases with other owners and groups need root; `PluginOwnershipTest` has them.
-class FileTrustTest {
+class FileOwnershipCheckTest {
   private Path root;
 
   @BeforeEach
@@ -37,7 +37,7 @@ class FileTrustTest {
   void stickyBitProtectsOnlyTheEntriesOfAParent(String parentMode, String mode, String weak)
       throws IOException {
     var _ = directory("parent", parentMode);
-    assertThat(FileTrust.findWeakness(directory("parent/child", mode)).orElse(null))
+    assertThat(FileOwnershipCheck.findWeakness(directory("parent/child", mode)).orElse(null))
         .isEqualTo(weak == null ? null : root.resolve(weak) + " is writable by all users");
   }
 
@@ -49,26 +49,28 @@ class FileTrustTest {
     Path fromShared = Files.createSymbolicLink(shared.resolve("link"), safe);
     for (Path target : List.of(inShared, Path.of("../shared/inner"), fromShared)) {
       Path link = Files.createSymbolicLink(safe.resolve("link"), target);
-      assertThat(FileTrust.findWeakness(link)).contains(shared + " is writable by all users");
+      assertThat(FileOwnershipCheck.findWeakness(link))
+          .contains(shared + " is writable by all users");
       Files.delete(link);
     }
     Path link = Files.createSymbolicLink(root.resolve("link"), Path.of("./safe/../safe"));
-    assertThat(FileTrust.findWeakness(link)).isEmpty();
+    assertThat(FileOwnershipCheck.findWeakness(link)).isEmpty();
   }
 
   @Test
   void symlinkLoopIsNotTrusted() throws IOException {
     Path loop = Files.createSymbolicLink(root.resolve("loop"), Path.of("loop"));
-    assertThat(FileTrust.findWeakness(loop))
+    assertThat(FileOwnershipCheck.findWeakness(loop))
         .contains(loop + " has too many levels of symbolic links");
   }
 
   @Test
   void missingEntryOfStickyDirectoryCanBeCreatedButIsNotTrusted() throws IOException {
     Path missing = directory("sticky", "1777").resolve("missing/file");
-    assertThat(FileTrust.isSafeToCreate(missing)).isTrue();
-    assertThat(FileTrust.findWeakness(missing)).isPresent();
-    assertThat(FileTrust.isSafeToCreate(directory("shared", "777").resolve("missing"))).isFalse();
+    assertThat(FileOwnershipCheck.isSafeToCreate(missing)).isTrue();
+    assertThat(FileOwnershipCheck.findWeakness(missing)).isPresent();
+    assertThat(FileOwnershipCheck.isSafeToCreate(directory("shared", "777").resolve("missing")))
+        .isFalse();
   }
 
   @ParameterizedTest
@@ -89,7 +91,7 @@ class FileTrustTest {
   void groupIsPrivateOnlyIfNoOtherUserCanBeInIt(
       String user, int gid, String users, String groups, boolean expected) {
     assertThat(
-            PrivateGroup.isOf(
+            UserPrivateGroup.isOf(
                 user, gid, List.of(users.split(" ", -1)), List.of(groups.split(" ", -1))))
         .isEqualTo(expected);
   }

@@ -1,4 +1,4 @@
-package io.binnacle.backend.raft.snapshot;
+package io.binnacle.files;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,13 +14,13 @@ public final class Fsync {
   /// Forces the content of a file, or the names of the files in a directory. Forcing a file does
   /// not include its name.
   public static void force(Path path) throws IOException {
-    // Windows cannot open a directory as a file.
-    if (Files.isDirectory(path)
-        && !FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
+    // Windows cannot open a directory as a file, nor can file systems in memory.
+    boolean opensDirectories =
+        ReadAccess.HAS_POSIX_PERMISSIONS && path.getFileSystem().equals(FileSystems.getDefault());
+    if (opensDirectories || !Files.isDirectory(path)) {
+      try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        channel.force(true);
+      }
     }
   }
 }
