@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.channel;
 
+import java.util.concurrent.CompletionException;
+
 /// Answers the calls of other members. Thread-safe.
 public interface CallHandler {
 
@@ -16,5 +18,15 @@ public interface CallHandler {
 
     /// Reports to the caller that the call failed, and why.
     void fail(String reason);
+
+    /// Reports to the caller that the call failed, with the message of the failure.
+    default void fail(Throwable failure) {
+      Throwable cause =
+          failure instanceof CompletionException && failure.getCause() != null
+              ? failure.getCause()
+              : failure;
+      String message = cause.getMessage();
+      fail(message == null ? cause.getClass().getSimpleName() : message);
+    }
   }
 }

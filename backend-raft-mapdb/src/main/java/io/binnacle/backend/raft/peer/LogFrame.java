@@ -60,7 +60,7 @@ record LogFrame(int end, long term, long index) {
       byte next = file.get(position + i);
       value |= (long) (next & 0x7f) << (7 * i);
       if (next >= 0) {
-        return value > 0 && value <= RatisSettings.MAX_ENTRY.getSize()
+        return value > 0 && value <= LogLimits.MAX_ENTRY_BYTES
             ? Optional.of(new Length(position + i + 1, (int) value))
             : Optional.empty();
       }

@@ -7,6 +7,10 @@ package io.binnacle.backend.raft.peer;
 ///   [#snapshotBytes(long)] for larger stores
 /// @param segmentBytes the size at which a file of the log is closed and the next one begun
 public record LogLimits(long snapshotEntries, long snapshotBytes, long segmentBytes) {
+  /// The maximum size of a log entry. The largest commit that the storage contract allows is
+  /// smaller, even with its conditions.
+  static final long MAX_ENTRY_BYTES = 12 << 20;
+
   private static final long SNAPSHOT_BYTES = 64 << 20;
   private static final long MAX_FACTOR = 4;
 

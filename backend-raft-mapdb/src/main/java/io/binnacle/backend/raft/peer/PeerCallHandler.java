@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /// Answers the calls of other members, by passing each call to the responsible part of this member.
 /// Thread-safe.
@@ -49,7 +48,7 @@ record PeerCallHandler(
     try {
       handle(from, callKind, body, answer);
     } catch (IOException | RuntimeException e) {
-      answer.fail(reason(e));
+      answer.fail(e);
     }
   }
 
@@ -94,7 +93,7 @@ record PeerCallHandler(
           if (failure == null) {
             answer.send(bytes);
           } else {
-            answer.fail(reason(failure));
+            answer.fail(failure);
           }
         });
   }
@@ -112,7 +111,7 @@ record PeerCallHandler(
               try {
                 answer.send(work.run());
               } catch (IOException | StorageException | RuntimeException e) {
-                answer.fail(reason(e));
+                answer.fail(e);
               }
             });
   }
@@ -133,15 +132,5 @@ record PeerCallHandler(
 
   private static long decodeLong(byte[] body) {
     return ByteBuffer.wrap(body).getLong();
-  }
-
-  /// Returns the message of a failure, for the answer to the caller.
-  static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    String message = cause.getMessage();
-    return message == null ? cause.getClass().getSimpleName() : message;
   }
 }

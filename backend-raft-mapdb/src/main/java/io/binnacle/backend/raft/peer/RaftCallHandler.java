@@ -37,7 +37,7 @@ record RaftCallHandler(RaftServer server, LogDirectory logDirectory, LongSupplie
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {
-                answer.fail(PeerCallHandler.reason(failure));
+                answer.fail(failure);
               } else {
                 answerAppend(reply, answer);
               }
@@ -52,7 +52,7 @@ record RaftCallHandler(RaftServer server, LogDirectory logDirectory, LongSupplie
     try {
       logDirectory.forceTerm(reply.getTerm());
     } catch (IOException e) {
-      answer.fail(PeerCallHandler.reason(e));
+      answer.fail(e);
       return;
     }
     send(reply, answer);

@@ -13,10 +13,6 @@ import org.apache.ratis.util.TimeDuration;
 
 /// The settings of Ratis that this store relies on.
 final class RatisSettings {
-  /// The maximum size of a log entry. The largest commit that the storage contract allows is
-  /// smaller, even with its conditions.
-  static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("12MB");
-
   /// Members wait for different times, so that they do not all ask for votes at once.
   private static final Duration ELECTION_SPREAD = Duration.ofMillis(600);
 
@@ -81,7 +77,8 @@ final class RatisSettings {
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, WRITE_BUFFER);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MAX_ENTRY);
+    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
+        properties, SizeInBytes.valueOf(LogLimits.MAX_ENTRY_BYTES));
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
     // Not needed: entries arrive in order, on one thread.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);

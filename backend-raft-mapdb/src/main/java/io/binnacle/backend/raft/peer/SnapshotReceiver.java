@@ -164,7 +164,7 @@ final class SnapshotReceiver {
     try {
       installer.install(request, recordingAnswer);
     } catch (IOException | RuntimeException e) {
-      recordingAnswer.fail(PeerCallHandler.reason(e));
+      recordingAnswer.fail(e);
     }
   }
 

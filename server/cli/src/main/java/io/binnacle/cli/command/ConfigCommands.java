@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.cli.configuration.SettingValue;
-import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.StartCheck;
@@ -63,8 +62,8 @@ final class ConfigCommands {
   static int check(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
-      checkSections(configuration, plugins);
-      boolean clusterNode = ServerCommand.isClusterNode(configuration);
+      EnabledExtensions.checkSections(configuration, plugins);
+      boolean clusterNode = ServerSettings.isClusterNode(configuration);
       EnabledExtensions extensions =
           clusterNode
               ? EnabledExtensions.of(configuration)
@@ -91,23 +90,6 @@ final class ConfigCommands {
           plugins);
       environment.out().println("the configuration is good");
       return ExitStatus.CLEAN;
-    }
-  }
-
-  /// Checks the sections of extensions that are not enabled, so that a misspelled name is noticed.
-  /// [EnabledExtensions#check] checks the others.
-  static void checkSections(Configuration configuration, PluginRegistry plugins)
-      throws SpiException {
-    for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
-      ObjectValue sections = configuration.sections(point);
-      for (String name : sections.names()) {
-        String path = configuration.fileName() + ": " + point.key() + "." + name;
-        ObjectValue section = sections.object(name).orElse(ObjectValue.empty());
-        ExtensionChoice choice = new ExtensionChoice(name, section, path, path);
-        if (!EnabledExtensions.of(configuration).isEnabled(point, name)) {
-          plugins.check(point, choice);
-        }
-      }
     }
   }
 }

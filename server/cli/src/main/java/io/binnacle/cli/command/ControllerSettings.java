@@ -100,7 +100,7 @@ final class ControllerSettings {
     if (configuration.isSet(Setting.NODES)) {
       return configuration.number(Setting.NODES);
     }
-    return ServerCommand.isClusterNode(configuration) ? 0 : 1;
+    return ServerSettings.isClusterNode(configuration) ? 0 : 1;
   }
 
   /// Returns the names that `--controllers` selects, as kube-controller-manager reads it: `*` for

@@ -47,8 +47,7 @@ final class DevCommand implements Command {
   /// other tools do.
   private static void warnOfKubeconfig(
       Configuration configuration, CommandEnvironment environment) {
-    Path ownKubeconfig =
-        Path.of(configuration.text(Setting.DATA_DIR)).resolve(ServerRun.KUBECONFIG_FILE);
+    Path ownKubeconfig = TargetServer.adminKubeconfig(configuration);
     configuration
         .path(Setting.KUBECONFIG)
         .filter(

@@ -63,7 +63,7 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
     }
     PluginRegistry plugins = PluginFolder.load(configuration, environment);
     try {
-      ConfigCommands.checkSections(configuration, plugins);
+      EnabledExtensions.checkSections(configuration, plugins);
       EnabledExtensions extensions = EnabledExtensions.of(configuration);
       extensions.check(plugins);
       return new EmbeddedSettings(

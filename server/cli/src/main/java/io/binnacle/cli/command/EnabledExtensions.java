@@ -199,4 +199,21 @@ record EnabledExtensions(
         path,
         configuration.sourceOf(setting));
   }
+
+  /// Checks the sections of extensions that are not enabled, so that a misspelled name is noticed.
+  /// [#check] checks the others.
+  static void checkSections(Configuration configuration, PluginRegistry plugins)
+      throws SpiException {
+    for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
+      ObjectValue sections = configuration.sections(point);
+      for (String name : sections.names()) {
+        String path = configuration.fileName() + ": " + point.key() + "." + name;
+        ObjectValue section = sections.object(name).orElse(ObjectValue.empty());
+        ExtensionChoice choice = new ExtensionChoice(name, section, path, path);
+        if (!of(configuration).isEnabled(point, name)) {
+          plugins.check(point, choice);
+        }
+      }
+    }
+  }
 }

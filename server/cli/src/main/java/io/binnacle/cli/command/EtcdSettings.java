@@ -162,7 +162,7 @@ final class EtcdSettings {
         .text(Setting.BIND_ADDRESS)
         .equals(configuration.text(Setting.ETCD_BIND_ADDRESS))) {
       taken.put(configuration.number(Setting.SECURE_PORT), Setting.SECURE_PORT);
-      if (ServerCommand.isClusterNode(configuration)) {
+      if (ServerSettings.isClusterNode(configuration)) {
         taken.put(configuration.number(Setting.PEER_PORT), Setting.PEER_PORT);
       }
     }

@@ -16,7 +16,7 @@ final class KubeconfigCommand {
 
   static int run(Configuration configuration, CommandEnvironment environment)
       throws StartException {
-    Path file = Path.of(configuration.text(Setting.DATA_DIR)).resolve(ServerRun.KUBECONFIG_FILE);
+    Path file = TargetServer.adminKubeconfig(configuration);
     try {
       environment.out().print(Files.readString(file));
       environment.out().flush();

@@ -25,10 +25,6 @@ final class ServerCommand implements Command {
   private static final List<Setting> JOIN_SETTINGS =
       List.of(Setting.TOKEN, Setting.CA_HASH, Setting.LEARNER);
 
-  /// The settings that show that a configuration is for a node of a cluster.
-  private static final List<Setting> CLUSTER_SETTINGS =
-      List.of(Setting.NAME, Setting.INIT, Setting.JOIN, Setting.TOKEN, Setting.CA_HASH);
-
   private final ServerRun server;
 
   ServerCommand(ServerStarter starter) {
@@ -60,12 +56,6 @@ final class ServerCommand implements Command {
       Entrance entrance = beginOrJoinCluster(configuration, dataDirectory, settings);
       return Optional.of(settings.withEntrance(entrance));
     }
-  }
-
-  /// Whether the configuration is for a node of a cluster.
-  static boolean isClusterNode(Configuration configuration) {
-    return CLUSTER_SETTINGS.stream()
-        .anyMatch(setting -> !configuration.text(setting).equals(setting.defaultValue()));
   }
 
   /// Checks that the store is replicated or shared, which joining a cluster requires.

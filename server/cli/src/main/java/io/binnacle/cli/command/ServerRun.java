@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 
 /// Runs one server until it is stopped.
 final class ServerRun {
-  static final String KUBECONFIG_FILE = "admin.kubeconfig";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerRun.class);
 
@@ -70,7 +69,7 @@ final class ServerRun {
                 "anonymous requests are refused because the authorizer AlwaysAllow is on; use"
                     + " another authorizer, or set --anonymous-auth=false");
       }
-      ConfigCommands.checkSections(configuration, plugins);
+      EnabledExtensions.checkSections(configuration, plugins);
       extensions.check(plugins);
       EtcdSettings.check(configuration);
       BindAddressCheck.run(configuration);
@@ -123,7 +122,7 @@ final class ServerRun {
   private static List<String> readyLines(RunningServer server, ServerOptions options) {
     List<String> lines = new ArrayList<>();
     if (!options.isStoreOnly()) {
-      Path kubeconfig = options.dataDirectory().resolve(KUBECONFIG_FILE);
+      Path kubeconfig = options.dataDirectory().resolve(TargetServer.ADMIN_KUBECONFIG);
       lines.add("binnacle is ready at " + server.address() + " (kubeconfig: " + kubeconfig + ")");
     }
     server

@@ -7,10 +7,15 @@ import io.binnacle.server.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.PeerSettings;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Reads all options of a server from the configuration.
 final class ServerSettings {
+  /// The settings that show that a configuration is for a node of a cluster.
+  private static final List<Setting> CLUSTER_SETTINGS =
+      List.of(Setting.NAME, Setting.INIT, Setting.JOIN, Setting.TOKEN, Setting.CA_HASH);
+
   private ServerSettings() {}
 
   /// @param data the data directory
@@ -48,5 +53,11 @@ final class ServerSettings {
         configuration.path(Setting.TRACING_CONFIG_FILE),
         EtcdSettings.of(configuration),
         AuthorizerSettings.nodeAuthorization(configuration, peers.isPresent()));
+  }
+
+  /// Whether the configuration is for a node of a cluster.
+  static boolean isClusterNode(Configuration configuration) {
+    return CLUSTER_SETTINGS.stream()
+        .anyMatch(setting -> !configuration.text(setting).equals(setting.defaultValue()));
   }
 }

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /// names, else the one that owns the data directory, else the one in the files that the variable
 /// `KUBECONFIG` names, as for kubectl.
 final class TargetServer {
+  /// The file in the data directory to which a server writes the administrator's kubeconfig.
+  static final String ADMIN_KUBECONFIG = "admin.kubeconfig";
+
   private static final String VARIABLE = "KUBECONFIG";
 
   private TargetServer() {}
@@ -26,8 +29,7 @@ final class TargetServer {
     if (kubeconfig.isPresent()) {
       return ApiClient.of(kubeconfig.get());
     }
-    Path ownKubeconfig =
-        Path.of(configuration.text(Setting.DATA_DIR)).resolve(ServerRun.KUBECONFIG_FILE);
+    Path ownKubeconfig = adminKubeconfig(configuration);
     List<Path> kubeconfigsFromVariable =
         Stream.of(
                 environment
@@ -40,5 +42,9 @@ final class TargetServer {
     return Files.exists(ownKubeconfig) || kubeconfigsFromVariable.isEmpty()
         ? ApiClient.of(ownKubeconfig)
         : ApiClient.of(kubeconfigsFromVariable);
+  }
+
+  static Path adminKubeconfig(Configuration configuration) {
+    return Path.of(configuration.text(Setting.DATA_DIR)).resolve(ADMIN_KUBECONFIG);
   }
 }

@@ -23,6 +23,11 @@ import java.util.stream.Stream;
 /// @param java the `java` command
 /// @param jar the jar with this class
 public record AssetsFolder(Path java, Path jar) {
+  // Names instead of class literals: these programs depend on the command line, which uses this
+  // class.
+  private static final String ETCD_CLASS = "io.binnacle.cli.envtest.Etcd";
+  private static final String API_SERVER_CLASS = "io.binnacle.cli.envtest.ApiServer";
+
   /// @param searchPath the value of `PATH`, where `kubectl` is searched for
   /// @return the `kubectl` that the folder links to; empty if there is none
   public Optional<Path> write(Path folder, String searchPath) throws IOException {
@@ -37,11 +42,11 @@ public record AssetsFolder(Path java, Path jar) {
     if (!Files.isSymbolicLink(link)) {
       requireReplaceable(link);
     }
-    writeProgram(folder, "etcd", Etcd.class, new TreeSet<>(KnownFlags.ofEtcd().byName().keySet()));
+    writeProgram(folder, "etcd", ETCD_CLASS, new TreeSet<>(KnownFlags.ofEtcd().byName().keySet()));
     writeProgram(
         folder,
         "kube-apiserver",
-        ApiServer.class,
+        API_SERVER_CLASS,
         new TreeSet<>(KnownFlags.ofApiServer().byName().keySet()));
     Optional<Path> kubectl = findKubectl(searchPath, link);
     if (kubectl.isPresent()) {
@@ -58,7 +63,7 @@ public record AssetsFolder(Path java, Path jar) {
     }
   }
 
-  private void writeProgram(Path folder, String name, Class<?> mainClass, Iterable<String> flags)
+  private void writeProgram(Path folder, String name, String mainClass, Iterable<String> flags)
       throws IOException {
     List<String> help = new ArrayList<>(List.of("Usage: " + name + " [FLAGS]", "", "Flags:"));
     flags.forEach(flag -> help.add("  --" + flag));
@@ -67,9 +72,9 @@ public record AssetsFolder(Path java, Path jar) {
             .replace("@PROGRAM@", name)
             .replace("@HELP@", String.join("\n", help))
             .replace("@VERSION@", ServerVersion.KUBERNETES)
-            .replace("@CLASS@", mainClass.getName())
+            .replace("@CLASS@", mainClass)
             .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
-            .replace("@CACHE@", mainClass.equals(Etcd.class) ? quoted(cache()) : "''")
+            .replace("@CACHE@", mainClass.equals(ETCD_CLASS) ? quoted(cache()) : "''")
             .replace("@JAR@", quoted(jar))
             .replace("@JAVA@", quoted(java));
     // Replaces the file at once, since a test may be starting the old one.
