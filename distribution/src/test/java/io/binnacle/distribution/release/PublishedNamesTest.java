@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.command.ExitStatus;
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.kernel.plugin.ConfigBinder;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;

@@ -1,14 +1,14 @@
 package io.binnacle.cli;
 
 import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.command.CommandLineInterface;
-import io.binnacle.cli.command.ExitStatus;
-import io.binnacle.cli.command.KernelServer;
+import io.binnacle.cli.command.server.KernelServer;
+import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.JvmReplacement;
 import io.binnacle.cli.jvm.ServerPreload;
 import io.binnacle.cli.logging.ErrorStreamLogging;
 import io.binnacle.cli.logging.LogLevelHandler;
+import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cli.process.HeapMonitor;
 import io.binnacle.cli.process.JarLocation;
 import io.binnacle.cli.process.UncaughtErrorHandler;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.command.CommandLineInterface;
-import io.binnacle.cli.command.ServerStarter;
-import io.binnacle.cli.command.ServerStarter.RunningServer;
+import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.cli.command.server.ServerStarter.RunningServer;
+import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.server.BinnacleServer;

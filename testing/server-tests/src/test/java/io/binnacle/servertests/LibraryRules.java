@@ -119,9 +119,9 @@ final class LibraryRules {
           "kotlin..");
 
   @ArchTest
-  static final ArchRule picocliStaysInCommand =
+  static final ArchRule picocliStaysInTheCommandLine =
       fence(
-          "io.binnacle.cli.command..",
+          "io.binnacle.cli.commandline..",
           "the command line's library is a detail of the command line",
           "picocli..");
 

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 /// @param values the values, or defaults, by parameter name
 /// @param explicitFlags the names of the flags that the command line contains, even if their values
 ///   equal the defaults
-record Arguments(Map<String, String> values, Set<String> explicitFlags) {
-  Arguments {
+public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
+  public Arguments {
     values = Map.copyOf(values);
     explicitFlags = Set.copyOf(explicitFlags);
   }
 
   /// The value of a parameter, or its default.
-  String get(String name) {
+  public String get(String name) {
     String value = values.get(name);
     if (value == null) {
       throw new IllegalArgumentException("the command has no parameter " + name);
@@ -29,7 +29,7 @@ record Arguments(Map<String, String> values, Set<String> explicitFlags) {
   }
 
   /// Returns the values of a flag that may be given several times; a comma separates them too.
-  List<String> list(String name) {
+  public List<String> list(String name) {
     return Stream.of(get(name).split(",", -1))
         .map(String::strip)
         .filter(value -> !value.isEmpty())
@@ -39,7 +39,7 @@ record Arguments(Map<String, String> values, Set<String> explicitFlags) {
   /// Returns the value of a parameter as a path.
   ///
   /// @throws ConfigurationException when no file can have that name
-  Path path(String name) throws ConfigurationException {
+  public Path path(String name) throws ConfigurationException {
     try {
       return PathParser.parse(get(name));
     } catch (IllegalArgumentException e) {

@@ -5,7 +5,7 @@ import io.binnacle.spi.SpiException;
 
 /// Runs a command with its configuration.
 @FunctionalInterface
-interface Command {
+public interface Command {
 
   /// Runs the command and returns when it has finished.
   ///

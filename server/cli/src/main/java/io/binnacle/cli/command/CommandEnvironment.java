@@ -17,7 +17,7 @@ public record CommandEnvironment(
   }
 
   /// Prints a warning about something that the user may not have intended; the command continues.
-  void warn(String what) {
+  public void warn(String what) {
     err.println("binnacle: warning: " + what);
   }
 }

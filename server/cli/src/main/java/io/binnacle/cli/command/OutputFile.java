@@ -19,14 +19,14 @@ import java.util.List;
 /// A file that the user specified for the confidential output of a command. A regular file is
 /// replaced atomically and only its owner can read it. Symlinks, devices and pipes are written
 /// through.
-final class OutputFile {
+public final class OutputFile {
   private final OutputPath path;
 
   private OutputFile(OutputPath path) {
     this.path = path;
   }
 
-  static OutputFile of(Path file) throws IOException {
+  public static OutputFile of(Path file) throws IOException {
     OutputPath path = OutputPath.resolve(file);
     List<Path> redirections = new ArrayList<>(path.links());
     if (path.type() == OutputPath.Type.STREAM) {
@@ -44,7 +44,7 @@ final class OutputFile {
   }
 
   /// Returns the real path of a file that a command both reads and changes. It need not exist.
-  static Path editable(Path file) throws IOException {
+  public static Path editable(Path file) throws IOException {
     OutputPath path = of(file).path;
     if (path.type() != OutputPath.Type.FILE) {
       throw new FileSystemException(file.toString(), null, "it is not a regular file");
@@ -52,7 +52,7 @@ final class OutputFile {
     return path.target();
   }
 
-  void write(String text, CommandEnvironment environment) throws IOException {
+  public void write(String text, CommandEnvironment environment) throws IOException {
     if (path.type() == OutputPath.Type.FILE) {
       DurableFile.write(path.target(), ReadAccess.OWNER, text);
     } else {
@@ -60,7 +60,8 @@ final class OutputFile {
     }
   }
 
-  void write(BackupFile.Contents contents, CommandEnvironment environment) throws IOException {
+  public void write(BackupFile.Contents contents, CommandEnvironment environment)
+      throws IOException {
     switch (path.type()) {
       case FILE -> BackupFile.write(path.target(), contents);
       case STREAM -> {
@@ -79,7 +80,7 @@ final class OutputFile {
   }
 
   /// Returns where to print a summary so that it does not become part of the content.
-  PrintStream messages(CommandEnvironment environment) {
+  public PrintStream messages(CommandEnvironment environment) {
     return path.type() == OutputPath.Type.STANDARD_OUTPUT ? environment.err() : environment.out();
   }
 }

@@ -11,45 +11,45 @@ import java.util.Optional;
 /// @param defaultValue the default, or `NO_DEFAULT`; an argument without a default is required
 /// @param repeatable whether the flag may be given several times
 /// @param shortName another name of the flag, such as `-o`
-record Parameter(
+public record Parameter(
     String name,
     String label,
     String description,
     String defaultValue,
     boolean repeatable,
     Optional<String> shortName) {
-  static final String NO_DEFAULT = "";
+  public static final String NO_DEFAULT = "";
 
   Parameter(
       String name, String label, String description, String defaultValue, boolean repeatable) {
     this(name, label, description, defaultValue, repeatable, Optional.empty());
   }
 
-  static Parameter flag(String name, String label, String description, String defaultValue) {
+  public static Parameter flag(String name, String label, String description, String defaultValue) {
     return new Parameter(name, label, description, defaultValue, /* repeatable= */ false);
   }
 
   /// Returns a flag that may be given several times. [Arguments#list] returns its values.
-  static Parameter repeatable(String name, String label, String description) {
+  public static Parameter repeatable(String name, String label, String description) {
     return new Parameter(name, label, description, NO_DEFAULT, /* repeatable= */ true);
   }
 
   /// Returns a required positional argument. Its position follows from the order of the parameters.
-  static Parameter positional(String name, String description) {
+  public static Parameter positional(String name, String description) {
     String noLabel = "";
     return new Parameter(name, noLabel, description, NO_DEFAULT, /* repeatable= */ false);
   }
 
-  Parameter withShortName(String other) {
+  public Parameter withShortName(String other) {
     return new Parameter(name, label, description, defaultValue, repeatable, Optional.of(other));
   }
 
   /// Returns the names of a flag, the short one first.
-  List<String> names() {
+  public List<String> names() {
     return shortName.map(other -> List.of(other, name)).orElse(List.of(name));
   }
 
-  boolean isFlag() {
+  public boolean isFlag() {
     return name.startsWith("--");
   }
 }

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 /// Chooses the server that a command sends its requests to: the one in the file that `--kubeconfig`
 /// names, else the one that owns the data directory, else the one in the files that the variable
 /// `KUBECONFIG` names, as for kubectl.
-final class TargetServer {
+public final class TargetServer {
   /// The file in the data directory to which a server writes the administrator's kubeconfig.
-  static final String ADMIN_KUBECONFIG = "admin.kubeconfig";
+  public static final String ADMIN_KUBECONFIG = "admin.kubeconfig";
 
   private static final String VARIABLE = "KUBECONFIG";
 
   private TargetServer() {}
 
-  static ApiClient client(Configuration configuration, CommandEnvironment environment)
+  public static ApiClient client(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
     Optional<Path> kubeconfig = configuration.path(Setting.KUBECONFIG);
     if (kubeconfig.isPresent()) {
@@ -44,7 +44,7 @@ final class TargetServer {
         : ApiClient.of(kubeconfigsFromVariable);
   }
 
-  static Path adminKubeconfig(Configuration configuration) {
+  public static Path adminKubeconfig(Configuration configuration) {
     return Path.of(configuration.text(Setting.DATA_DIR)).resolve(ADMIN_KUBECONFIG);
   }
 }

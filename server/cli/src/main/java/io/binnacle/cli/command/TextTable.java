@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Prints rows of text in aligned columns.
-final class TextTable {
+public final class TextTable {
   private static final String GAP = "  ";
 
   private final List<List<String>> rows = new ArrayList<>();
 
-  void add(String... row) {
+  public void add(String... row) {
     rows.add(List.of(row));
   }
 
   /// Prints one line per row, without trailing blanks.
-  void print(PrintStream out) {
+  public void print(PrintStream out) {
     for (List<String> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < row.size(); i++) {

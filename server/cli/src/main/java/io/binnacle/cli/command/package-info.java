@@ -1,4 +1,5 @@
-/// The commands of the command line, one class each.
+/// What the commands share: their parameters and arguments, their output, and the server that they
+/// connect to. The commands are in the subpackages, one class each.
 @NullMarked
 package io.binnacle.cli.command;
 

@@ -1,6 +1,5 @@
 package io.binnacle.cli.embedded;
 
-import io.binnacle.cli.command.EmbeddedSettings;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.FaultHandle;

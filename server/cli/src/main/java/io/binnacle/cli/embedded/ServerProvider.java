@@ -1,6 +1,5 @@
 package io.binnacle.cli.embedded;
 
-import io.binnacle.cli.command.EmbeddedSettings;
 import io.binnacle.cli.process.JarLocation;
 import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;

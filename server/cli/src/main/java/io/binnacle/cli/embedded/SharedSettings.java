@@ -1,7 +1,5 @@
 package io.binnacle.cli.embedded;
 
-import io.binnacle.cli.command.EmbeddedSettings;
-
 /// The settings of a control plane and its forks, closed when the last of these has stopped.
 /// Thread-safe.
 final class SharedSettings {

@@ -1,7 +1,10 @@
 package io.binnacle.cli.envtest;
 
 import io.binnacle.cli.Main;
-import io.binnacle.cli.envtest.ApiServerFlags.Translation;
+import io.binnacle.cli.envtest.flags.ApiServerFlags;
+import io.binnacle.cli.envtest.flags.ApiServerFlags.Translation;
+import io.binnacle.cli.envtest.flags.KnownFlags;
+import io.binnacle.cli.envtest.flags.ParsedFlags;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.net.URI;

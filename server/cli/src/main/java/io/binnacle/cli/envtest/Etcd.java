@@ -1,6 +1,7 @@
 package io.binnacle.cli.envtest;
 
 import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.envtest.flags.EtcdFlags;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.ServerPreload;
 import io.binnacle.spi.SpiException;

@@ -1,6 +1,6 @@
 package io.binnacle.cli.envtest;
 
-import io.binnacle.cli.command.EmbeddedSettings;
+import io.binnacle.cli.embedded.EmbeddedSettings;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.ServerEnvironment;

@@ -1,6 +1,5 @@
 package io.binnacle.cli.process;
 
-import io.binnacle.cli.command.ExitStatus;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

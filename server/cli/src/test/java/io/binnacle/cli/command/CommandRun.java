@@ -1,5 +1,6 @@
 package io.binnacle.cli.command;
 
+import io.binnacle.cli.commandline.CommandLineInterface;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -9,15 +10,15 @@ import java.util.Map;
 /// What became of a command that was to start no server.
 ///
 /// @param err one line, when the command failed
-record CommandRun(int status, String out, String err) {
+public record CommandRun(int status, String out, String err) {
 
   /// @param folder where the jar lies, say
-  static CommandRun of(Path folder, String... arguments) {
+  public static CommandRun of(Path folder, String... arguments) {
     return of(folder, Map.of(), arguments);
   }
 
   /// @param environment what the process would have for one
-  static CommandRun of(Path folder, Map<String, String> environment, String... arguments) {
+  public static CommandRun of(Path folder, Map<String, String> environment, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int status =

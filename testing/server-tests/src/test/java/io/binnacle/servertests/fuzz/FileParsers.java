@@ -63,7 +63,7 @@ final class FileParsers {
     return List.of(
         Parser.ofDocument("configuration", FileParsers::configuration),
         Parser.ofDocument(
-            "admission-file", input -> call("cli.command.AdmissionControlFile.read", file(input))),
+            "admission-file", input -> call("cli.settings.AdmissionControlFile.read", file(input))),
         Parser.ofDocument(
             "audit-policy", input -> call("audit.AuditPolicyReader.read", file(input))),
         Parser.ofDocument("authentication-file", FileParsers::authentication),

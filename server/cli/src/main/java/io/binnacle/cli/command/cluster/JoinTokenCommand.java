@@ -1,0 +1,91 @@
+package io.binnacle.cli.command.cluster;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cluster.join.JoinToken;
+import io.binnacle.cluster.join.StoredJoinTokens;
+import io.binnacle.kernel.plugin.ConfigDuration;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.tls.AuthorityHash;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+
+/// Creates a token with which nodes join the cluster, and prints it with the hash of the cluster's
+/// CA.
+public final class JoinTokenCommand implements Command {
+  public static final Parameter TTL =
+      Parameter.flag("--ttl", "DURATION", "how long the token is valid", "1h");
+
+  private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
+  private static final int NOT_FOUND = 404;
+  private static final int CONFLICT = 409;
+
+  private final Clock clock;
+  private final RandomGenerator random;
+
+  /// @param random a cryptographically strong source
+  public JoinTokenCommand(Clock clock, RandomGenerator random) {
+    this.clock = clock;
+    this.random = random;
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    Duration ttl =
+        ConfigDuration.parse(arguments.get(TTL.name()))
+            .filter(Duration::isPositive)
+            .orElseThrow(
+                () ->
+                    new ConfigurationException(
+                        TTL.name(),
+                        "\"" + arguments.get(TTL.name()) + "\" is not a duration such as 30m"));
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      String authority =
+          client
+              .authority()
+              .orElseThrow(
+                  () ->
+                      new StartException(
+                          ErrorKind.CALLER, "--kubeconfig: it names no certificate authority"));
+      String hash = AuthorityHash.of(authority);
+      environment.out().println(createToken(client, ttl) + " " + hash);
+      environment.out().flush();
+      return ExitStatus.CLEAN;
+    }
+  }
+
+  /// Stores a token as a Secret, or else where store-only nodes keep theirs.
+  private static ApiResponse store(ApiClient client, ObjectValue secret) throws SpiException {
+    ApiResponse answer = client.post(SECRETS, secret);
+    if (answer.status() != NOT_FOUND) {
+      return answer;
+    }
+    ApiResponse other = client.post(StoredJoinTokens.PATH, secret);
+    return other.status() == NOT_FOUND ? answer : other;
+  }
+
+  private String createToken(ApiClient client, Duration ttl) throws SpiException {
+    while (true) {
+      JoinToken token = JoinToken.random(random);
+      ApiResponse answer = store(client, token.toSecret(clock.instant().plus(ttl)));
+      // A conflict means that the token's ID is in use.
+      if (answer.status() != CONFLICT) {
+        answer.object(); // Throws if the request failed.
+        return token.text();
+      }
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.binnacle.cli.command.cluster;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.logging.LogLevelHandler;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/// Commands that show and change the log levels of a running server. Each prints the levels that
+/// are in force afterwards.
+public final class LogLevelCommands {
+  public static final Parameter LEVEL =
+      Parameter.positional("LEVEL", "error, warn, info, debug or trace");
+  public static final Parameter LOGGER =
+      Parameter.flag(
+          "--logger",
+          "NAME",
+          "only this logger, as the log names it, or this package",
+          Parameter.NO_DEFAULT);
+
+  private LogLevelCommands() {}
+
+  public static int list(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      return print(client.get(LogLevelHandler.PATH), environment);
+    }
+  }
+
+  public static int set(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    String path = path(arguments);
+    String body = JsonWriter.text(ObjectValue.of("level", Value.of(arguments.get(LEVEL.name()))));
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      return print(client.send("PUT", path, "application/json", body), environment);
+    }
+  }
+
+  public static int reset(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    String path = path(arguments);
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      return print(client.delete(path), environment);
+    }
+  }
+
+  private static String path(Arguments arguments) throws SpiException {
+    if (!arguments.explicitFlags().contains(LOGGER.name())) {
+      return LogLevelHandler.PATH;
+    }
+    String logger = arguments.get(LOGGER.name());
+    // An unset variable of a shell must not change all levels.
+    if (logger.isEmpty()) {
+      throw SpiException.misconfigured(LOGGER.name() + ": the name is empty");
+    }
+    return LogLevelHandler.PATH
+        + "/"
+        + URLEncoder.encode(logger, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  private static int print(ApiResponse response, CommandEnvironment environment)
+      throws SpiException {
+    ObjectValue levels = response.object();
+    TextTable table = new TextTable();
+    table.add("*", levels.text("level").orElse(""));
+    ObjectValue loggers = levels.object("loggers").orElse(ObjectValue.empty());
+    for (String logger : loggers.names()) {
+      table.add(logger, loggers.text(logger).orElse(""));
+    }
+    table.print(environment.out());
+    return ExitStatus.CLEAN;
+  }
+}

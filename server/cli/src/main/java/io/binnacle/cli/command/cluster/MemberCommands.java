@@ -1,0 +1,129 @@
+package io.binnacle.cli.command.cluster;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.client.ClientException;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Release;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Commands that show and change the members of a replicated store.
+public final class MemberCommands {
+  public static final Parameter NAME = Parameter.positional("NAME", "the member's name");
+
+  private static final String PATH = "/binnacle/members";
+
+  private MemberCommands() {}
+
+  public static int list(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    boolean isJson = FormatFlag.isJson(arguments);
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      ObjectValue members = withOwnVersion(client.get(PATH).object());
+      if (isJson) {
+        FormatFlag.printJson(members, environment.out());
+      } else {
+        print(members, environment.out());
+      }
+      return ExitStatus.CLEAN;
+    }
+  }
+
+  /// Adds the one version that the answer of a server of the first release reveals: its own. Such a
+  /// server is known by not telling which members are reachable.
+  static ObjectValue withOwnVersion(ObjectValue answer) {
+    List<Value> members = new ArrayList<>();
+    for (Value value : answer.items("members")) {
+      members.add(
+          value instanceof ObjectValue member
+                  && member.get("reachable").isEmpty()
+                  && member.text("name").equals(answer.text("self"))
+              ? member.with("version", Value.of(Release.FIRST.version()))
+              : value);
+    }
+    return members.isEmpty() ? answer : answer.with("members", new ListValue(members));
+  }
+
+  /// Prints one line per member: name, role, address, applied index, lag, version. For a member
+  /// that cannot be reached, index and lag are `-` and `unreachable`. An unknown version is `-`.
+  static void print(ObjectValue members, PrintStream out) {
+    TextTable table = new TextTable();
+    for (Value value : members.items("members")) {
+      if (value instanceof ObjectValue member) {
+        boolean isReachable = !StatusCommand.text(member, "reachable").equals("false");
+        table.add(
+            member.text("name").orElse(""),
+            member.text("role").orElse(""),
+            member.text("address").orElse(""),
+            isReachable ? StatusCommand.text(member, "appliedIndex") : "-",
+            isReachable ? StatusCommand.text(member, "lag") : "unreachable",
+            member.text("version").orElse("-"));
+      }
+    }
+    table.print(out);
+  }
+
+  public static int promote(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    return change(
+        configuration,
+        arguments,
+        environment,
+        (client, path) -> client.post(path + "/promote", ObjectValue.empty()),
+        "is a voter");
+  }
+
+  public static int remove(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    return change(configuration, arguments, environment, ApiClient::delete, "is removed");
+  }
+
+  public static int moveLeader(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    return change(
+        configuration,
+        arguments,
+        environment,
+        (client, path) -> client.post(path + "/lead", ObjectValue.empty()),
+        "is the leader");
+  }
+
+  @FunctionalInterface
+  private interface Request {
+    ApiResponse send(ApiClient client, String path) throws ClientException;
+  }
+
+  private static int change(
+      Configuration configuration,
+      Arguments arguments,
+      CommandEnvironment environment,
+      Request request,
+      String newState)
+      throws SpiException {
+    String name = arguments.get(NAME.name());
+    String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      request.send(client, PATH + "/" + segment).object(); // Throws if the request failed.
+      environment.out().println(name + " " + newState);
+      return ExitStatus.CLEAN;
+    }
+  }
+}

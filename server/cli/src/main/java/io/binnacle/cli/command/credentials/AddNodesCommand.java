@@ -1,0 +1,129 @@
+package io.binnacle.cli.command.credentials;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ClientException;
+import io.binnacle.cli.client.NodeContexts;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.OutputFile;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.FileErrors;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/// Adds a context for each node of a cluster to a kubeconfig.
+///
+/// Members know each other's hosts, but not the ports of their APIs. The endpoints of the Service
+/// `kubernetes` have these ports, but neither the nodes' names nor the hosts that their
+/// certificates name. So each member's host is asked at each port which node it is.
+public final class AddNodesCommand {
+  public static final Parameter FILE = Parameter.positional("FILE", "the kubeconfig to change");
+
+  private static final String MEMBERS = "/binnacle/members";
+  private static final String ENDPOINTS = "/api/v1/namespaces/default/endpoints/kubernetes";
+
+  private AddNodesCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    Path file = arguments.path(FILE.name());
+    // A missing file is reported when it is read.
+    Path target = Files.exists(file) ? editable(file) : file;
+    NodeContexts contexts = NodeContexts.of(file);
+    NodeContexts.Result result;
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      result = contexts.add(findNodes(client, environment));
+    }
+    if (result.contexts().isEmpty()) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, file + ": is not changed, since no node answers");
+    }
+    try {
+      DurableFile.write(target, ReadAccess.OWNER, result.text());
+    } catch (IOException e) {
+      throw notWritable(file, e);
+    }
+    TextTable table = new TextTable();
+    result.contexts().forEach(context -> table.add(context.getKey(), context.getValue()));
+    table.print(environment.out());
+    environment.out().flush();
+    return ExitStatus.CLEAN;
+  }
+
+  private static Path editable(Path file) throws StartException {
+    try {
+      return OutputFile.editable(file);
+    } catch (IOException e) {
+      throw notWritable(file, e);
+    }
+  }
+
+  private static StartException notWritable(Path file, IOException cause) {
+    return new StartException(
+        ErrorKind.CALLER, file + ": cannot be written: " + FileErrors.reason(cause), cause);
+  }
+
+  /// Returns the URL of each node that answers, by its name.
+  private static SequencedMap<String, String> findNodes(
+      ApiClient client, CommandEnvironment environment) throws ClientException {
+    List<ObjectValue> members = objects(client.get(MEMBERS).object(), "members").toList();
+    List<Long> ports =
+        objects(client.get(ENDPOINTS).object(), "subsets")
+            .flatMap(subset -> objects(subset, "ports"))
+            .flatMap(port -> port.integer("port").stream())
+            .distinct()
+            .toList();
+    SequencedMap<String, String> nodes = new LinkedHashMap<>();
+    for (ObjectValue member : members) {
+      String name = member.text("name").orElse("");
+      String host = member.text("address").orElse("").replaceFirst(":\\d+$", "");
+      // The first release does not tell.
+      boolean isReachable = !member.has("reachable") || member.flag("reachable");
+      Optional<String> url =
+          ports.stream()
+              .map(port -> "https://" + host + ":" + port)
+              .filter(candidate -> isReachable && !nodes.containsValue(candidate))
+              .filter(candidate -> isNode(client, candidate, name))
+              .findFirst();
+      if (url.isPresent()) {
+        nodes.put(name, url.get());
+      } else {
+        environment.warn(
+            "the node \"%s\" does not answer at %s; run this again when it does"
+                .formatted(name, host));
+      }
+    }
+    return nodes;
+  }
+
+  private static boolean isNode(ApiClient client, String url, String name) {
+    try (ApiClient node = client.at(url)) {
+      return node.get(MEMBERS).object().text("self").equals(Optional.of(name));
+    } catch (ClientException portOfAnotherHost) {
+      return false;
+    }
+  }
+
+  private static Stream<ObjectValue> objects(ObjectValue parent, String list) {
+    return parent.items(list).stream()
+        .filter(ObjectValue.class::isInstance)
+        .map(ObjectValue.class::cast);
+  }
+}

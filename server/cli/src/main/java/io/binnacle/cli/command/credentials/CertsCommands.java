@@ -1,0 +1,72 @@
+package io.binnacle.cli.command.credentials;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.CertificateFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import javax.security.auth.x500.X500Principal;
+
+/// Lists and renews the certificates of a data directory, which a server may be using.
+public final class CertsCommands {
+  /// Certificates that expire within this time are renewed: all of them.
+  private static final Duration LONGER_THAN_ANY_VALIDITY = Duration.ofDays(36_500);
+
+  /// Java prints attributes that RFC 2253 has no name for in hexadecimal, such as a member's id.
+  private static final Map<String, String> ATTRIBUTE_NAMES = Map.of("2.5.4.5", "SERIALNUMBER");
+
+  private CertsCommands() {}
+
+  /// Prints one line per certificate: name, subject, expiry, days left.
+  public static int list(Configuration configuration, CommandEnvironment environment, Clock clock)
+      throws SpiException {
+    TextTable table = new TextTable();
+    for (CertificateFiles.NamedCertificate named :
+        CertificateFiles.list(directory(configuration).resolve("pki"))) {
+      X509Certificate certificate = named.certificate();
+      Instant end = certificate.getNotAfter().toInstant();
+      table.add(
+          named.name(),
+          certificate.getSubjectX500Principal().getName(X500Principal.RFC2253, ATTRIBUTE_NAMES),
+          end.toString(),
+          Duration.between(clock.instant(), end).toDays() + " days");
+    }
+    table.print(environment.out());
+    return ExitStatus.CLEAN;
+  }
+
+  /// Renews all certificates but those of the CAs; a running server reloads them by itself.
+  public static int renew(Configuration configuration, CommandEnvironment environment, Clock clock)
+      throws SpiException {
+    List<String> renewed =
+        CertificateFiles.renew(directory(configuration), clock, LONGER_THAN_ANY_VALIDITY);
+    renewed.forEach(name -> environment.out().println(name + " is renewed"));
+    environment.out().flush();
+    return ExitStatus.CLEAN;
+  }
+
+  private static Path directory(Configuration configuration) throws StartException {
+    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    if (!Files.exists(data.resolve("pki").resolve("ca.crt"))) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          configuration.sourceOf(Setting.DATA_DIR)
+              + ": there are no certificates in "
+              + data
+              + "; a server makes them at its first start");
+    }
+    return data;
+  }
+}

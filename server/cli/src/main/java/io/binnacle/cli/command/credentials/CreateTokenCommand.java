@@ -1,0 +1,117 @@
+package io.binnacle.cli.command.credentials;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// Creates a token: for a service account by the API, or for a person in the file of static tokens.
+public final class CreateTokenCommand implements Command {
+  private static final String ACCOUNT = "--service-account";
+  private static final String AUDIENCE = "--audience";
+  private static final String USER = "--user";
+  private static final String GROUP = "--group";
+
+  public static final List<Parameter> PARAMETERS =
+      List.of(
+          Parameter.flag(
+              ACCOUNT,
+              "NAMESPACE/NAME",
+              "the service account that gets a token from the running server",
+              Parameter.NO_DEFAULT),
+          DurationFlag.of("how long the token of a service account is valid", "1h"),
+          Parameter.repeatable(
+              AUDIENCE, "NAME", "who accepts the token; the API server if unset; repeatable"),
+          Parameter.flag(
+              USER,
+              "NAME",
+              "the person who gets a token, which is added to the --token-auth-file",
+              Parameter.NO_DEFAULT),
+          Parameter.repeatable(GROUP, "NAME", "a group of that person; repeatable"),
+          OutputFlag.PARAMETER);
+
+  private final RandomGenerator random;
+
+  /// @param random a cryptographically strong source
+  public CreateTokenCommand(RandomGenerator random) {
+    this.random = random;
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    boolean forAccount = !arguments.get(ACCOUNT).isEmpty();
+    boolean forPerson = !arguments.get(USER).isEmpty();
+    if (forAccount == forPerson) {
+      throw new ConfigurationException(
+          ACCOUNT + ", " + USER, "one of them must be given" + (forPerson ? ", not both" : ""));
+    }
+    if (forPerson && DurationFlag.isGiven(arguments)) {
+      throw new ConfigurationException(
+          "--duration",
+          "static tokens do not expire; \"binnacle kubeconfig create\" makes credentials that do");
+    }
+    String token =
+        forPerson
+            ? addStaticToken(configuration, arguments)
+            : requestToken(configuration, arguments, environment);
+    OutputFlag.write(token + "\n", arguments, environment);
+    return ExitStatus.CLEAN;
+  }
+
+  private String addStaticToken(Configuration configuration, Arguments arguments)
+      throws SpiException {
+    Path file =
+        configuration
+            .path(Setting.TOKEN_AUTH_FILE)
+            .orElseThrow(
+                () ->
+                    new ConfigurationException(
+                        Setting.TOKEN_AUTH_FILE.flag(),
+                        "must be given: the file of static tokens that the server reads"));
+    return new StaticTokens(file, random).add(arguments.get(USER), arguments.list(GROUP));
+  }
+
+  private static String requestToken(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    String account = arguments.get(ACCOUNT);
+    if (!account.matches("[a-z0-9.-]+/[a-z0-9.-]+")) {
+      throw new ConfigurationException(ACCOUNT, "\"" + account + "\" is not NAMESPACE/NAME");
+    }
+    String namespace = account.substring(0, account.indexOf('/'));
+    String name = account.substring(account.indexOf('/') + 1);
+    ObjectValue.Builder spec =
+        ObjectValue.builder().put("expirationSeconds", DurationFlag.read(arguments).toSeconds());
+    List<String> audiences = arguments.list(AUDIENCE);
+    if (!audiences.isEmpty()) {
+      spec.put("audiences", new ListValue(audiences.stream().<Value>map(Value::of).toList()));
+    }
+    ObjectValue request =
+        ObjectValue.builder()
+            .put("apiVersion", "authentication.k8s.io/v1")
+            .put("kind", "TokenRequest")
+            .put("spec", spec.build())
+            .build();
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      return client
+          .post("/api/v1/namespaces/" + namespace + "/serviceaccounts/" + name + "/token", request)
+          .object()
+          .text("status", "token")
+          .orElse("");
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.binnacle.cli.command.credentials;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.kernel.plugin.ConfigDuration;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import java.time.Duration;
+
+/// The flag for how long credentials are valid.
+final class DurationFlag {
+  private static final String FLAG = "--duration";
+
+  private DurationFlag() {}
+
+  static Parameter of(String description, String defaultValue) {
+    return Parameter.flag(FLAG, "DURATION", description, defaultValue);
+  }
+
+  static boolean isGiven(Arguments arguments) {
+    return arguments.explicitFlags().contains(FLAG);
+  }
+
+  static Duration read(Arguments arguments) throws ConfigurationException {
+    String text = arguments.get(FLAG);
+    return ConfigDuration.parse(text)
+        .filter(Duration::isPositive)
+        .orElseThrow(
+            () ->
+                new ConfigurationException(
+                    FLAG, "\"" + text + "\" is not a duration such as 10m or 720h"));
+  }
+}

@@ -1,0 +1,85 @@
+package io.binnacle.cli.command.credentials;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.etcd.keyspace.ObjectAccess;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.EtcdPki;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Creates a certificate and a key for a client of the etcd endpoint.
+public final class EtcdClientCertificateCommand implements Command {
+  private static final String NAME = "NAME";
+  private static final String OUT_DIR = "--out-dir";
+  private static final String OBJECTS = "--objects";
+
+  /// The name is that of files too. A common name has at most 64 characters.
+  private static final Pattern NAME_FORM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
+
+  public static final List<Parameter> PARAMETERS =
+      List.of(
+          Parameter.positional(NAME, "the name of the user, and of the files"),
+          Parameter.flag(
+              OUT_DIR,
+              "DIR",
+              "the directory for NAME.crt and NAME.key; required",
+              Parameter.NO_DEFAULT),
+          Parameter.flag(
+              OBJECTS,
+              "ACCESS",
+              "what the client reads of the API's objects: none, stored or decoded",
+              "none"),
+          DurationFlag.of("how long the certificate is valid", "8760h"));
+
+  private final Clock clock;
+
+  public EtcdClientCertificateCommand(Clock clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    String name = arguments.get(NAME);
+    if (!NAME_FORM.matcher(name).matches()) {
+      throw new ConfigurationException(
+          NAME, "must be at most 64 letters, digits and ._@-, and begin with a letter or a digit");
+    }
+    if (arguments.get(OUT_DIR).isEmpty()) {
+      throw new ConfigurationException(OUT_DIR, "must be given: the directory for the two files");
+    }
+    Path output = arguments.path(OUT_DIR);
+    EtcdPki.writeClient(
+        Path.of(configuration.text(Setting.DATA_DIR)).resolve("pki"),
+        name,
+        organizations(arguments.get(OBJECTS)),
+        DurationFlag.read(arguments),
+        output,
+        clock);
+    environment
+        .out()
+        .println(
+            "wrote " + output.resolve(name + ".crt") + " and " + output.resolve(name + ".key"));
+    return ExitStatus.CLEAN;
+  }
+
+  private static List<String> organizations(String access) throws ConfigurationException {
+    return switch (access) {
+      case "none" -> List.of();
+      case "stored" -> List.of(ObjectAccess.STORED_ORGANIZATION);
+      case "decoded" -> List.of(ObjectAccess.DECODED_ORGANIZATION);
+      default ->
+          throw new ConfigurationException(
+              OBJECTS, "\"" + access + "\" is not none, stored or decoded");
+    };
+  }
+}

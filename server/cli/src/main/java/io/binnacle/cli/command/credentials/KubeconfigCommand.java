@@ -1,0 +1,40 @@
+package io.binnacle.cli.command.credentials;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.files.FileErrors;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/// Prints the admin kubeconfig that the server wrote.
+public final class KubeconfigCommand {
+  private KubeconfigCommand() {}
+
+  public static int run(Configuration configuration, CommandEnvironment environment)
+      throws StartException {
+    Path file = TargetServer.adminKubeconfig(configuration);
+    try {
+      environment.out().print(Files.readString(file));
+      environment.out().flush();
+      return ExitStatus.CLEAN;
+    } catch (NoSuchFileException e) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          configuration.sourceOf(Setting.DATA_DIR)
+              + ": there is no "
+              + file
+              + "; a server makes it at its first start",
+          e);
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, file + ": cannot be read: " + FileErrors.reason(e), e);
+    }
+  }
+}

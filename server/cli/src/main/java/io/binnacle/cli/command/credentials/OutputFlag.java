@@ -1,0 +1,42 @@
+package io.binnacle.cli.command.credentials;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.OutputFile;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.files.FileErrors;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// The flag that names a file to which a command writes credentials instead of to standard output.
+final class OutputFlag {
+  static final Parameter PARAMETER =
+      Parameter.flag(
+          "--output",
+          "FILE",
+          "the file to write, readable by its owner alone; standard output if unset",
+          Parameter.NO_DEFAULT);
+
+  private OutputFlag() {}
+
+  static void write(String credentials, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    if (!arguments.explicitFlags().contains(PARAMETER.name())) {
+      environment.out().print(credentials);
+      environment.out().flush();
+      return;
+    }
+    Path file = arguments.path(PARAMETER.name());
+    try {
+      OutputFile.of(file).write(credentials, environment);
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          PARAMETER.name() + " " + file + ": cannot be written: " + FileErrors.reason(e),
+          e);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.OutputFile;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.backup.BackupInput;
+import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.cluster.backup.BackupOutput;
+import io.binnacle.files.FileErrors;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Optional;
+
+/// Downloads a backup from a server. The backup is verified during the download and, with a key,
+/// encrypted before it is written to disk.
+public final class BackupCommand {
+  public static final String FILE = "FILE";
+
+  private static final String STANDARD_OUTPUT = "-";
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  private BackupCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    String name = arguments.get(FILE);
+    Optional<BackupKey> key = BackupKeyFlag.readKey(arguments);
+    if (key.isEmpty() && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {
+      // An unset shell variable must not cause Secrets to be written in plain text.
+      throw SpiException.misconfigured(
+          BackupKeyFlag.FLAG + ": the path is empty; a backup without the flag is not encrypted");
+    }
+    Optional<OutputFile> file =
+        name.equals(STANDARD_OUTPUT) ? Optional.empty() : Optional.of(outputFile(arguments));
+    try (ApiClient client = TargetServer.client(configuration, environment);
+        BackupInput input = openBackup(client)) {
+      if (file.isEmpty()) {
+        copy(client.server(), input, environment.out(), key);
+        return environment.out().checkError() ? ExitStatus.FAILURE : ExitStatus.CLEAN;
+      }
+      file.get().write(out -> copy(client.server(), input, out, key), environment);
+      file.get()
+          .messages(environment)
+          .println(
+              name
+                  + ": revision "
+                  + input.revision()
+                  + ", store "
+                  + input.header().store()
+                  + (key.isPresent() ? ", encrypted" : ""));
+      return ExitStatus.CLEAN;
+    } catch (IOException e) {
+      throw BackupException.of(name, e);
+    }
+  }
+
+  /// Returns the file to write, checked before the download begins.
+  static OutputFile outputFile(Arguments arguments) throws SpiException {
+    Path file = arguments.path(FILE);
+    Path folder = file.toAbsolutePath().getParent();
+    if (Files.isDirectory(file) || folder == null) {
+      throw SpiException.misconfigured(file + ": is a directory; name a file in it");
+    }
+    if (!Files.isDirectory(folder)) {
+      throw SpiException.misconfigured(file + ": there is no directory " + folder);
+    }
+    try {
+      return OutputFile.of(file);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be written: " + FileErrors.reason(e));
+    }
+  }
+
+  static BackupInput openBackup(ApiClient client) throws SpiException {
+    Optional<BackupKey> noKey = Optional.empty(); // Servers send backups that are not encrypted.
+    try {
+      return new BackupInput(client.stream("/binnacle/backup"), noKey);
+    } catch (IOException e) {
+      throw BackupException.of(client.server(), e);
+    }
+  }
+
+  private static void copy(
+      String server, BackupInput input, OutputStream to, Optional<BackupKey> key)
+      throws IOException {
+    BackupOutput backup = new BackupOutput(to, input.header(), key, new SecureRandom());
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (int read = read(server, input, buffer); read >= 0; read = read(server, input, buffer)) {
+      backup.write(buffer, 0, read);
+    }
+    backup.finish(input.revision());
+  }
+
+  /// Reads the next bytes of the download. An error names the server, not the file that is written.
+  private static int read(String server, BackupInput input, byte[] buffer) throws IOException {
+    try {
+      return input.read(buffer, 0, buffer.length);
+    } catch (IOException e) {
+      BackupException failure = BackupException.of(server, e);
+      throw new IOException(failure.getMessage(), failure);
+    }
+  }
+}

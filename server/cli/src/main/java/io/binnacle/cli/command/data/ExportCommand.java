@@ -1,0 +1,116 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.OutputFile;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.cluster.backup.BackupInput;
+import io.binnacle.cluster.migration.ObjectExport;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
+import io.binnacle.etcd.snapshot.SnapshotExport;
+import io.binnacle.etcd.snapshot.SnapshotWriter;
+import io.binnacle.etcd.snapshot.StoreState;
+import io.binnacle.mvcc.Backup;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Writes a snapshot for etcd, by converting a backup: a file, or one that a server makes now.
+public final class ExportCommand {
+  public static final Parameter BACKUP =
+      Parameter.flag(
+          "--backup", "FILE", "a backup to convert, without a server", Parameter.NO_DEFAULT);
+
+  private ExportCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    if (arguments.get(BackupCommand.FILE).equals("-")) {
+      throw SpiException.misconfigured("-: a snapshot is not written to standard output");
+    }
+    boolean convertsFile = arguments.explicitFlags().contains(BACKUP.name());
+    if (!convertsFile && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {
+      throw SpiException.misconfigured(
+          "--key-file: only decrypts --backup; snapshots are not encrypted");
+    }
+    Path file = arguments.path(BackupCommand.FILE);
+    OutputFile output = BackupCommand.outputFile(arguments);
+    Backup backup = convertsFile ? readFile(arguments, file) : download(configuration, environment);
+    List<Entry> objects = ObjectExport.objects(backup.entries());
+    EtcdSnapshot state =
+        SnapshotExport.fromStore(
+            new StoreState(backup.revision(), backup.entries(), backup.leases()), objects);
+    try {
+      output.write(new SnapshotWriter(state)::writeTo, environment);
+    } catch (IOException e) {
+      throw BackupException.of(file.toString(), e);
+    }
+    output
+        .messages(environment)
+        .println(
+            file
+                + ": revision "
+                + state.revision()
+                + ", "
+                + objects.size()
+                + " objects, "
+                + (state.entries().size() - objects.size())
+                + " other keys");
+    return ExitStatus.CLEAN;
+  }
+
+  private static Backup readFile(Arguments arguments, Path snapshot) throws SpiException {
+    if (arguments.get(BACKUP.name()).isEmpty()) {
+      throw SpiException.misconfigured(BACKUP.name() + ": the path is empty");
+    }
+    Path file = arguments.path(BACKUP.name());
+    try (BackupInput input = BackupFile.open(file, BackupKeyFlag.readKey(arguments))) {
+      if (Files.exists(snapshot) && Files.isSameFile(file, snapshot)) {
+        throw SpiException.misconfigured(snapshot + ": the snapshot would replace the backup");
+      }
+      return read(file.toString(), input);
+    } catch (IOException e) {
+      throw BackupException.of(file.toString(), e);
+    }
+  }
+
+  private static Backup download(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      try (BackupInput input = BackupCommand.openBackup(client)) {
+        return read(client.server(), input);
+      } catch (IOException e) {
+        throw BackupException.of(client.server(), e);
+      }
+    }
+  }
+
+  private static Backup read(String source, BackupInput input) throws IOException, SpiException {
+    try {
+      Backup backup = Backup.read(input);
+      input.verifyRest();
+      return backup;
+    } catch (StorageException e) {
+      throw new SpiException(
+          e.kind(),
+          e.code(),
+          source
+              + ": the store "
+              + input.header().store()
+              + " cannot be exported: "
+              + e.getMessage(),
+          e);
+    }
+  }
+}

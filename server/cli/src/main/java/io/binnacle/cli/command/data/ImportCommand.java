@@ -1,0 +1,136 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.EncryptionSettings;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.migration.ObjectImport;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
+import io.binnacle.etcd.snapshot.SnapshotException;
+import io.binnacle.etcd.snapshot.SnapshotImport;
+import io.binnacle.etcd.snapshot.SnapshotReader;
+import io.binnacle.etcd.snapshot.StoreState;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.EncryptionOptions;
+import io.binnacle.server.OfflineEncryption;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.transport.tls.ImportedPki;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Fills an empty data directory from a snapshot of etcd. Everything is read and converted before
+/// anything is written.
+public final class ImportCommand implements Command {
+  private static final String SNAPSHOT = "--etcd-snapshot";
+  private static final String PKI = "--pki";
+
+  public static final List<Parameter> PARAMETERS =
+      List.of(
+          Parameter.flag(SNAPSHOT, "FILE", "the snapshot; required", Parameter.NO_DEFAULT),
+          Parameter.flag(
+              PKI,
+              "DIR",
+              "kubeadm's folder with the authorities and service account keys to take over",
+              Parameter.NO_DEFAULT),
+          RestoreCommand.BUMP_PARAMETER);
+
+  private final Clock clock;
+  private final RandomGenerator random;
+
+  /// @param random a cryptographically strong source
+  public ImportCommand(Clock clock, RandomGenerator random) {
+    this.clock = clock;
+    this.random = random;
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    if (arguments.get(SNAPSHOT).isEmpty()) {
+      throw SpiException.misconfigured(
+          SNAPSHOT + " FILE is needed; \"etcdctl snapshot save FILE\" makes that");
+    }
+    Path file = arguments.path(SNAPSHOT);
+    long bump = RestoreCommand.bump(arguments.get(RestoreCommand.BUMP));
+    boolean isStoreOnly = configuration.isTrue(Setting.STORE_ONLY);
+    Optional<ImportedPki> pki = readPki(arguments, isStoreOnly);
+    ExtensionChoice store =
+        EnabledExtensions.storage(configuration, configuration.text(Setting.STORE));
+    ImportTarget target = new ImportTarget(configuration, store, pki);
+    target.requireEmpty();
+    ImportReport report = new ImportReport(configuration, environment, pki);
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
+        SnapshotReader snapshot = SnapshotReader.open(file)) {
+      if (!snapshot.hasChecksum()) {
+        environment.warn(file + ": it has no checksum, so damage within values goes unnoticed");
+      }
+      EtcdSnapshot all = snapshot.state();
+      Optional<ObjectImport.Result> objects =
+          isStoreOnly ? Optional.empty() : Optional.of(convertObjects(all, configuration));
+      EtcdSnapshot ofClients =
+          objects
+              .map(
+                  result ->
+                      new EtcdSnapshot(all.revision(), result.others(), all.leases(), all.auth()))
+              .orElse(all);
+      List<Entry> ofServer = objects.map(ObjectImport.Result::entries).orElse(List.of());
+      StoreState contents = SnapshotImport.toStore(ofClients, ofServer, random);
+      target.fill(contents, bump, plugins);
+      report.print(store.name(), bump, ofClients, objects);
+    } catch (SnapshotException e) {
+      throw new SpiException(e.kind(), e.code(), file + ": " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw BackupException.of(file.toString(), e);
+    }
+    return ExitStatus.CLEAN;
+  }
+
+  private static Optional<ImportedPki> readPki(Arguments arguments, boolean isStoreOnly)
+      throws SpiException {
+    if (!arguments.explicitFlags().contains(PKI)) {
+      return Optional.empty();
+    }
+    if (arguments.get(PKI).isEmpty()) {
+      throw SpiException.misconfigured(PKI + ": the path is empty");
+    }
+    Path directory = arguments.path(PKI);
+    return Optional.of(
+        isStoreOnly ? ImportedPki.readOfEtcd(directory) : ImportedPki.read(directory));
+  }
+
+  private ObjectImport.Result convertObjects(EtcdSnapshot etcd, Configuration configuration)
+      throws SpiException {
+    EncryptionOptions options = EncryptionSettings.of(configuration);
+    if (options.encryptsSecrets() || options.keyProvider().isPresent()) {
+      // Otherwise Secrets would be stored in plain text against the operator's wish.
+      throw SpiException.misconfigured(
+          "import encrypts by --encryption-provider-config alone; leave out --encrypt-secrets and"
+              + " key providers. For a cluster without that file, start the server with them"
+              + " afterwards, and run \"secrets reencrypt\"");
+    }
+    try (OfflineEncryption encryption =
+        OfflineEncryption.open(options.configurationFile(), clock)) {
+      ObjectImport.Result result =
+          ObjectImport.convert(etcd.entries(), etcd.revision(), encryption.values(), clock, random);
+      if (result.objects() == 0) {
+        throw SpiException.misconfigured(
+            "the snapshot has no objects of Kubernetes below /registry/; --store-only takes its"
+                + " keys as they are");
+      }
+      return result;
+    }
+  }
+}

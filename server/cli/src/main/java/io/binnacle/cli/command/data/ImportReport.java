@@ -1,0 +1,105 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cluster.migration.ClusterSettings;
+import io.binnacle.cluster.migration.ObjectImport;
+import io.binnacle.etcd.snapshot.EtcdSnapshot;
+import io.binnacle.transport.tls.ImportedPki;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+
+/// Prints what an import has taken over, and which flags the server then needs.
+final class ImportReport {
+  private final Configuration configuration;
+  private final CommandEnvironment environment;
+  private final PrintStream out;
+  private final Optional<ImportedPki> pki;
+
+  ImportReport(
+      Configuration configuration, CommandEnvironment environment, Optional<ImportedPki> pki) {
+    this.configuration = configuration;
+    this.environment = environment;
+    this.out = environment.out();
+    this.pki = pki;
+  }
+
+  /// @param ofClients what etcd's clients have now
+  /// @param objects empty for a store without an API server
+  void print(
+      String store,
+      long revisionBump,
+      EtcdSnapshot ofClients,
+      Optional<ObjectImport.Result> objects) {
+    objects.ifPresent(result -> result.findings().forEach(this::printFinding));
+    pki.ifPresent(
+        files -> out.println("taken over into pki: " + String.join(" ", files.fileNames())));
+    out.println(
+        configuration.text(Setting.DATA_DIR)
+            + ": imported revision "
+            + ofClients.revision()
+            + " as "
+            + (ofClients.revision() + revisionBump)
+            + ", store "
+            + store
+            + ": "
+            + objects.map(result -> result.objects() + " objects, ").orElse("")
+            + ofClients.entries().size()
+            + " keys of etcd's clients, "
+            + ofClients.auth().users().size()
+            + " users"
+            + (ofClients.auth().isEnabled() ? " (authentication is on)" : ""));
+    out.println("start the server with");
+    printFlag(Setting.DATA_DIR, List.of(configuration.text(Setting.DATA_DIR)));
+    printFlag(Setting.STORE, List.of(store));
+    if (objects.isEmpty()) {
+      out.println("  " + Setting.STORE_ONLY.flag());
+      return;
+    }
+    printFlags(objects.get().settings());
+    if (pki.isEmpty()) {
+      environment.warn(
+          "without --pki the server makes new authorities and keys: the cluster's kubeconfigs,"
+              + " nodes and tokens will not work");
+    }
+  }
+
+  private void printFinding(ObjectImport.Finding finding) {
+    String outcome =
+        switch (finding.outcome()) {
+          case INVALID -> "taken over, not valid";
+          case NOT_SERVED -> "kept, not served";
+          case DROPPED -> "dropped, the old servers' own";
+        };
+    String reason = finding.reason().isEmpty() ? "" : ": " + finding.reason();
+    out.println(outcome + ": " + finding.key() + reason.replaceAll("\\p{Cntrl}", " "));
+  }
+
+  private void printFlags(ClusterSettings settings) {
+    printRequiredFlag(Setting.SERVICE_CLUSTER_IP_RANGE, settings.serviceRanges());
+    printRequiredFlag(Setting.SERVICE_ACCOUNT_ISSUER, settings.issuers());
+    printFlag(Setting.API_AUDIENCES, settings.audiences());
+    printFlag(Setting.TLS_SAN, pki.map(ImportedPki::servingNames).orElse(List.of()));
+    printFlag(
+        Setting.ENCRYPTION_PROVIDER_CONFIG,
+        configuration.path(Setting.ENCRYPTION_PROVIDER_CONFIG).map(String::valueOf).stream()
+            .toList());
+    // As kubeadm starts kube-apiserver: kubelets depend on both.
+    printFlag(Setting.AUTHORIZATION_MODE, List.of("Node", "RBAC"));
+    out.println("  " + Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH.flag());
+  }
+
+  private void printRequiredFlag(Setting setting, List<String> values) {
+    printFlag(
+        setting,
+        values.isEmpty() ? List.of("(as kube-apiserver had it; not in the snapshot)") : values);
+  }
+
+  private void printFlag(Setting setting, List<String> values) {
+    if (!values.isEmpty()) {
+      out.println("  " + setting.flag() + " " + String.join(",", values));
+    }
+  }
+}

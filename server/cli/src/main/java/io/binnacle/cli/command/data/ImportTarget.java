@@ -1,0 +1,113 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.datadirectory.StagedRestore;
+import io.binnacle.etcd.snapshot.StoreState;
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.mvcc.Backup;
+import io.binnacle.mvcc.EntryTree;
+import io.binnacle.mvcc.StoreRevision;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.server.StartException;
+import io.binnacle.server.StoreOnlyData;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.transport.tls.ImportedPki;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The data directory that an import fills. After a failure it has nothing of the import.
+final class ImportTarget {
+  private static final String PKI = "pki";
+
+  private final Configuration configuration;
+  private final Path path;
+  private final ExtensionChoice store;
+  private final Optional<ImportedPki> pki;
+
+  ImportTarget(Configuration configuration, ExtensionChoice store, Optional<ImportedPki> pki) {
+    this.configuration = configuration;
+    this.path = Path.of(configuration.text(Setting.DATA_DIR));
+    this.store = store;
+    this.pki = pki;
+  }
+
+  void requireEmpty() throws SpiException {
+    RestoreCommand.requireNoStore(configuration, path);
+    // An interrupted import of release 0.2.0 left its keys, which `writePki` compares.
+    if (pki.isPresent()
+        && Files.exists(path.resolve(PKI))
+        && !new StagedRestore(path).isInterrupted()) {
+      throw pkiExists();
+    }
+  }
+
+  private SpiException pkiExists() {
+    return SpiException.misconfigured(
+        "--pki: " + path.resolve(PKI) + " exists; name a data directory without it");
+  }
+
+  void fill(StoreState contents, long revisionBump, PluginRegistry plugins) throws SpiException {
+    String source = configuration.sourceOf(Setting.DATA_DIR);
+    try (DataDirectory directory = DataDirectory.open(path, source)) {
+      requireEmpty();
+      new StagedRestore(directory.path())
+          .run(
+              store.name(),
+              staging -> {
+                if (configuration.isTrue(Setting.STORE_ONLY)) {
+                  StoreOnlyData.mark(staging);
+                }
+                if (pki.isPresent()) {
+                  writePki(pki.get(), staging.resolve(PKI));
+                }
+                restore(staging, contents, revisionBump, plugins);
+              });
+    } catch (IOException e) {
+      throw DataDirectory.unusable(source, path, e);
+    }
+  }
+
+  private void writePki(ImportedPki imported, Path directory) throws IOException, SpiException {
+    imported.writeTo(directory);
+    for (String name : imported.fileNames()) {
+      Path existing = path.resolve(PKI).resolve(name);
+      if (Files.exists(existing) && Files.mismatch(existing, directory.resolve(name)) >= 0) {
+        throw pkiExists();
+      }
+    }
+  }
+
+  /// Only a restore gives a store keys with revisions of the caller's choice.
+  private void restore(Path staging, StoreState contents, long revisionBump, PluginRegistry plugins)
+      throws IOException, SpiException {
+    Path backup = staging.resolve("import.backup");
+    StoreRevision revision =
+        new StoreRevision(contents.revision(), EntryTree.of(contents.entries()), List.of());
+    DurableFile.write(
+        backup,
+        staging.resolve("import.backup.new"),
+        ReadAccess.OWNER,
+        out -> Backup.write(revision, new TreeMap<>(contents.leaseMillis()), out));
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(backup));
+        OfflineStore empty = OfflineStore.of(staging, store, plugins)) {
+      empty.restoreImported(in, revisionBump);
+    } catch (StorageException e) {
+      throw new StartException(
+          e.kind(), "the store " + store.name() + " refuses the import: " + e.getMessage(), e);
+    } finally {
+      Files.delete(backup);
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.StoppedStore;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Salvage;
+import java.io.PrintStream;
+import java.nio.file.Path;
+
+/// Moves the data of a stopped node into another store, within its data directory.
+public final class MigrateCommand {
+  public static final Parameter TO =
+      Parameter.flag(
+          "--to", "STORE", "the new store: raft-mapdb or h2; required", Parameter.NO_DEFAULT);
+
+  private MigrateCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    ExtensionChoice target = target(configuration, arguments);
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+      requireDurable(Path.of(configuration.text(Setting.DATA_DIR)), target, plugins);
+      try (StoppedStore source = StoppedStore.open(configuration, plugins)) {
+        migrate(source, target, environment.out());
+      }
+    }
+    if (configuration.isSet(Setting.STORE)
+        && !configuration.text(Setting.STORE).equals(target.name())) {
+      environment.warn(
+          configuration.sourceOf(Setting.STORE)
+              + ": change it to "
+              + target.name()
+              + " before you start the server");
+    }
+    return ExitStatus.CLEAN;
+  }
+
+  private static void migrate(StoppedStore source, ExtensionChoice target, PrintStream out)
+      throws SpiException {
+    if (source.store().name().equals(target.name())) {
+      out.println(source.data() + ": holds a store of " + target.name() + " already");
+      return;
+    }
+    // No revision is lost, so a client that has seen the newest one can go on from it.
+    long revisionBump = 0;
+    StoppedStore.Replaced replaced =
+        source.replace(target, revisionBump, state -> requireAlone(source.data(), state));
+    out.printf(
+        "%s: migrated from %s to %s: revision %s, %s keys%n",
+        source.data(),
+        source.store().name(),
+        target.name(),
+        replaced.state().revision(),
+        replaced.state().keys());
+    out.printf(
+        "Start the server with --store %s. When it works, delete the old store: %s%n",
+        target.name(), replaced.previous());
+  }
+
+  private static ExtensionChoice target(Configuration configuration, Arguments arguments)
+      throws SpiException {
+    String name = arguments.get(TO.name());
+    if (name.isEmpty()) {
+      throw SpiException.misconfigured(TO.name() + " STORE is needed: raft-mapdb or h2");
+    }
+    ExtensionChoice configured =
+        EnabledExtensions.choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE);
+    return new ExtensionChoice(name, configured.section(), configured.path(), TO.name());
+  }
+
+  private static void requireDurable(Path data, ExtensionChoice target, PluginRegistry plugins)
+      throws SpiException {
+    try (OfflineStore store = OfflineStore.of(data, target, plugins)) {
+      if (!store.keepsRestoredData()) {
+        throw SpiException.misconfigured(
+            TO.name() + " " + target.name() + ": this store keeps nothing, or takes no backups");
+      }
+    }
+  }
+
+  /// One member may lack writes, and the others would go on without it.
+  private static void requireAlone(Path data, Salvage state) throws SpiException {
+    if (state.replica().isPresent()) {
+      throw SpiException.misconfigured(
+          data
+              + " belongs to a cluster with other members ("
+              + String.join(", ", state.replica().get().others().keySet())
+              + "); start it and take them out with \"binnacle member remove\" first");
+    }
+  }
+}

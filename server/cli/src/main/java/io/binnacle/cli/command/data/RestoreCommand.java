@@ -1,0 +1,97 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.datadirectory.StagedRestore;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// Restores a backup into an empty data directory.
+public final class RestoreCommand {
+  static final String BUMP = "--revision-bump";
+
+  /// The default is more than the number of revisions that a store can have written since any
+  /// useful backup.
+  public static final Parameter BUMP_PARAMETER =
+      Parameter.flag(
+          BUMP,
+          "N",
+          "how far to advance the revision, beyond all that clients may have seen",
+          "1000000000");
+
+  private RestoreCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    long bump = bump(arguments.get(BUMP));
+    VerifiedBackup backup =
+        VerifiedBackup.read(arguments.path(BackupCommand.FILE), BackupKeyFlag.readKey(arguments));
+    ExtensionChoice store = store(configuration, backup);
+    Path path = Path.of(configuration.text(Setting.DATA_DIR));
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+      // Checked before anything is written, and again once the directory is locked.
+      requireNoStore(configuration, path);
+      try (DataDirectory directory =
+          DataDirectory.open(path, configuration.sourceOf(Setting.DATA_DIR))) {
+        requireNoStore(configuration, path);
+        new StagedRestore(directory.path())
+            .run(store.name(), staging -> backup.restore(staging, store, plugins, bump));
+      } catch (IOException e) {
+        throw new StartException(
+            ErrorKind.UNAVAILABLE, path + ": cannot be written: " + FileErrors.reason(e, path), e);
+      }
+    }
+    environment
+        .out()
+        .println(
+            path
+                + ": restored revision "
+                + backup.revision()
+                + " as "
+                + (backup.revision() + bump)
+                + ", store "
+                + store.name());
+    return ExitStatus.CLEAN;
+  }
+
+  static long bump(String text) throws StartException {
+    if (!text.matches("\\d{1,15}")) {
+      throw new StartException(
+          ErrorKind.CALLER, BUMP + ": \"" + text + "\" is not a number from 0 to 999999999999999");
+    }
+    return Long.parseLong(text);
+  }
+
+  static void requireNoStore(Configuration configuration, Path path) throws StartException {
+    if (DataDirectory.hasStore(path) && !new StagedRestore(path).isInterrupted()) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          configuration.sourceOf(Setting.DATA_DIR)
+              + " "
+              + path
+              + ": "
+              + OfflineStore.directory(path)
+              + " holds a store; name a directory without one");
+    }
+  }
+
+  /// The configured store, or else the one in the backup.
+  static ExtensionChoice store(Configuration configuration, VerifiedBackup backup) {
+    return EnabledExtensions.storage(configuration, backup.header().store());
+  }
+}

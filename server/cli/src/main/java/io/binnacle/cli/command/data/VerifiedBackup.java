@@ -1,0 +1,49 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.cluster.backup.BackupHeader;
+import io.binnacle.cluster.backup.BackupInput;
+import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// A backup file that has been read and verified completely.
+///
+/// @param revision the revision of the store in the backup
+record VerifiedBackup(Path file, Optional<BackupKey> key, BackupHeader header, long revision) {
+
+  /// Reads and verifies the whole file.
+  ///
+  /// @throws BackupException naming the file and the error
+  static VerifiedBackup read(Path file, Optional<BackupKey> key) throws BackupException {
+    try (BackupInput in = BackupFile.open(file, key)) {
+      in.verifyRest();
+      return new VerifiedBackup(file, key, in.header(), in.revision());
+    } catch (IOException e) {
+      throw BackupException.of(file.toString(), e);
+    }
+  }
+
+  /// Restores the backup into the empty store of a data directory.
+  void restore(Path dataDirectory, ExtensionChoice store, PluginRegistry plugins, long revisionBump)
+      throws SpiException {
+    try (BackupInput in = BackupFile.open(file, key);
+        OfflineStore emptyStore = OfflineStore.of(dataDirectory, store, plugins)) {
+      emptyStore.restore(in, revisionBump);
+    } catch (IOException e) {
+      throw BackupException.of(file.toString(), e);
+    } catch (BackupException e) {
+      throw e;
+    } catch (SpiException e) {
+      throw new StartException(
+          e.kind(), file + ": the store " + store.name() + " refuses it: " + e.getMessage(), e);
+    }
+  }
+}

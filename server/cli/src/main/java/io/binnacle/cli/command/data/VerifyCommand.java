@@ -1,0 +1,111 @@
+package io.binnacle.cli.command.data;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.datadirectory.StagedRestore;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Verifies a backup, or the store of a data directory that no server uses.
+public final class VerifyCommand {
+  public static final String SUBJECT = "FILE|DIR";
+
+  private VerifyCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    Path subject = arguments.path(SUBJECT);
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+      String summary =
+          Files.isDirectory(subject)
+              ? verifyDirectory(subject, configuration, plugins)
+              : verifyBackup(
+                  VerifiedBackup.read(subject, BackupKeyFlag.readKey(arguments)),
+                  configuration,
+                  plugins);
+      environment.out().println(subject + ": good: " + summary);
+      return ExitStatus.CLEAN;
+    }
+  }
+
+  private static String verifyDirectory(
+      Path path, Configuration configuration, PluginRegistry plugins) throws SpiException {
+    new StagedRestore(path).requireNotInterrupted();
+    if (!DataDirectory.hasStore(path)) {
+      throw new StartException(
+          ErrorKind.CALLER, path + ": there is no store in " + OfflineStore.directory(path));
+    }
+    List<String> damages;
+    ExtensionChoice choice;
+    try (DataDirectory directory = DataDirectory.open(path, "verify")) {
+      String storeName = DataDirectory.storeIn(path, configuration.text(Setting.STORE));
+      choice = EnabledExtensions.storage(configuration, storeName);
+      directory.requireStore(choice.name(), configuration.sourceOf(Setting.STORE));
+      try (OfflineStore store = OfflineStore.of(directory.path(), choice, plugins)) {
+        damages = store.verify();
+      }
+    } catch (StartException e) {
+      throw e;
+    } catch (SpiException e) {
+      throw new StartException(e.kind(), path + ": " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, path + ": cannot be released: " + FileErrors.reason(e), e);
+    }
+    if (!damages.isEmpty()) {
+      throw new StartException(
+          ErrorKind.CORRUPT, path + ": damaged: " + String.join("; ", damages));
+    }
+    return "store " + choice.name();
+  }
+
+  /// Restores the backup into a temporary store, since only that shows that it is usable.
+  private static String verifyBackup(
+      VerifiedBackup backup, Configuration configuration, PluginRegistry plugins)
+      throws SpiException {
+    ExtensionChoice choice = RestoreCommand.store(configuration, backup);
+    StorageStatus status;
+    try {
+      Path temporary = Files.createTempDirectory("binnacle-verify-");
+      boolean ephemeral = true;
+      long revisionBump = 0;
+      try (DataDirectory directory = DataDirectory.open(temporary, ephemeral, "verify")) {
+        backup.restore(directory.path(), choice, plugins, revisionBump);
+        try (OfflineStore store = OfflineStore.of(directory.path(), choice, plugins)) {
+          status = store.loadStatus();
+        }
+      }
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          backup.file() + ": cannot be restored temporarily: " + FileErrors.reason(e),
+          e);
+    }
+    return "revision "
+        + backup.revision()
+        + ", "
+        + status.keys()
+        + " keys, store "
+        + choice.name()
+        + ", made "
+        + backup.header().created()
+        + (backup.key().isPresent() ? ", encrypted" : "");
+  }
+}

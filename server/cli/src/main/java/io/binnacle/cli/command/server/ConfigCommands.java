@@ -1,0 +1,103 @@
+package io.binnacle.cli.command.server;
+
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.configuration.SettingValue;
+import io.binnacle.cli.datadirectory.DataDirectoryCheck;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.BindAddressCheck;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.EtcdSettings;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cli.settings.ServerSettings;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.StartCheck;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Prints and checks the configuration.
+public final class ConfigCommands {
+  private ConfigCommands() {}
+
+  /// Prints YAML that is a valid configuration file; comments name the source of each value.
+  public static int print(Configuration configuration, CommandEnvironment environment) {
+    for (Setting setting : Setting.values()) {
+      SettingValue value = configuration.value(setting);
+      environment
+          .out()
+          .printf("%-50s # %s%n", setting.key() + ": " + toYaml(setting, value), value.origin());
+    }
+    for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
+      ObjectValue sections = configuration.sections(point);
+      if (!sections.isEmpty()) {
+        environment.out().printf("%-50s # %s%n", point.key() + ":", configuration.fileName());
+        for (String name : sections.names()) {
+          ObjectValue section = sections.object(name).orElse(ObjectValue.empty());
+          environment.out().println("  " + quoted(name) + ": " + JsonWriter.text(section));
+        }
+      }
+    }
+    return ExitStatus.CLEAN;
+  }
+
+  private static String toYaml(Setting setting, SettingValue value) {
+    if (setting.isSecret() && !value.text().isEmpty()) {
+      return "(hidden)";
+    }
+    return switch (setting.kind()) {
+      case PORT, BOOLEAN, COUNT, NUMBER, RATE -> value.text();
+      case LIST, HOSTS, REPEATED ->
+          "["
+              + String.join(
+                  ", ", setting.split(value.text()).stream().map(ConfigCommands::quoted).toList())
+              + "]";
+      case TEXT, HOST, PATH, CIDR, LEVEL, LOG_FORMAT, DURATION, DURATION_FROM_ZERO, BYTES ->
+          quoted(value.text());
+    };
+  }
+
+  /// JSON strings are valid YAML and cannot be mistaken for another type.
+  private static String quoted(String text) {
+    return JsonWriter.text(Value.of(text));
+  }
+
+  public static int check(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+      EnabledExtensions.checkSections(configuration, plugins);
+      boolean clusterNode = ServerSettings.isClusterNode(configuration);
+      EnabledExtensions extensions =
+          clusterNode
+              ? EnabledExtensions.of(configuration)
+              : DevCommand.enabledExtensions(configuration);
+      if (clusterNode) {
+        ServerCommand.check(configuration);
+      }
+      extensions.check(plugins);
+      EtcdSettings.check(configuration);
+      BindAddressCheck.run(configuration);
+      if (clusterNode) {
+        ServerCommand.checkStore(configuration, extensions.storage(), plugins);
+      }
+      DataDirectoryCheck.run(configuration, extensions.storage().name());
+      StartCheck.run(
+          ServerSettings.of(
+              configuration,
+              Path.of(configuration.text(Setting.DATA_DIR)),
+              clusterNode
+                  ? Optional.of(ServerCommand.peerSettings(configuration))
+                  : Optional.empty(),
+              extensions,
+              plugins),
+          plugins);
+      environment.out().println("the configuration is good");
+      return ExitStatus.CLEAN;
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.binnacle.cli.command.server;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.PeerSettings;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Runs a single server without a cluster.
+public final class DevCommand implements Command {
+  private final ServerRun server;
+
+  public DevCommand(ServerStarter starter) {
+    this.server = new ServerRun(starter);
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    EnabledExtensions extensions = enabledExtensions(configuration);
+    warnOfJoin(configuration, environment);
+    warnOfKubeconfig(configuration, environment);
+    return server.run(configuration, environment, extensions, new NoPeers());
+  }
+
+  /// Returns the extensions of a server without a cluster. If no store is configured, the store is
+  /// the one whose data the directory contains.
+  static EnabledExtensions enabledExtensions(Configuration configuration) throws SpiException {
+    return EnabledExtensions.of(
+        configuration,
+        DataDirectory.storeIn(
+            Path.of(configuration.text(Setting.DATA_DIR)), Setting.STORE.defaultValue()));
+  }
+
+  private static void warnOfJoin(Configuration configuration, CommandEnvironment environment) {
+    if (configuration.isSet(Setting.JOIN)) {
+      environment.warn(
+          configuration.sourceOf(Setting.JOIN)
+              + ": is ignored: \"dev\" runs one node alone; \"binnacle server\" joins a cluster");
+    }
+  }
+
+  /// Warns users who expect the kubeconfig to be written to the file that `--kubeconfig` names, as
+  /// other tools do.
+  private static void warnOfKubeconfig(
+      Configuration configuration, CommandEnvironment environment) {
+    Path ownKubeconfig = TargetServer.adminKubeconfig(configuration);
+    configuration
+        .path(Setting.KUBECONFIG)
+        .filter(
+            kubeconfig ->
+                configuration.sourceOf(Setting.KUBECONFIG).equals(Setting.KUBECONFIG.flag())
+                    && !kubeconfig.toAbsolutePath().equals(ownKubeconfig.toAbsolutePath()))
+        .ifPresent(
+            kubeconfig ->
+                environment.warn(
+                    "--kubeconfig: selects the server that commands connect to, so "
+                        + kubeconfig
+                        + " is not written; the kubeconfig of this server is "
+                        + ownKubeconfig));
+  }
+
+  /// A single server, which has no peers.
+  private record NoPeers() implements ServerRun.PeerSettingsProvider {
+    @Override
+    public void check(ExtensionChoice storage, PluginRegistry plugins) {}
+
+    @Override
+    public Optional<PeerSettings> peerSettings(Path dataDirectory) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.binnacle.cli.command.server;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.LoadedPlugin;
+import io.binnacle.kernel.plugin.PluginProblem;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.spi.SpiException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Lists the plugins with their versions, extensions and sources, marks the active extensions, and
+/// names the plugins that could not be loaded.
+public final class PluginsCommand {
+  private PluginsCommand() {}
+
+  public static int run(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+      EnabledExtensions enabledExtensions = EnabledExtensions.of(configuration);
+      TextTable table = new TextTable();
+      table.add("NAME", "VERSION", "OFFERS", "SOURCE");
+      for (LoadedPlugin plugin : plugins.plugins()) {
+        List<String> offers = new ArrayList<>();
+        for (LoadedPlugin.ProvidedExtension extension : plugin.extensions()) {
+          boolean active =
+              enabledExtensions.isEnabled(extension.point(), extension.name())
+                  || (extension.point().equals(ExtensionPoint.ENCRYPTION)
+                      && configuration
+                          .section(ExtensionPoint.ENCRYPTION, extension.name())
+                          .isPresent());
+          offers.add(extension.point() + "/" + extension.name() + (active ? " (active)" : ""));
+        }
+        table.add(plugin.name(), plugin.version(), String.join(", ", offers), plugin.source());
+      }
+      table.print(environment.out());
+      for (PluginProblem problem : plugins.problems()) {
+        environment.out().println("not loaded: " + problem);
+      }
+      return ExitStatus.CLEAN;
+    }
+  }
+}

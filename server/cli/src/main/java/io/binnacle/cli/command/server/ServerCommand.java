@@ -1,0 +1,191 @@
+package io.binnacle.cli.command.server;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.join.ClusterJoin;
+import io.binnacle.cli.join.JoinTarget;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.EtcdSettings;
+import io.binnacle.cluster.join.MemberName;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.AuthorityHash;
+import io.binnacle.transport.tls.PeerSettings;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+
+/// Runs one node of a cluster.
+public final class ServerCommand implements Command {
+  /// The settings that only a node that joins may have.
+  private static final List<Setting> JOIN_SETTINGS =
+      List.of(Setting.TOKEN, Setting.CA_HASH, Setting.LEARNER);
+
+  private final ServerRun server;
+
+  public ServerCommand(ServerStarter starter) {
+    this.server = new ServerRun(starter);
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    check(configuration);
+    return server.run(
+        configuration,
+        environment,
+        EnabledExtensions.of(configuration),
+        new ConfiguredPeers(configuration));
+  }
+
+  /// The network between members, as the configuration describes it.
+  private record ConfiguredPeers(Configuration configuration)
+      implements ServerRun.PeerSettingsProvider {
+    @Override
+    public void check(ExtensionChoice storage, PluginRegistry plugins) throws SpiException {
+      checkStore(configuration, storage, plugins);
+    }
+
+    @Override
+    public Optional<PeerSettings> peerSettings(Path dataDirectory) throws SpiException {
+      PeerSettings settings = ServerCommand.peerSettings(configuration);
+      Entrance entrance = beginOrJoinCluster(configuration, dataDirectory, settings);
+      return Optional.of(settings.withEntrance(entrance));
+    }
+  }
+
+  /// Checks that the store is replicated or shared, which joining a cluster requires.
+  static void checkStore(
+      Configuration configuration, ExtensionChoice storage, PluginRegistry plugins)
+      throws SpiException {
+    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    if (configuration.isSet(Setting.JOIN)
+        && !OfflineStore.supportsJoining(data, storage, plugins, peerSettings(configuration))) {
+      throw error(
+          configuration,
+          Setting.STORE,
+          "\"" + storage.name() + "\" is not replicated; --join needs a store that is");
+    }
+  }
+
+  /// Checks that the settings of a node are complete and consistent.
+  static void check(Configuration configuration) throws ConfigurationException {
+    if (configuration.isTrue(Setting.EPHEMERAL)) {
+      throw error(configuration, Setting.EPHEMERAL, "not allowed: a cluster node keeps its data");
+    }
+    if (!configuration.isSet(Setting.NAME)) {
+      throw error(configuration, Setting.NAME, "must be given: the node's name in the cluster");
+    }
+    if (!MemberName.isWellFormed(configuration.text(Setting.NAME))) {
+      throw error(configuration, Setting.NAME, MemberName.RULE);
+    }
+    if (configuration.number(Setting.PEER_PORT) == 0) {
+      throw error(configuration, Setting.PEER_PORT, "must not be 0: peers need a known port");
+    }
+    String bind = configuration.text(Setting.BIND_ADDRESS);
+    boolean allInterfaces = bind.equals("0.0.0.0") || bind.equals("::");
+    if (allInterfaces && !configuration.isSet(Setting.ADVERTISE_ADDRESS)) {
+      throw error(
+          configuration,
+          Setting.ADVERTISE_ADDRESS,
+          "must be given with --bind-address " + bind + ", which others cannot connect to");
+    }
+    checkInitAndJoin(configuration);
+  }
+
+  private static void checkInitAndJoin(Configuration configuration) throws ConfigurationException {
+    boolean joins = configuration.isSet(Setting.JOIN);
+    if (joins && configuration.isTrue(Setting.INIT)) {
+      throw error(configuration, Setting.JOIN, "cannot be given together with --init");
+    }
+    if (!joins) {
+      for (Setting setting : JOIN_SETTINGS) {
+        if (!configuration.text(setting).equals(setting.defaultValue())) {
+          throw error(configuration, setting, "has no meaning without --join");
+        }
+      }
+      return;
+    }
+    for (Setting required : List.of(Setting.TOKEN, Setting.CA_HASH)) {
+      if (!configuration.isSet(required)) {
+        throw error(configuration, required, "must be given with --join");
+      }
+    }
+    if (!AuthorityHash.isWellFormed(configuration.text(Setting.CA_HASH))) {
+      throw error(
+          configuration,
+          Setting.CA_HASH,
+          "must be sha256: and 64 hexadecimal digits in lower case");
+    }
+    parseJoinUrl(configuration); // Throws if the URL is invalid.
+  }
+
+  private static JoinTarget parseJoinUrl(Configuration configuration)
+      throws ConfigurationException {
+    return JoinTarget.parse(configuration.text(Setting.JOIN))
+        .orElseThrow(
+            () ->
+                error(
+                    configuration,
+                    Setting.JOIN,
+                    "\"" + configuration.text(Setting.JOIN) + "\" is not https://HOST:PORT"));
+  }
+
+  private static ConfigurationException error(
+      Configuration configuration, Setting setting, String why) {
+    return new ConfigurationException(configuration.sourceOf(setting), why);
+  }
+
+  /// Returns the settings for the network between members, for a node that begins a cluster. That
+  /// is enough for checks. When a server starts, `beginOrJoinCluster` finds out whether it joins a
+  /// cluster instead.
+  static PeerSettings peerSettings(Configuration configuration) {
+    String bind = configuration.text(Setting.BIND_ADDRESS);
+    String host =
+        configuration.isSet(Setting.ADVERTISE_ADDRESS)
+            ? configuration.text(Setting.ADVERTISE_ADDRESS)
+            : bind;
+    return new PeerSettings(
+        configuration.text(Setting.NAME),
+        new InetSocketAddress(bind, configuration.number(Setting.PEER_PORT)),
+        host,
+        new Entrance.Init());
+  }
+
+  /// Returns how this node gets into its cluster: by beginning it or by joining it. At the first
+  /// start with `--join`, asks the cluster to accept the node.
+  private static Entrance beginOrJoinCluster(
+      Configuration configuration, Path data, PeerSettings settings) throws SpiException {
+    ClusterJoin clusterJoin = new ClusterJoin(data, new SecureRandom());
+    if (clusterJoin.isMember()) {
+      return clusterJoin.recordedEntrance();
+    }
+    if (configuration.isTrue(Setting.INIT)) {
+      return new Entrance.Init();
+    }
+    if (!configuration.isSet(Setting.JOIN)) {
+      throw new ConfigurationException(
+          "--init or --join",
+          "one of them must be given: " + data + " holds no data of a cluster yet");
+    }
+    EtcdSettings.requireFreePorts(configuration);
+    return clusterJoin.join(
+        parseJoinUrl(configuration),
+        configuration.text(Setting.CA_HASH),
+        new ClusterJoin.Applicant(
+            configuration.text(Setting.TOKEN),
+            settings.name(),
+            settings.advertised(),
+            configuration.isTrue(Setting.LEARNER),
+            configuration.isTrue(Setting.STORE_ONLY)));
+  }
+}

@@ -1,0 +1,159 @@
+package io.binnacle.cli.command.server;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.server.ServerStarter.RunningServer;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.cli.settings.AuthenticatorSettings;
+import io.binnacle.cli.settings.BindAddressCheck;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cli.settings.EtcdSettings;
+import io.binnacle.cli.settings.PluginFolder;
+import io.binnacle.cli.settings.ServerSettings;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.PluginProblem;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.ServerOptions;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.PeerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs one server until it is stopped.
+final class ServerRun {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServerRun.class);
+
+  private final ServerStarter starter;
+
+  ServerRun(ServerStarter starter) {
+    this.starter = starter;
+  }
+
+  /// Provides the settings for the network between members; a server without a cluster has none.
+  interface PeerSettingsProvider {
+
+    /// Called before anything is written.
+    ///
+    /// @throws SpiException when the store is unsuitable
+    void check(ExtensionChoice storage, PluginRegistry plugins) throws SpiException;
+
+    /// Called after the data directory has been locked.
+    ///
+    /// @return empty for a single server
+    Optional<PeerSettings> peerSettings(Path dataDirectory) throws SpiException;
+  }
+
+  /// Starts a server, prints the ready line, and waits until it stops.
+  ///
+  /// @return the exit status
+  int run(
+      Configuration configuration,
+      CommandEnvironment environment,
+      EnabledExtensions extensions,
+      PeerSettingsProvider peers)
+      throws SpiException {
+    Shutdown shutdown = Shutdown.onSignal();
+    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+      for (PluginProblem problem : plugins.problems()) {
+        LOG.atWarn()
+            .addKeyValue("source", problem.source())
+            .addKeyValue("problem", problem.message())
+            .log("plugin not loaded");
+      }
+      if (AuthenticatorSettings.overrulesAnonymous(configuration)) {
+        LOG.atWarn()
+            .log(
+                "anonymous requests are refused because the authorizer AlwaysAllow is on; use"
+                    + " another authorizer, or set --anonymous-auth=false");
+      }
+      EnabledExtensions.checkSections(configuration, plugins);
+      extensions.check(plugins);
+      EtcdSettings.check(configuration);
+      BindAddressCheck.run(configuration);
+      peers.check(extensions.storage(), plugins);
+      return serve(configuration, environment, plugins, extensions, peers, shutdown);
+    } finally {
+      shutdown.reportStopped();
+    }
+  }
+
+  private int serve(
+      Configuration configuration,
+      CommandEnvironment environment,
+      PluginRegistry plugins,
+      EnabledExtensions extensions,
+      PeerSettingsProvider peers,
+      Shutdown shutdown)
+      throws SpiException {
+    boolean ephemeral = configuration.isTrue(Setting.EPHEMERAL);
+    DataDirectory directory =
+        DataDirectory.open(
+            directory(configuration), ephemeral, configuration.sourceOf(Setting.DATA_DIR));
+    try (directory) {
+      directory.recordStore(extensions.storage().name(), configuration.sourceOf(Setting.STORE));
+      directory.recordSort(configuration.isTrue(Setting.STORE_ONLY));
+      ServerOptions options =
+          ServerSettings.of(
+              configuration,
+              directory.path(),
+              peers.peerSettings(directory.path()),
+              extensions,
+              plugins);
+      RunningServer server = starter.start(options, plugins);
+      shutdown.setStopAction(server::stop);
+      if (!server.awaitReady()) {
+        return server.awaitStop() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+      }
+      environment.out().println(String.join(System.lineSeparator(), readyLines(server, options)));
+      environment.out().flush();
+      return server.awaitStop() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return ExitStatus.FAILURE;
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, directory.path() + ": cannot be released: " + e, e);
+    }
+  }
+
+  private static List<String> readyLines(RunningServer server, ServerOptions options) {
+    List<String> lines = new ArrayList<>();
+    if (!options.isStoreOnly()) {
+      Path kubeconfig = options.dataDirectory().resolve(TargetServer.ADMIN_KUBECONFIG);
+      lines.add("binnacle is ready at " + server.address() + " (kubeconfig: " + kubeconfig + ")");
+    }
+    server
+        .endpointAddresses()
+        .forEach((protocol, url) -> lines.add("binnacle serves " + protocol + " at " + url));
+    return lines;
+  }
+
+  /// An ephemeral server without `--data-dir` uses a new directory in the system's temporary
+  /// directory.
+  private static Path directory(Configuration configuration) throws StartException {
+    if (configuration.isTrue(Setting.EPHEMERAL) && !configuration.isSet(Setting.DATA_DIR)) {
+      try {
+        return Files.createTempDirectory("binnacle-");
+      } catch (IOException e) {
+        throw new StartException(
+            ErrorKind.UNAVAILABLE,
+            "--ephemeral: no temporary directory: " + FileErrors.reason(e),
+            e);
+      }
+    }
+    return Path.of(configuration.text(Setting.DATA_DIR));
+  }
+}

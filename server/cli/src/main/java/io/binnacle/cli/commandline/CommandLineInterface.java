@@ -1,0 +1,81 @@
+package io.binnacle.cli.commandline;
+
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.configuration.UnknownVariables;
+import io.binnacle.cli.logging.ErrorStreamLogging;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.spi.SpiException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Parses the command line and runs the command. Errors are reported as one line on standard error.
+public final class CommandLineInterface {
+  private static final String HELP = "--help";
+  private static final String DEFAULT_COMMAND = "dev";
+
+  private final CommandEnvironment environment;
+  private final ServerStarter starter;
+
+  /// @param starter starts the server
+  public CommandLineInterface(CommandEnvironment environment, ServerStarter starter) {
+    this.environment = environment;
+    this.starter = starter;
+  }
+
+  /// Runs the command that `arguments` name.
+  ///
+  /// @return the exit status
+  public int run(String... arguments) {
+    try {
+      Optional<Invocation> invocation =
+          new CommandParser(environment, starter).parse(withDefaultCommand(arguments));
+      return invocation.isPresent() ? execute(invocation.get()) : ExitStatus.CLEAN;
+    } catch (SpiException e) {
+      String message = String.valueOf(e.getMessage());
+      environment.err().println("binnacle: " + message.replaceAll("\\s*\\R\\s*", " "));
+      return ExitStatus.of(e);
+    }
+  }
+
+  /// Returns the configuration that a command would run with.
+  ///
+  /// @param words the command and its flags
+  /// @throws SpiException with the message that the command would print
+  public Configuration configurationOf(String... words) throws SpiException {
+    return new CommandParser(environment, starter)
+        .settingFlags(words)
+        .configuration(environment.variables());
+  }
+
+  private int execute(Invocation invocation) throws SpiException {
+    UnknownVariables.of(environment.variables()).forEach(environment::warn);
+    Configuration configuration = invocation.settings().configuration(environment.variables());
+    ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
+    if (configuration.text(Setting.LOGGING_FORMAT).equals("json")) {
+      ErrorStreamLogging.useJson();
+    }
+    return invocation.command().run(configuration, invocation.arguments(), environment);
+  }
+
+  /// Adds the default command if the arguments name none, and turns `help COMMAND` into `COMMAND
+  /// --help`.
+  private static String[] withDefaultCommand(String... arguments) {
+    List<String> words = new ArrayList<>(List.of(arguments));
+    if (!words.isEmpty() && words.getFirst().equals("help")) {
+      words.removeFirst();
+      words.add(HELP);
+    }
+    boolean hasCommand =
+        !words.isEmpty()
+            && (!words.getFirst().startsWith("-")
+                || List.of(HELP, "-h").contains(words.getFirst()));
+    if (!hasCommand) {
+      words.addFirst(DEFAULT_COMMAND);
+    }
+    return words.toArray(String[]::new);
+  }
+}

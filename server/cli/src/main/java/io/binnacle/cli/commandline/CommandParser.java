@@ -1,0 +1,187 @@
+package io.binnacle.cli.commandline;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/// Parses command lines by the [CommandTable].
+final class CommandParser {
+  private final CommandEnvironment environment;
+  private final IdentityHashMap<CommandSpec, CommandDefinition> definitions =
+      new IdentityHashMap<>();
+  private final List<IncompleteCommand> incompleteCommands = new ArrayList<>();
+  private final CommandSpec root;
+
+  /// A command that does not have the flags of the settings yet.
+  ///
+  /// @param listedSettings the settings that its help lists
+  private record IncompleteCommand(CommandSpec spec, CommandSettings listedSettings) {}
+
+  /// @param starter starts the server
+  CommandParser(CommandEnvironment environment, ServerStarter starter) {
+    this.environment = environment;
+    this.root = add(CommandTable.root(starter, this::completeParser));
+  }
+
+  private CommandSpec add(CommandDefinition definition) {
+    CommandSpec spec = CommandSpecs.of(definition);
+    definitions.put(spec, definition);
+    definition
+        .listedSettings()
+        .ifPresent(listed -> incompleteCommands.add(new IncompleteCommand(spec, listed)));
+    for (CommandDefinition subcommand : definition.subcommands()) {
+      spec.addSubcommand(subcommand.name(), add(subcommand));
+    }
+    return spec;
+  }
+
+  /// Returns the command that the words name; empty after it has printed the help or the version
+  /// that they ask for.
+  ///
+  /// @throws StartException when the words are wrong
+  Optional<Invocation> parse(String... words) throws StartException {
+    try {
+      return invocation(innermost(parserFor(words).parseArgs(words)));
+    } catch (ParameterException e) {
+      throw usageError(e);
+    }
+  }
+
+  /// Returns the settings among the words, which begin with a command.
+  ///
+  /// @throws StartException when the words are wrong
+  SettingFlags settingFlags(String... words) throws StartException {
+    try {
+      return settingFlags(innermost(parserFor(words).parseArgs(words)));
+    } catch (ParameterException e) {
+      throw usageError(e);
+    }
+  }
+
+  private static StartException usageError(ParameterException cause) {
+    return new StartException(ErrorKind.CALLER, UsageErrors.of(cause), cause);
+  }
+
+  /// Returns a parser in which the commands that the arguments may name have all their flags.
+  /// Giving every command the flags of all settings would delay each start.
+  private CommandLine parserFor(String... arguments) {
+    List<String> words = List.of(arguments);
+    // picocli reads further arguments from such a file.
+    boolean hasArgumentFile = words.stream().anyMatch(word -> word.startsWith("@"));
+    for (Iterator<IncompleteCommand> each = incompleteCommands.iterator(); each.hasNext(); ) {
+      IncompleteCommand command = each.next();
+      if (hasArgumentFile || words.contains(command.spec().name())) {
+        CommandSpecs.addSettings(command.spec(), command.listedSettings());
+        each.remove();
+      }
+    }
+    return new CommandLine(root).setUnmatchedOptionsArePositionalParams(false);
+  }
+
+  /// Returns a parser in which all commands have all their flags.
+  private CommandLine completeParser() {
+    return parserFor(
+        incompleteCommands.stream().map(command -> command.spec().name()).toArray(String[]::new));
+  }
+
+  private Optional<Invocation> invocation(ParseResult parsed) throws StartException {
+    if (parsed.isUsageHelpRequested()) {
+      parsed.commandSpec().commandLine().usage(environment.out());
+      return Optional.empty();
+    }
+    if (parsed.isVersionHelpRequested()) {
+      int _ = VersionCommand.run(environment);
+      return Optional.empty();
+    }
+    CommandDefinition definition = Objects.requireNonNull(definitions.get(parsed.commandSpec()));
+    if (definition.command().isEmpty()) {
+      throw new StartException(ErrorKind.CALLER, UsageErrors.incomplete(parsed.commandSpec()));
+    }
+    return Optional.of(
+        new Invocation(
+            definition.command().get(),
+            settingFlags(parsed),
+            arguments(parsed, definition.parameters())));
+  }
+
+  private static Arguments arguments(ParseResult parsed, List<Parameter> parameters) {
+    Map<String, String> values = new LinkedHashMap<>();
+    Set<String> explicitFlags = new HashSet<>();
+    int position = 0;
+    for (Parameter parameter : parameters) {
+      if (parameter.isFlag()) {
+        values.put(
+            parameter.name(),
+            parameter.repeatable()
+                ? String.join(",", parsed.matchedOptionValue(parameter.name(), List.<String>of()))
+                : parsed.matchedOptionValue(parameter.name(), parameter.defaultValue()));
+        if (parsed.hasMatchedOption(parameter.name())) {
+          explicitFlags.add(parameter.name());
+        }
+      } else {
+        values.put(parameter.name(), positionalArgument(parsed, position++));
+      }
+    }
+    return new Arguments(values, explicitFlags);
+  }
+
+  /// Returns a positional argument. An empty one is an error, since it usually comes from an unset
+  /// shell variable.
+  private static String positionalArgument(ParseResult parsed, int position) {
+    String word = parsed.matchedPositionalValue(position, "");
+    if (word.isEmpty()) {
+      CommandSpec command = parsed.commandSpec();
+      throw new ParameterException(
+          command.commandLine(),
+          UsageErrors.missing(command.positionalParameters().get(position), command));
+    }
+    return word;
+  }
+
+  private static SettingFlags settingFlags(ParseResult parsed) {
+    EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
+    for (Setting setting : Setting.values()) {
+      if (parsed.hasMatchedOption(setting.flag())) {
+        flags.put(
+            setting,
+            setting.isRepeatable()
+                ? setting.join(parsed.matchedOptionValue(setting.flag(), List.<String>of()))
+                : parsed.matchedOptionValue(setting.flag(), ""));
+      }
+    }
+    return new SettingFlags(
+        flags,
+        parsed.hasMatchedOption(SettingFlags.CONFIG)
+            ? Optional.of(parsed.matchedOptionValue(SettingFlags.CONFIG, ""))
+            : Optional.empty());
+  }
+
+  private static ParseResult innermost(ParseResult parsed) {
+    ParseResult inner = parsed;
+    while (inner.hasSubcommand()
+        && !inner.isUsageHelpRequested()
+        && !inner.isVersionHelpRequested()) {
+      inner = inner.subcommand();
+    }
+    return inner;
+  }
+}

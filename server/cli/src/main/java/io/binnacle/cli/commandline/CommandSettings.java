@@ -1,0 +1,87 @@
+package io.binnacle.cli.commandline;
+
+import io.binnacle.cli.configuration.Setting;
+import java.util.EnumSet;
+import java.util.Set;
+
+/// The settings that a command's help lists. Every command accepts all settings, so that the same
+/// flags can be passed to each.
+record CommandSettings(Set<Setting> listed) {
+  /// For commands that show or check the configuration.
+  static final CommandSettings ALL = new CommandSettings(EnumSet.allOf(Setting.class));
+
+  /// For a server without a cluster.
+  static final CommandSettings SINGLE_SERVER =
+      new CommandSettings(
+          EnumSet.complementOf(
+              EnumSet.of(
+                  Setting.NAME,
+                  Setting.PEER_PORT,
+                  Setting.INIT,
+                  Setting.JOIN,
+                  Setting.TOKEN,
+                  Setting.CA_HASH,
+                  Setting.LEARNER,
+                  Setting.KUBECONFIG)));
+
+  /// For a server that is a node of a cluster.
+  static final CommandSettings CLUSTER_NODE =
+      new CommandSettings(EnumSet.complementOf(EnumSet.of(Setting.EPHEMERAL, Setting.KUBECONFIG)));
+
+  /// For commands that send requests to a server.
+  static final CommandSettings CLIENT =
+      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG));
+
+  /// For the command that creates tokens.
+  static final CommandSettings TOKENS =
+      new CommandSettings(
+          EnumSet.of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.TOKEN_AUTH_FILE));
+
+  /// For commands that read or write a store while no server uses it.
+  static final CommandSettings OFFLINE_STORE =
+      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR));
+
+  /// For commands that replace the store which they find in the data directory.
+  static final CommandSettings STOPPED_STORE =
+      new CommandSettings(EnumSet.of(Setting.DATA_DIR, Setting.PLUGINS_DIR));
+
+  /// For the command that imports a snapshot of etcd.
+  static final CommandSettings IMPORT =
+      new CommandSettings(
+          EnumSet.of(
+              Setting.DATA_DIR,
+              Setting.STORE,
+              Setting.PLUGINS_DIR,
+              Setting.STORE_ONLY,
+              Setting.ENCRYPTION_PROVIDER_CONFIG));
+
+  /// For commands that need no setting.
+  static final CommandSettings NONE = new CommandSettings(EnumSet.noneOf(Setting.class));
+
+  /// For commands that read files of the data directory.
+  static final CommandSettings FILES = new CommandSettings(EnumSet.of(Setting.DATA_DIR));
+
+  /// For the command that lists plugins: the settings that enable extensions.
+  static final CommandSettings PLUGINS =
+      new CommandSettings(
+          EnumSet.of(
+              Setting.PLUGINS_DIR,
+              Setting.STORE,
+              Setting.AUTHENTICATORS,
+              Setting.AUTHORIZATION_MODE,
+              Setting.ENABLE_ADMISSION_PLUGINS,
+              Setting.DISABLE_ADMISSION_PLUGINS,
+              Setting.AUDIT_SINKS));
+
+  CommandSettings {
+    listed = Set.copyOf(listed);
+  }
+
+  boolean lists(Setting setting) {
+    return listed.contains(setting);
+  }
+
+  boolean listsAll() {
+    return listed.size() == Setting.values().length;
+  }
+}

@@ -1,0 +1,42 @@
+package io.binnacle.cli.commandline;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import java.util.List;
+import java.util.function.Supplier;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+
+/// Prints the script with which a shell completes commands and flags.
+final class CompletionCommand implements Command {
+  static final Parameter SHELL = Parameter.positional("SHELL", "bash or zsh");
+
+  /// picocli writes one script for both.
+  private static final List<String> SHELLS = List.of("bash", "zsh");
+
+  private final Supplier<CommandLine> commands;
+
+  /// @param commands returns all commands with their flags
+  CompletionCommand(Supplier<CommandLine> commands) {
+    this.commands = commands;
+  }
+
+  @Override
+  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws ConfigurationException {
+    String shell = arguments.get(SHELL.name());
+    if (!SHELLS.contains(shell)) {
+      throw new ConfigurationException(
+          SHELL.name(), "\"" + shell + "\" has no completion; known: " + String.join(", ", SHELLS));
+    }
+    CommandLine root = commands.get();
+    environment.out().print(AutoComplete.bash(root.getCommandName(), root));
+    environment.out().flush();
+    return ExitStatus.CLEAN;
+  }
+}

@@ -1,0 +1,7 @@
+package io.binnacle.cli.commandline;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Command;
+
+/// A parsed command line: the command, the flags of settings, and the command's own arguments.
+record Invocation(Command command, SettingFlags settings, Arguments arguments) {}

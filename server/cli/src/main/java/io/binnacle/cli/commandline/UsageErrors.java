@@ -1,0 +1,89 @@
+package io.binnacle.cli.commandline;
+
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.kernel.plugin.Suggestion;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.OverwrittenOptionException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// Describes an error in the command line, in one line that names the wrong word and what to write
+/// instead.
+final class UsageErrors {
+  private UsageErrors() {}
+
+  static String of(ParameterException failure) {
+    return switch (failure) {
+      case UnmatchedArgumentException unknown ->
+          unknown(unknown.getUnmatched().getFirst(), unknown.getCommandLine().getCommandSpec());
+      case MissingParameterException missing when !missing.getMissing().isEmpty() ->
+          missing(missing.getMissing().getFirst(), missing.getCommandLine().getCommandSpec());
+      case OverwrittenOptionException twice
+          when twice.getOverwritten() instanceof OptionSpec option ->
+          option.longestName() + ": is given twice";
+      default -> String.valueOf(failure.getMessage());
+    };
+  }
+
+  /// Returns the message for an argument that is missing, or is empty because of an unset shell
+  /// variable.
+  static String missing(ArgSpec missing, CommandSpec command) {
+    if (missing instanceof OptionSpec option) {
+      return option.longestName() + ": " + option.paramLabel() + " is missing";
+    }
+    return missing.paramLabel()
+        + " is missing: "
+        + command.qualifiedName()
+        + " "
+        + command.positionalParameters().stream()
+            .map(ArgSpec::paramLabel)
+            .collect(Collectors.joining(" "));
+  }
+
+  /// Returns the message for a group of commands, such as `member`, without one of its commands.
+  static String incomplete(CommandSpec group) {
+    return group.qualifiedName()
+        + " needs one of these commands: "
+        + String.join(", ", group.subcommands().keySet());
+  }
+
+  private static String unknown(String word, CommandSpec command) {
+    if (word.startsWith("-")) {
+      return unknownFlag(word.replaceFirst("=.*", ""), command);
+    }
+    return command.subcommands().isEmpty()
+        ? "unknown argument " + word
+        : "unknown command " + word + Suggestion.of(word, command.subcommands().keySet());
+  }
+
+  private static String unknownFlag(String flag, CommandSpec command) {
+    List<String> knownFlags = new ArrayList<>();
+    // The settings come last, in the order of their declaration, which begins with the more common
+    // ones.
+    command.options().stream()
+        .flatMap(option -> Arrays.stream(option.names()))
+        .filter(name -> name.startsWith("--"))
+        .map(name -> name.substring(2))
+        .filter(name -> !isSetting(name))
+        .forEach(knownFlags::add);
+    Arrays.stream(Setting.values()).map(Setting::key).forEach(knownFlags::add);
+    Optional<String> suggestion = Suggestion.nearest(flag.replaceFirst("^-+", ""), knownFlags);
+    return "unknown flag "
+        + flag
+        + suggestion
+            .map(name -> "; did you mean \"--" + name + "\"?")
+            .orElse("; \"" + command.qualifiedName() + " --help\" lists the flags");
+  }
+
+  private static boolean isSetting(String key) {
+    return Arrays.stream(Setting.values()).anyMatch(setting -> setting.key().equals(key));
+  }
+}

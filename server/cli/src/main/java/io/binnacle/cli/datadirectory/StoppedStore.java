@@ -1,0 +1,226 @@
+package io.binnacle.cli.datadirectory;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cli.settings.EnabledExtensions;
+import io.binnacle.cluster.maintenance.BackupIdentity;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.OfflineStore;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Salvage;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.Optional;
+
+/// The store of a data directory that no server uses, for the commands that replace it by a new one
+/// with the same state. Holds the directory's lock. Confined to one thread.
+public final class StoppedStore implements AutoCloseable {
+  private final DataDirectory directory;
+  private final Path data;
+  private final ExtensionChoice store;
+  private final PluginRegistry plugins;
+
+  private StoppedStore(DataDirectory directory, ExtensionChoice store, PluginRegistry plugins) {
+    this.directory = directory;
+    this.data = directory.path();
+    this.store = store;
+    this.plugins = plugins;
+  }
+
+  /// Decides whether a store may be replaced, once its state is known.
+  @FunctionalInterface
+  public interface Precondition {
+    /// @throws SpiException with the reason not to replace it
+    void check(Salvage state) throws SpiException;
+  }
+
+  /// A finished replacement.
+  ///
+  /// @param state what the old store had
+  /// @param previous the directory in which the old store is kept
+  public record Replaced(Salvage state, Path previous) {}
+
+  /// @throws SpiException when the data directory has no store, or is in use
+  public static StoppedStore open(Configuration configuration, PluginRegistry plugins)
+      throws SpiException {
+    Path data = Path.of(configuration.text(Setting.DATA_DIR));
+    String source = configuration.sourceOf(Setting.DATA_DIR);
+    new StagedRestore(data).requireNotInterrupted();
+    // Before the lock, which would create a misspelt directory and empty an ephemeral one.
+    if (!DataDirectory.hasStore(data) || DataDirectory.isLeftover(data)) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          source + " " + data + ": there is no store in " + OfflineStore.directory(data));
+    }
+    DataDirectory directory = DataDirectory.open(data, source);
+    try {
+      String name = DataDirectory.storeIn(data, configuration.text(Setting.STORE));
+      return new StoppedStore(
+          directory,
+          EnabledExtensions.choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE),
+          plugins);
+    } catch (StartException e) {
+      release(directory);
+      throw e;
+    }
+  }
+
+  public Path data() {
+    return data;
+  }
+
+  public ExtensionChoice store() {
+    return store;
+  }
+
+  /// Reads the files without changing them; empty if the store cannot do that.
+  public Optional<Salvage> inspect() throws SpiException {
+    try (OfflineStore files = OfflineStore.of(data, store, plugins)) {
+      return files.salvage(OutputStream.nullOutputStream());
+    }
+  }
+
+  /// Builds a new store with the state of this one, compares both, and exchanges them. If this one
+  /// is a member of a cluster, the new one begins a cluster that supersedes it.
+  ///
+  /// @param revisionBump by how much the new store's revision is higher
+  public Replaced replace(ExtensionChoice target, long revisionBump, Precondition precondition)
+      throws SpiException {
+    StoreSwap swap = new StoreSwap(data);
+    boolean isDecided = false;
+    try {
+      Path staging = swap.begin();
+      requireReplaceable(staging);
+      Path snapshot = staging.resolve("snapshot");
+      Salvage state = copyTo(snapshot);
+      precondition.check(state);
+      fill(staging, target, snapshot, state, revisionBump);
+      if (state.replica().isPresent()) {
+        // The backups of the former cluster may have writes that this member lacks.
+        new BackupIdentity(data).forgetIds();
+      }
+      swap.decide(store.name(), target.name());
+      isDecided = true;
+      return new Replaced(state, swap.settle().orElseThrow());
+    } catch (IOException e) {
+      String reason = FileErrors.reason(e, data);
+      throw isDecided || swap.isDecided()
+          ? unfinished(reason, e)
+          : abandon(swap, notReplaced(reason, e));
+    } catch (SpiException e) {
+      throw abandon(swap, e);
+    }
+  }
+
+  /// @param created a directory that this process has created
+  private void requireReplaceable(Path created) throws IOException, StartException {
+    Path files = OfflineStore.directory(data);
+    if (Files.isSymbolicLink(files)
+        || !Files.getFileStore(files).equals(Files.getFileStore(created))) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          files
+              + ": a link or a mount point cannot be exchanged; run the command on a copy of "
+              + data
+              + " (cp -aL), and copy the result back");
+    }
+    UserPrincipal owner = Files.getOwner(files);
+    if (!owner.equals(Files.getOwner(created))) {
+      throw new StartException(
+          ErrorKind.CALLER,
+          files
+              + " belongs to "
+              + owner.getName()
+              + ", who could not read the new store; run the command as that user");
+    }
+  }
+
+  private Salvage copyTo(Path snapshot) throws IOException, SpiException {
+    try (OfflineStore files = OfflineStore.of(data, store, plugins);
+        OutputStream out = new BufferedOutputStream(Files.newOutputStream(snapshot))) {
+      return files.read(out);
+    } catch (SpiException e) {
+      throw notReplaced(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private void fill(
+      Path staging, ExtensionChoice target, Path snapshot, Salvage state, long revisionBump)
+      throws IOException, SpiException {
+    Salvage result;
+    try (OfflineStore files = OfflineStore.of(staging, target, plugins)) {
+      try (InputStream in = new BufferedInputStream(Files.newInputStream(snapshot))) {
+        files.restore(in, revisionBump);
+      }
+      Files.delete(snapshot);
+      if (state.replica().isPresent()) {
+        files.supersede(state.replica().get());
+      }
+      result = files.read(OutputStream.nullOutputStream());
+    } catch (SpiException e) {
+      throw notReplaced("the new store " + target.name() + " failed: " + e.getMessage(), e);
+    }
+    Salvage expected =
+        new Salvage(
+            state.revision() + revisionBump, state.keys(), state.digest(), Optional.empty());
+    if (!result.equals(expected)) {
+      throw new StartException(
+          ErrorKind.CORRUPT,
+          data
+              + ": the store is not replaced: the new one differs in its revision or its hash; it"
+              + " has revision %d and %d keys, and should have revision %d and %d keys"
+                  .formatted(result.revision(), result.keys(), expected.revision(), state.keys()));
+    }
+  }
+
+  private StartException notReplaced(String reason, Throwable cause) {
+    return new StartException(
+        ErrorKind.UNAVAILABLE, data + ": the store is not replaced: " + reason, cause);
+  }
+
+  private StartException unfinished(String reason, Throwable cause) {
+    return new StartException(
+        ErrorKind.UNAVAILABLE,
+        data
+            + ": the new store is complete, but the exchange is not finished: "
+            + reason
+            + "; mend that, and the next start finishes it",
+        cause);
+  }
+
+  private static SpiException abandon(StoreSwap swap, SpiException failure) {
+    try {
+      var _ = swap.settle();
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+    return failure;
+  }
+
+  @Override
+  public void close() throws StartException {
+    release(directory);
+  }
+
+  private static void release(DataDirectory directory) throws StartException {
+    try {
+      directory.close();
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          directory.path() + ": cannot be released: " + FileErrors.reason(e),
+          e);
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package io.binnacle.cli.envtest.assets;
+
+import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.cli.envtest.flags.KnownFlags;
+import io.binnacle.discovery.ServerVersion;
+import io.binnacle.launcher.AotCache;
+import io.binnacle.launcher.ServerJvm;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Writes the folder that `KUBEBUILDER_ASSETS` names: `kube-apiserver` and `etcd` as scripts that
+/// start this jar, and a link to `kubectl`.
+///
+/// @param java the `java` command
+/// @param jar the jar with this class
+public record AssetsFolder(Path java, Path jar) {
+  // Names instead of class literals: these programs depend on the command line, which uses this
+  // class.
+  private static final String ETCD_CLASS = "io.binnacle.cli.envtest.Etcd";
+  private static final String API_SERVER_CLASS = "io.binnacle.cli.envtest.ApiServer";
+
+  /// @param searchPath the value of `PATH`, where `kubectl` is searched for
+  /// @return the `kubectl` that the folder links to; empty if there is none
+  public Optional<Path> write(Path folder, String searchPath) throws IOException {
+    if (!folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      throw new IOException("its programs are shell scripts, which Windows runs only within WSL");
+    }
+    Files.createDirectories(folder);
+    Path link = folder.resolve("kubectl");
+    // Writing through a symlink could overwrite an installed etcd or kube-apiserver.
+    requireReplaceable(folder.resolve("etcd"));
+    requireReplaceable(folder.resolve("kube-apiserver"));
+    if (!Files.isSymbolicLink(link)) {
+      requireReplaceable(link);
+    }
+    writeProgram(folder, "etcd", ETCD_CLASS, new TreeSet<>(KnownFlags.ofEtcd().byName().keySet()));
+    writeProgram(
+        folder,
+        "kube-apiserver",
+        API_SERVER_CLASS,
+        new TreeSet<>(KnownFlags.ofApiServer().byName().keySet()));
+    Optional<Path> kubectl = findKubectl(searchPath, link);
+    if (kubectl.isPresent()) {
+      Files.deleteIfExists(link);
+      Files.createSymbolicLink(link, kubectl.get());
+    }
+    return kubectl;
+  }
+
+  private static void requireReplaceable(Path file) throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+        && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException(file + " is not a regular file; remove it or use another directory");
+    }
+  }
+
+  private void writeProgram(Path folder, String name, String mainClass, Iterable<String> flags)
+      throws IOException {
+    List<String> help = new ArrayList<>(List.of("Usage: " + name + " [FLAGS]", "", "Flags:"));
+    flags.forEach(flag -> help.add("  --" + flag));
+    String script =
+        JarResource.text(AssetsFolder.class, "program.sh")
+            .replace("@PROGRAM@", name)
+            .replace("@HELP@", String.join("\n", help))
+            .replace("@VERSION@", ServerVersion.KUBERNETES)
+            .replace("@CLASS@", mainClass)
+            .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
+            .replace("@CACHE@", mainClass.equals(ETCD_CLASS) ? quoted(cache()) : "''")
+            .replace("@JAR@", quoted(jar))
+            .replace("@JAVA@", quoted(java));
+    // Replaces the file at once, since a test may be starting the old one.
+    Path draft = Files.createTempFile(folder, name, ".new");
+    Files.writeString(draft, script);
+    Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Files.move(draft, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /// Returns the path of the AOT cache for the JVM, which may not exist yet.
+  private Path cache() {
+    File javaHome = java.toAbsolutePath().resolve("../..").normalize().toFile();
+    return new ServerJvm(List.of(), System.getenv())
+        .cache(jar.toFile(), javaHome, Runtime.getRuntime().maxMemory(), "--ephemeral")
+        .map(File::toPath)
+        .orElse(Path.of(""));
+  }
+
+  /// Returns a path as a single word of a shell script.
+  private static String quoted(Path path) {
+    return "'" + path.toString().replace("'", "'\\''") + "'";
+  }
+
+  private static Optional<Path> findKubectl(String searchPath, Path link) {
+    return Stream.of(searchPath.split(":", -1))
+        .filter(folder -> !folder.isEmpty())
+        .map(folder -> Path.of(folder, "kubectl").toAbsolutePath())
+        .filter(file -> !file.equals(link.toAbsolutePath()) && Files.isExecutable(file))
+        .findFirst();
+  }
+}

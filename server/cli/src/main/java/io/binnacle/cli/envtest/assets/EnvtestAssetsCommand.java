@@ -1,0 +1,44 @@
+package io.binnacle.cli.envtest.assets;
+
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandEnvironment;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.files.FileErrors;
+import io.binnacle.server.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Writes the folder with which envtest starts Binnacle instead of kube-apiserver and etcd.
+public final class EnvtestAssetsCommand {
+  public static final Parameter FOLDER =
+      Parameter.positional("DIR", "the folder to write, which KUBEBUILDER_ASSETS then names");
+
+  private EnvtestAssetsCommand() {}
+
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    Path folder = arguments.path(FOLDER.name()).toAbsolutePath().normalize();
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
+    try {
+      Optional<Path> kubectl =
+          new AssetsFolder(java, jar)
+              .write(folder, environment.variables().getOrDefault("PATH", ""));
+      if (kubectl.isEmpty()) {
+        environment.warn(
+            "no kubectl in PATH, so the folder has none; only tests that call it need it");
+      }
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, folder + ": cannot be written: " + FileErrors.reason(e), e);
+    }
+    environment.out().println("export KUBEBUILDER_ASSETS='" + folder + "'");
+    return ExitStatus.CLEAN;
+  }
+}

@@ -1,0 +1,198 @@
+package io.binnacle.cli.settings;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginException;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.server.ControllerOptions;
+import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Selects the controllers, the scheduler and the hollow nodes from the configuration.
+final class ControllerSettings {
+  private static final String SCHEDULER = "scheduler";
+  private static final String HOLLOW_NODES = "hollow-nodes";
+  private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
+  private static final String SERVICE_ACCOUNT_ADMISSION = "service-account";
+
+  /// Controllers of upstream whose work the API server always does. `--controllers` accepts their
+  /// names without effect, so that flags of kube-controller-manager can be reused.
+  private static final Set<String> BUILT_INTO_THE_SERVER =
+      Set.of(
+          "namespace-controller",
+          "namespace",
+          "service-cidr-controller",
+          "validatingadmissionpolicy-status-controller");
+
+  /// Controllers of upstream that do not exist here. `--controllers` accepts their names only if it
+  /// excludes them.
+  private static final Set<String> NOT_IMPLEMENTED =
+      Set.of(
+          "kube-apiserver-serving-clustertrustbundle-publisher-controller",
+          "podcertificaterequest-cleaner-controller",
+          "podgroup-protection-controller",
+          "resourcepoolstatusrequest-controller",
+          "selinux-warning-controller",
+          "storage-version-migrator-controller",
+          "storageversion-garbage-collector-controller");
+
+  private final Configuration configuration;
+  private final PluginRegistry plugins;
+  private final List<ExtensionChoice> enabled = new ArrayList<>();
+  private final List<ExtensionChoice> byDefault = new ArrayList<>();
+
+  private ControllerSettings(Configuration configuration, PluginRegistry plugins) {
+    this.configuration = configuration;
+    this.plugins = plugins;
+  }
+
+  /// Returns the selected controllers. Without a setting that selects them, controllers run neither
+  /// on the stores of releases that had none, nor with `--ephemeral`, since tests write statuses
+  /// themselves.
+  ///
+  /// @throws ConfigurationException when a controller does not exist
+  static ControllerOptions of(Configuration configuration, PluginRegistry plugins)
+      throws ConfigurationException, PluginException {
+    ControllerSettings selection = new ControllerSettings(configuration, plugins);
+    for (String name : selection.selectedControllers()) {
+      selection.add(Setting.CONTROLLERS, name, selection.derivedSettings(name));
+    }
+    if (!configuration.text(Setting.SCHEDULER).equals("false")) {
+      selection.add(Setting.SCHEDULER, SCHEDULER, ObjectValue.empty());
+    }
+    int nodes = selection.hollowNodes();
+    if (nodes > 0) {
+      selection.add(Setting.NODES, HOLLOW_NODES, ObjectValue.of("count", Value.of(nodes)));
+    }
+    return new ControllerOptions(
+        selection.enabled, selection.byDefault, selection.admissionByDefault());
+  }
+
+  private void add(Setting setting, String name, ObjectValue derivedSettings) {
+    ObjectValue section =
+        configuration.section(ExtensionPoint.CONTROLLERS, name).orElse(ObjectValue.empty());
+    ExtensionChoice choice =
+        new ExtensionChoice(
+            name,
+            ObjectValue.builder().putAll(derivedSettings).putAll(section).build(),
+            ExtensionPoint.CONTROLLERS.key() + "." + name,
+            configuration.sourceOf(setting));
+    if (configuration.isSet(setting)) {
+      enabled.add(choice);
+    } else if (!configuration.isTrue(Setting.EPHEMERAL)
+        && plugins.names(ExtensionPoint.CONTROLLERS).contains(name)) {
+      byDefault.add(choice);
+    }
+  }
+
+  private int hollowNodes() {
+    if (configuration.isSet(Setting.NODES)) {
+      return configuration.number(Setting.NODES);
+    }
+    return ServerSettings.isClusterNode(configuration) ? 0 : 1;
+  }
+
+  /// Returns the names that `--controllers` selects, as kube-controller-manager reads it: `*` for
+  /// all that are on by default, `NAME` for one, `-NAME` for all but one.
+  private List<String> selectedControllers() throws ConfigurationException, PluginException {
+    Map<String, String> names = new HashMap<>();
+    List<String> available = new ArrayList<>();
+    Set<String> onByDefault = new HashSet<>();
+    for (String name : plugins.names(ExtensionPoint.CONTROLLERS)) {
+      if (name.equals(SCHEDULER) || name.equals(HOLLOW_NODES)) {
+        continue;
+      }
+      available.add(name);
+      names.put(name, name);
+      ExtensionChoice choice =
+          ExtensionChoice.of(ExtensionPoint.CONTROLLERS, name, Setting.CONTROLLERS.flag());
+      if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
+          instanceof ControllerFactory<?> factory) {
+        factory.aliases().forEach(alias -> names.putIfAbsent(alias, name));
+        if (factory.isOnByDefault()) {
+          onByDefault.add(name);
+        }
+      }
+    }
+    Set<String> included = new HashSet<>();
+    Set<String> excluded = new HashSet<>();
+    boolean includesAll = !configuration.isSet(Setting.CONTROLLERS);
+    for (String item : configuration.list(Setting.CONTROLLERS)) {
+      if (item.equals("-*")) {
+        return List.of();
+      }
+      if (item.equals("*")) {
+        includesAll = true;
+        continue;
+      }
+      boolean isExclusion = item.startsWith("-");
+      String given = isExclusion ? item.substring(1) : item;
+      if (BUILT_INTO_THE_SERVER.contains(given)
+          || (isExclusion && NOT_IMPLEMENTED.contains(given))) {
+        continue;
+      }
+      String name = names.get(given);
+      if (name == null) {
+        throw new ConfigurationException(
+            configuration.sourceOf(Setting.CONTROLLERS),
+            "\""
+                + item
+                + "\" is not in the list of known controllers"
+                + Suggestion.of(given, available));
+      }
+      (isExclusion ? excluded : included).add(name);
+    }
+    boolean all = includesAll;
+    return available.stream()
+        .filter(name -> included.contains(name) || (all && onByDefault.contains(name)))
+        .filter(name -> included.contains(name) || !excluded.contains(name))
+        .toList();
+  }
+
+  /// Returns the settings of a controller that follow from settings of the server.
+  private ObjectValue derivedSettings(String name) {
+    return name.equals("serviceaccount-token-controller")
+        ? configuration
+            .path(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
+            .map(
+                key -> ObjectValue.of("service-account-private-key-file", Value.of(key.toString())))
+            .orElse(ObjectValue.empty())
+        : ObjectValue.empty();
+  }
+
+  /// Returns the admission plugin for service accounts if the controller that creates them runs by
+  /// default: pods then need their tokens.
+  private List<ExtensionChoice> admissionByDefault() {
+    return runsByDefault(SERVICE_ACCOUNTS)
+        ? EnabledExtensions.unlessSpecified(
+            configuration, SERVICE_ACCOUNT_ADMISSION, Setting.CONTROLLERS)
+        : List.of();
+  }
+
+  private boolean runsByDefault(String name) {
+    return byDefault.stream().anyMatch(choice -> choice.name().equals(name));
+  }
+
+  /// Whether the setting `--controllers` itself selects the controller of service accounts, so that
+  /// the admission plugin is enabled with it.
+  static boolean createsServiceAccounts(Configuration configuration) {
+    List<String> items = configuration.list(Setting.CONTROLLERS);
+    boolean isNamed = items.contains(SERVICE_ACCOUNTS) || items.contains("serviceaccount");
+    boolean isExcluded =
+        items.contains("-" + SERVICE_ACCOUNTS) || items.contains("-serviceaccount");
+    return configuration.isSet(Setting.CONTROLLERS)
+        && !items.contains("-*")
+        && (isNamed || (items.contains("*") && !isExcluded));
+  }
+}

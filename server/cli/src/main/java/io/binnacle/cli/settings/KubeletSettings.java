@@ -1,0 +1,34 @@
+package io.binnacle.cli.settings;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.server.KubeletOptions;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads from the configuration the options for connections to kubelets.
+final class KubeletSettings {
+  private KubeletSettings() {}
+
+  /// @throws ConfigurationException naming the setting that is missing
+  static KubeletOptions of(Configuration configuration) throws ConfigurationException {
+    List<String> types = configuration.list(Setting.KUBELET_PREFERRED_ADDRESS_TYPES);
+    if (types.isEmpty()) {
+      throw new ConfigurationException(
+          configuration.sourceOf(Setting.KUBELET_PREFERRED_ADDRESS_TYPES),
+          "must name at least one type of address");
+    }
+    return new KubeletOptions(
+        types,
+        configuration.path(Setting.KUBELET_CERTIFICATE_AUTHORITY),
+        clientCertificate(configuration));
+  }
+
+  private static Optional<KubeletOptions.Client> clientCertificate(Configuration configuration)
+      throws ConfigurationException {
+    return CertificateSettings.pair(
+            configuration, Setting.KUBELET_CLIENT_CERTIFICATE, Setting.KUBELET_CLIENT_KEY)
+        .map(files -> new KubeletOptions.Client(files.certificate(), files.key()));
+  }
+}

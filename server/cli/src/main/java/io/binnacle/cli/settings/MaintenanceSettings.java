@@ -1,0 +1,56 @@
+package io.binnacle.cli.settings;
+
+import io.binnacle.cli.configuration.Configuration;
+import io.binnacle.cli.configuration.Setting;
+import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.cluster.maintenance.BackupSchedule;
+import io.binnacle.cluster.maintenance.MaintenanceOptions;
+import io.binnacle.cluster.maintenance.QuotaSetting;
+import io.binnacle.mvcc.Backup;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Reads from the configuration the options for scheduled backups and the storage quota.
+final class MaintenanceSettings {
+  private MaintenanceSettings() {}
+
+  /// @throws BackupException naming the setting with an invalid key file
+  static MaintenanceOptions of(Configuration configuration) throws BackupException {
+    Optional<Path> directory = configuration.path(Setting.BACKUP_DIR);
+    if (directory.isEmpty()) {
+      return new MaintenanceOptions(quota(configuration), Optional.empty());
+    }
+    return new MaintenanceOptions(
+        quota(configuration),
+        Optional.of(
+            new BackupSchedule(
+                directory.get(),
+                configuration.duration(Setting.BACKUP_INTERVAL),
+                configuration.number(Setting.BACKUP_KEEP),
+                key(configuration),
+                Backup::readEntries)));
+  }
+
+  private static QuotaSetting quota(Configuration configuration) {
+    if (configuration.isTrue(Setting.STORE_ONLY)) {
+      return new QuotaSetting.OfEtcd(EtcdSettings.quota(configuration));
+    }
+    return configuration.text(Setting.STORAGE_QUOTA).isEmpty()
+        ? new QuotaSetting.FitsHeap(
+            Runtime.getRuntime().maxMemory(), 1 - EtcdSettings.heapShare(configuration))
+        : new QuotaSetting.Fixed(configuration.bytes(Setting.STORAGE_QUOTA));
+  }
+
+  private static Optional<BackupKey> key(Configuration configuration) throws BackupException {
+    Optional<Path> file = configuration.path(Setting.BACKUP_KEY_FILE);
+    if (file.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(BackupKey.read(file.get()));
+    } catch (BackupException e) {
+      throw e.withPrefix(configuration.sourceOf(Setting.BACKUP_KEY_FILE));
+    }
+  }
+}

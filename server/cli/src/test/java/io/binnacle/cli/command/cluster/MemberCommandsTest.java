@@ -1,0 +1,57 @@
+package io.binnacle.cli.command.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberCommandsTest {
+
+  /// The last member is as a server of the first release describes it.
+  @Test
+  void aMemberThatCannotBeReachedIsNotShownAsLagging() {
+    String members =
+        """
+        {"members": [
+          {"name": "a", "role": "leader", "address": "a:1", "appliedIndex": 9, "lag": 0,
+           "reachable": true, "version": "1.2.3"},
+          {"name": "b", "role": "follower", "address": "b:1", "appliedIndex": 0, "lag": 9,
+           "reachable": false},
+          {"name": "c", "role": "follower", "address": "c:1", "appliedIndex": 7, "lag": 2}]}
+        """;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    MemberCommands.print(
+        JsonReader.readStored(members.getBytes(UTF_8)), new PrintStream(printed, true, UTF_8));
+    assertThat(printed.toString(UTF_8).lines().map(line -> line.replaceAll(" +", " ")))
+        .containsExactly(
+            "a leader a:1 9 0 1.2.3", "b follower b:1 - unreachable -", "c follower c:1 7 2 -");
+  }
+
+  @Test
+  void aServerOfTheFirstReleaseRevealsOnlyItsOwnVersion() {
+    String members =
+        """
+        {"self": "b", "members": [{"name": "a", "lag": 0}, {"name": "b", "lag": 0}]}
+        """;
+    assertThat(
+            MemberCommands.withOwnVersion(JsonReader.readStored(members.getBytes(UTF_8)))
+                .items("members"))
+        .map(member -> ((ObjectValue) member).text("version").orElse("unknown"))
+        .containsExactly("unknown", "first-release");
+  }
+
+  @Test
+  void anUnknownFormatIsRefused(@TempDir Path folder) {
+    CommandRun run = CommandRun.of(folder, "member", "list", "-o", "yaml");
+    assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
+    assertThat(run.err()).contains("--output: \"yaml\" is not a format; known: text, json");
+  }
+}

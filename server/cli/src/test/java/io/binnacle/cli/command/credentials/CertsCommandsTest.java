@@ -1,0 +1,32 @@
+package io.binnacle.cli.command.credentials;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.spi.Entrance;
+import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.transport.tls.PeerTls;
+import io.binnacle.transport.tls.Pki;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CertsCommandsTest {
+  @TempDir private Path data;
+
+  @Test
+  void theIdOfAMemberIsListedAsText() throws Exception {
+    Path pki = data.resolve("pki");
+    Pki.open(pki, List.of(), Clock.systemUTC());
+    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 2380);
+    PeerSettings peer = new PeerSettings("a", address, "127.0.0.1", new Entrance.Init());
+    PeerTls.open(pki, peer, Clock.systemUTC()).setMemberId("a-0cc0e3f1");
+
+    assertThat(CommandRun.of(data, "certs", "list", "--data-dir", data.toString()).out())
+        .contains("SERIALNUMBER=a-0cc0e3f1,CN=a,O=binnacle:peers");
+  }
+}

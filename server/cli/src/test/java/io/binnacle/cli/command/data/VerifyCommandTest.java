@@ -1,0 +1,79 @@
+package io.binnacle.cli.command.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.process.ExitStatus;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.OfflineStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VerifyCommandTest {
+  @TempDir private Path folder;
+
+  /// Release 0.2.0 restored in place, and left these files when it was interrupted.
+  @ParameterizedTest
+  @CsvSource({
+    "raft-mapdb, store/restore.tmp",
+    "h2, store/tables.mv.db",
+    "h2, import.backup",
+    "h2, import.backup.new"
+  })
+  void theRemainsOfARestoreInPlaceAreNoStore(String store, String file) throws Exception {
+    Path data = folder.resolve("data");
+    Files.createDirectories(data.resolve("store"));
+    Files.writeString(data.resolve("store.name"), store + "\n");
+    Files.createFile(data.resolve(file));
+    String flag = "--data-dir=" + data;
+
+    for (CommandRun run :
+        List.of(
+            CommandRun.of(folder, "verify", data.toString()),
+            CommandRun.of(folder, "dev", flag),
+            CommandRun.of(folder, "server", "--name=a", "--init", "--secure-port=0", flag),
+            CommandRun.of(folder, "migrate", "--to=h2", flag))) {
+      assertThat(run.err()).contains("a restore or import has not finished");
+      assertThat(run.status()).isEqualTo(ExitStatus.FAILURE);
+    }
+  }
+
+  @Test
+  void theStoreThatFilledTheDirectoryIsTheOneThatReadsIt() throws Exception {
+    Path data = folder.resolve("data");
+    try (PluginRegistry plugins =
+            PluginRegistry.load(VerifyCommandTest.class.getClassLoader(), Optional.empty());
+        DataDirectory directory = DataDirectory.open(data, false, "--data-dir");
+        OfflineStore store =
+            OfflineStore.of(
+                data,
+                ExtensionChoice.of(ExtensionPoint.STORAGE, "raft-mapdb", "--store"),
+                plugins)) {
+      directory.recordStore("raft-mapdb", "--store");
+      store.loadStatus();
+    }
+
+    CommandRun told = CommandRun.of(folder, "verify", data.toString());
+    assertThat(told.err()).isEmpty();
+    assertThat(told.out()).startsWith(data + ": good: store raft-mapdb");
+    assertThat(told.status()).isEqualTo(ExitStatus.CLEAN);
+
+    // As directories were before the name was kept.
+    Files.delete(data.resolve("store.name"));
+    CommandRun guessed = CommandRun.of(folder, "verify", data.toString());
+    assertThat(guessed.out()).startsWith(data + ": good: store raft-mapdb");
+
+    CommandRun other = CommandRun.of(folder, "verify", data.toString(), "--store", "h2");
+    assertThat(other.err()).contains("--store h2: " + data + " holds a store of raft-mapdb");
+    assertThat(other.status()).isEqualTo(ExitStatus.USAGE);
+  }
+}

@@ -1,0 +1,191 @@
+package io.binnacle.cli.command.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cli.process.ExitStatus;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ConfigCommandsTest {
+  @TempDir private Path folder;
+
+  @Test
+  void theTokenIsShownToNobody() {
+    CommandRun run = CommandRun.of(folder, "config", "print", "--token", "abcdef.s3cret");
+    assertThat(run.out()).contains("token: (hidden)").doesNotContain("s3cret");
+    assertThat(CommandRun.of(folder, "config", "print").out()).contains("token: \"\"");
+  }
+
+  @Test
+  void aNodeOfAClusterIsCheckedAsOne() {
+    assertThat(CommandRun.of(folder, "config", "check", "--init", "--name", "a"))
+        .isEqualTo(
+            new CommandRun(
+                ExitStatus.CLEAN, "the configuration is good" + System.lineSeparator(), ""));
+    CommandRun nameless = CommandRun.of(folder, "config", "check", "--init");
+    assertThat(nameless.err()).contains("--name: must be given");
+    assertThat(nameless.status()).isEqualTo(ExitStatus.USAGE);
+    CommandRun alone =
+        CommandRun.of(
+            folder,
+            "config",
+            "check",
+            "--name",
+            "a",
+            "--join",
+            "https://there:6443",
+            "--token",
+            "abcdef.0123456789abcdef",
+            "--ca-hash",
+            "sha256:" + "0f".repeat(32),
+            "--store",
+            "h2");
+    assertThat(alone.err()).contains("--store: \"h2\" is not replicated");
+    assertThat(alone.status()).isEqualTo(ExitStatus.USAGE);
+  }
+
+  record RefusedStart(int status, String complaint, List<String> arguments) {
+    RefusedStart(String complaint, String... arguments) {
+      this(ExitStatus.USAGE, complaint, List.of(arguments));
+    }
+
+    RefusedStart(int status, String complaint, String... arguments) {
+      this(status, complaint, List.of(arguments));
+    }
+  }
+
+  static List<RefusedStart> refusedStarts() {
+    String unresolved = "nosuchhost.invalid";
+    return List.of(
+        new RefusedStart(
+            "none.csv: the token file cannot be read", "--token-auth-file", "none.csv"),
+        new RefusedStart("none.crt: ", "--kubelet-certificate-authority", "none.crt"),
+        new RefusedStart("text: the certificate auth", "--kubelet-certificate-authority", "text"),
+        new RefusedStart(
+            "text and text: the client certificate or key cannot be read (",
+            "--kubelet-client-certificate",
+            "text",
+            "--kubelet-client-key",
+            "text"),
+        new RefusedStart(
+            "--kubelet-client-key: a certificate", "--kubelet-client-certificate", "text"),
+        new RefusedStart(
+            "--backup-key-file: none: there is no such key",
+            "--backup-dir",
+            "backups",
+            "--backup-key-file",
+            "none"),
+        new RefusedStart(
+            "--backup-key-file: text: is not a key: it holds",
+            "--backup-dir",
+            "backups",
+            "--backup-key-file",
+            "text"),
+        new RefusedStart(
+            "--data-dir text: cannot be used: a file with this name already exists",
+            "--data-dir",
+            "text"),
+        new RefusedStart(
+            "--data-dir text/d: cannot be used: a file with this name already exists",
+            "--data-dir",
+            "text/d"),
+        new RefusedStart(
+            "--store h2: filled holds a store", "--data-dir", "filled", "--store", "h2"),
+        new RefusedStart(
+            "--ephemeral: --data-dir filled holds", "--data-dir", "filled", "--ephemeral"),
+        new RefusedStart("filled/pki/ca.crt: contains no certificate", "--data-dir", "filled"),
+        new RefusedStart(
+            "--service-account-max-token-expiration: must be at least",
+            "--service-account-max-token-expiration",
+            "1m"),
+        new RefusedStart(
+            "--bind-address: \"300.1.1.1\" is not a name or an IP", "--bind-address", "300.1.1.1"),
+        new RefusedStart(
+            "--bind-address: \"127.0.0.1:80\" is not a name", "--bind-address", "127.0.0.1:80"),
+        new RefusedStart(
+            "--advertise-address: \"bad name\" is not a name", "--advertise-address", "bad name"),
+        new RefusedStart(
+            "--advertise-address: \"https://a\" is not", "--advertise-address", "https://a"),
+        new RefusedStart(
+            ExitStatus.FAILURE,
+            "--bind-address: no address is known for the name \"" + unresolved,
+            "--bind-address",
+            unresolved),
+        new RefusedStart(
+            ExitStatus.FAILURE,
+            "--bind-address: this machine cannot listen on 192.0.2.1",
+            "--bind-address",
+            "192.0.2.1"),
+        new RefusedStart("--consul-port: has no meaning without --etcd-port", "--consul-port", "0"),
+        new RefusedStart("--etcd-quota: has no meaning without --etcd-port", "--etcd-quota", "1Gi"),
+        new RefusedStart("--etcd-port: \"high\" is not a port", "--etcd-port", "high"),
+        new RefusedStart("--etcd-port: 6443 is the port of --secure-port", "--etcd-port", "6443"),
+        new RefusedStart(
+            "--consul-port: 2379 is the port of --etcd-port", "--store-only", "--consul-port=2379"),
+        new RefusedStart(
+            "--storage-quota: has no meaning with --store-only: --etcd-quota",
+            "--store-only",
+            "--storage-quota=1Gi"),
+        new RefusedStart(
+            "--encrypt-secrets: has no meaning with --store-only",
+            "--store-only",
+            "--encrypt-secrets"),
+        new RefusedStart("--plugins-dir text: is not a directory", "--plugins-dir", "text"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("refusedStarts")
+  void whatAStartWouldRefuseIsToldWithoutOne(RefusedStart refused) throws Exception {
+    Files.writeString(folder.resolve("text"), "no key, no certificate");
+    Files.createDirectories(folder.resolve("filled/store/member"));
+    Files.createDirectories(folder.resolve("filled/pki"));
+    Files.writeString(folder.resolve("filled/pki/ca.crt"), "no certificate");
+    List<String> words = new ArrayList<>(List.of("config", "check"));
+    for (String argument : refused.arguments()) {
+      boolean file = argument.matches("(text|none|filled).*");
+      words.add(file ? folder.resolve(argument).toString() : argument);
+    }
+    CommandRun run = CommandRun.of(folder, words.toArray(String[]::new));
+    assertThat(run.err().replace(folder + "/", ""))
+        .startsWith("binnacle: " + refused.complaint())
+        .hasLineCount(1);
+    assertThat(run.status()).isEqualTo(refused.status());
+  }
+
+  @Test
+  void whatPrintShowsOfAStoreOnlyNodeIsGood() throws Exception {
+    Path file = folder.resolve("b.yaml");
+    Files.writeString(file, CommandRun.of(folder, "config", "print", "--store-only").out());
+
+    assertThat(CommandRun.of(folder, "config", "check", "--config", file.toString()).err())
+        .isEmpty();
+  }
+
+  @Test
+  void checkingWritesNothing() {
+    Path data = folder.resolve("data");
+    CommandRun run = CommandRun.of(folder, "config", "check", "--data-dir", data.toString());
+    assertThat(run.err()).isEmpty();
+    assertThat(run.status()).isZero();
+    assertThat(data).doesNotExist();
+  }
+
+  @Test
+  void whatPrintShowsIsNoNodeOfACluster() throws Exception {
+    Path file = folder.resolve("b.yaml");
+    Files.writeString(file, CommandRun.of(folder, "config", "print").out());
+    CommandRun run = CommandRun.of(folder, "config", "check", "--config", file.toString());
+    assertThat(run.err()).isEmpty();
+    assertThat(run.status()).isEqualTo(ExitStatus.CLEAN);
+    Files.writeString(file, CommandRun.of(folder, "config", "print", "--init", "--name=a").out());
+    assertThat(CommandRun.of(folder, "config", "check", "--config", file.toString()).err())
+        .isEmpty();
+  }
+}
