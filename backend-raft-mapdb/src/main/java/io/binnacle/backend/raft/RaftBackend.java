@@ -1,10 +1,10 @@
 package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.machine.StoreStateMachine;
-import io.binnacle.backend.raft.peer.LogLimits;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.RaftMember;
-import io.binnacle.backend.raft.peer.StoreVerifier;
+import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.log.StoreVerifier;
 import io.binnacle.mvcc.ClosedLeases;
 import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;

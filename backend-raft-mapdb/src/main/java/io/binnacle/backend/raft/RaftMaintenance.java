@@ -4,7 +4,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.BackupRestore;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.StoppedMember;
-import io.binnacle.backend.raft.peer.StoreVerifier;
+import io.binnacle.backend.raft.peer.log.StoreVerifier;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;

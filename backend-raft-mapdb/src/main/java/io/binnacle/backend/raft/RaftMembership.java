@@ -1,7 +1,7 @@
 package io.binnacle.backend.raft;
 
-import io.binnacle.backend.raft.peer.MemberChange;
 import io.binnacle.backend.raft.peer.RaftMember;
+import io.binnacle.backend.raft.peer.membership.MemberChange;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.Release;

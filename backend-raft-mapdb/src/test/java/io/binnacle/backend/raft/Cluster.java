@@ -1,8 +1,8 @@
 package io.binnacle.backend.raft;
 
-import io.binnacle.backend.raft.peer.LogLimits;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.RaftMember;
+import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.tls.TestNetwork;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Entrance;

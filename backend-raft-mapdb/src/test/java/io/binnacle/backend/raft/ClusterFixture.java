@@ -1,6 +1,6 @@
 package io.binnacle.backend.raft;
 
-import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageBackend;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
-import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.tls.TestNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;

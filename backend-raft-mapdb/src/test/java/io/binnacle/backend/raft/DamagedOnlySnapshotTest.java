@@ -1,24 +1,25 @@
 package io.binnacle.backend.raft;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.storage.Commit;
-import java.time.Duration;
-import java.nio.file.Files;
-import io.binnacle.mvcc.HistoryLimits;
-import java.io.IOException;
-import io.binnacle.spi.storage.KeyRange;
-import java.util.List;
-import io.binnacle.backend.raft.peer.LogLimits;
-import java.util.Optional;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import io.binnacle.spi.storage.ReadOptions;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.mvcc.HistoryLimits;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.value.Bytes;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The first snapshot of a member is damaged, so there is no older one to fall back on.
 class DamagedOnlySnapshotTest {

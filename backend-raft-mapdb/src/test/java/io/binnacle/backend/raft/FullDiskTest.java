@@ -3,7 +3,7 @@ package io.binnacle.backend.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;

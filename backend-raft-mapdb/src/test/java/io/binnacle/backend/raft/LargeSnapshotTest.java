@@ -2,7 +2,7 @@ package io.binnacle.backend.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Consistency;

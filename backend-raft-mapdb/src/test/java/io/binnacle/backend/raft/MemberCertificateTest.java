@@ -6,7 +6,7 @@ import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerIdentityCheck;
 import io.binnacle.backend.raft.channel.PeerTraffic;
 import io.binnacle.backend.raft.channel.TlsPeerConnections;
-import io.binnacle.backend.raft.peer.LogLimits;
+import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.tls.CertifiedNetwork;
 import io.binnacle.backend.raft.tls.PeerAuthority;
 import io.binnacle.backend.raft.tls.TestNetwork;

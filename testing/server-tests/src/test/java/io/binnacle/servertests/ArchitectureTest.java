@@ -70,12 +70,12 @@ class ArchitectureTest {
           .matching("io.binnacle.(**)")
           .that(
               describe(
-                  "are in the kernel, a library or the server",
+                  "are in the kernel, a library, the server or the Raft store",
                   slice ->
                       slice
                           .getNamePart(1)
                           .matches(
-                              "(kernel|apimachinery|transport|apis|cluster|customresources|controllermanager|observability|cli)\\b.*")))
+                              "(backend.raft|kernel|apimachinery|transport|apis|cluster|customresources|controllermanager|observability|cli)\\b.*")))
           .should()
           .beFreeOfCycles()
           .because("each package can be understood with those below it");

@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.files.DurableFile;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.EntryTree;

@@ -2,6 +2,8 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
+import io.binnacle.backend.raft.peer.call.CallKind;
+import io.binnacle.backend.raft.peer.status.RaftStatus;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

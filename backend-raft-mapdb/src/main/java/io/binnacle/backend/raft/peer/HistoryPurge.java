@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Deadline;

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.peer.membership.RemovedMemberMarker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,14 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.PeerConnections;
+import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.lease.LeaseManager;
+import io.binnacle.backend.raft.peer.log.LastIndexFile;
+import io.binnacle.backend.raft.peer.membership.RemovalDetector;
+import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.status.LeaderMonitor;
+import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;

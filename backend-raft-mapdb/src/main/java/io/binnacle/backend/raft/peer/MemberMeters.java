@@ -1,6 +1,9 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.PeerTraffic;
+import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.status.AppliedIndex;
+import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.spi.Meters;
 import java.time.Duration;
 import java.util.List;

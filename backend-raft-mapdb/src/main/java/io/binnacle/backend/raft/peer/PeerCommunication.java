@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.PeerListener;
+import io.binnacle.backend.raft.peer.membership.MemberStartup;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;

@@ -1,5 +1,10 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.log.DiskSpace;
+import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.log.LogRepair;
+import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +24,7 @@ final class RatisServerFactory {
   private RatisServerFactory() {}
 
   /// @param knowsOthers whether the member's address file contains other members
-  /// @param parameters the parameters for [RatisTransportType]
+  /// @param parameters the parameters for `RatisTransportType`
   /// @throws StorageException `CORRUPT` when the log is damaged, `NO_SPACE` when the disk is full
   static RaftServer create(
       Path directory,

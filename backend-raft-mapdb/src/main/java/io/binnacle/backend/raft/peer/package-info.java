@@ -1,6 +1,6 @@
-/// This server's member of the Raft group. Only this package uses Ratis. It proposes and forwards
-/// writes, finds read indexes, manages store leases and the members, sends snapshots to followers,
-/// and repairs and verifies the log. [RaftMember] creates and connects the parts.
+/// This server's member of the Raft group. Only this package and its subpackages use Ratis.
+/// [RaftMember] creates and connects the parts, which are in the subpackages, and [PeerCallHandler]
+/// passes the calls of other members to them.
 @NullMarked
 package io.binnacle.backend.raft.peer;
 

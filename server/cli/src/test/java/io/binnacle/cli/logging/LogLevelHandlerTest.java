@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LogLevelHandlerTest {
   private static final String PATH = LogLevelHandler.PATH;
-  private static final String SENDER = "io.binnacle.backend.raft.peer.SnapshotSender";
+  private static final String SENDER = "io.binnacle.backend.raft.peer.transfer.SnapshotSender";
   private static final String WATCHER = "io.binnacle.kernel.registry.Watcher";
   private static final String RATIS = "org.apache.ratis.server.RaftServer";
   private static final String JETTY = "org.eclipse.jetty.server.HttpChannel";

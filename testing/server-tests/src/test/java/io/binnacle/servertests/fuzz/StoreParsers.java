@@ -15,7 +15,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.RegisteredMember;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
-import io.binnacle.backend.raft.peer.MemberChange;
+import io.binnacle.backend.raft.peer.membership.MemberChange;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
@@ -109,7 +109,7 @@ final class StoreParsers {
             "member-file",
             text ->
                 call(
-                    PEER + "MemberIdentity.read",
+                    PEER + "membership.MemberIdentity.read",
                     FileParsers.directoryWith("member", text.getBytes(UTF_8)))),
         Parser.ofBytes(
             "peer-member-change",
@@ -119,23 +119,25 @@ final class StoreParsers {
             MemberChange::decode),
         Parser.ofBytes(
             "peer-member-refusal",
-            List.of(new byte[0], (byte[]) call(PEER + "MemberChangeResponse.encode", refusal)),
-            input -> call(PEER + "MemberChangeResponse.checkDone", (Object) input)),
+            List.of(
+                new byte[0],
+                (byte[]) call(PEER + "membership.MemberChangeResponse.encode", refusal)),
+            input -> call(PEER + "membership.MemberChangeResponse.checkDone", (Object) input)),
         Parser.ofBytes(
             "peer-member-list",
-            List.of((byte[]) call(PEER + "MemberListCodec.encode", members)),
-            input -> call(PEER + "MemberListCodec.decode", (Object) input)),
+            List.of((byte[]) call(PEER + "membership.MemberListCodec.encode", members)),
+            input -> call(PEER + "membership.MemberListCodec.decode", (Object) input)),
         Parser.ofBytes(
             "peer-release",
             List.of(HexFormat.of().parseHex("00013100000001000161")),
-            input -> call(PEER + "MemberReleases.decode", (Object) input)),
+            input -> call(PEER + "membership.MemberReleases.decode", (Object) input)),
         Parser.ofBytes(
             "peer-lease",
             List.of(new byte[Long.BYTES + 1]),
             input ->
                 List.of(
-                    call(PEER + "LeaseCall.decodeAnswer", (Object) input),
-                    call(PEER + "LeaseCall.decode", (Object) input))));
+                    call(PEER + "lease.LeaseCall.decodeAnswer", (Object) input),
+                    call(PEER + "lease.LeaseCall.decode", (Object) input))));
   }
 
   private static DataInputStream stream(byte[] input) {
@@ -184,8 +186,8 @@ final class StoreParsers {
       at += length;
     }
     file.put(input, at, input.length - at).flip();
-    Object log = call(PEER + "LogFile.new", Path.of("log_inprogress_1"), 1L, Optional.empty());
-    return call(PEER + "LogFile.examine", log, file);
+    Object log = call(PEER + "log.LogFile.new", Path.of("log_inprogress_1"), 1L, Optional.empty());
+    return call(PEER + "log.LogFile.examine", log, file);
   }
 
   private static int crc(byte[] bytes, int from, int length) {

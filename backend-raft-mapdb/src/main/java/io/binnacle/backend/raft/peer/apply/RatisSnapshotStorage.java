@@ -1,0 +1,181 @@
+package io.binnacle.backend.raft.peer.apply;
+
+import io.binnacle.backend.raft.peer.log.LogFile;
+import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
+import io.binnacle.backend.raft.snapshot.SnapshotFile;
+import io.binnacle.backend.raft.snapshot.SnapshotStore;
+import io.binnacle.files.Fsync;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+
+/// Gives Ratis access to the snapshot files. The [SnapshotStore] decides which files are kept.
+/// Thread-safe after its initialisation.
+public final class RatisSnapshotStorage implements StateMachineStorage {
+  private volatile @Nullable SnapshotStore store;
+  private volatile @Nullable File directory;
+  private volatile @Nullable File logDirectory;
+  private volatile @Nullable File groupDirectory;
+
+  @Override
+  public void init(RaftStorage storage) throws IOException {
+    directory = storage.getStorageDir().getStateMachineDir();
+    logDirectory = storage.getStorageDir().getCurrentDir();
+    groupDirectory = storage.getStorageDir().getRoot();
+    store = new SnapshotStore(directory.toPath());
+  }
+
+  public SnapshotStore store() {
+    SnapshotStore opened = store;
+    if (opened == null) {
+      throw new IllegalStateException("the directory is not known before the start");
+    }
+    return opened;
+  }
+
+  /// Forces a snapshot received from the leader to the disk, before it replaces this member's own
+  /// snapshots.
+  void forceReceivedSnapshot() throws IOException {
+    File group = groupDirectory;
+    if (group != null) {
+      new ReceivedSnapshotFiles(group.toPath()).force();
+    }
+  }
+
+  /// Forces the snapshot files to the disk, which Ratis does not do. Deletes the MD5 files that
+  /// Ratis writes beside them, since nothing reads them.
+  void forceSnapshots() throws IOException {
+    File snapshotDirectory = directory;
+    if (snapshotDirectory != null) {
+      try (DirectoryStream<Path> digests =
+          Files.newDirectoryStream(snapshotDirectory.toPath(), "*" + MD5FileUtil.MD5_SUFFIX)) {
+        for (Path digest : digests) {
+          Files.delete(digest);
+        }
+      }
+    }
+    store().force();
+  }
+
+  Optional<Long> newestIndex() {
+    return newestFile().map(SnapshotFile::index);
+  }
+
+  /// Returns the index of the second-newest snapshot; `INVALID_LOG_INDEX` if there is none.
+  long secondNewestIndex() {
+    try {
+      List<SnapshotFile> files = store().files();
+      return files.size() < 2 ? RaftLog.INVALID_LOG_INDEX : files.get(files.size() - 2).index();
+    } catch (IOException e) {
+      return RaftLog.INVALID_LOG_INDEX;
+    }
+  }
+
+  /// Returns the size of the newest snapshot; 0 when there is none.
+  long newestBytes() {
+    return newestFile().map(file -> file.path().toFile().length()).orElse(0L);
+  }
+
+  /// Deletes the log files whose entries are all in the second-newest snapshot, so that Ratis does
+  /// not read them at the start.
+  void deleteCoveredLogFiles() throws IOException {
+    File log = logDirectory;
+    long covered = secondNewestIndex();
+    if (log == null || covered < 0) {
+      return;
+    }
+    for (LogFile file : logFiles(log.toPath())) {
+      if (file.last().orElse(Long.MAX_VALUE) <= covered) {
+        Files.deleteIfExists(file.path());
+      }
+    }
+    Fsync.force(log.toPath());
+  }
+
+  /// Lists the log files in the order of their entries. They are deleted in this order, so that a
+  /// crash leaves no gap in the log.
+  private static List<LogFile> logFiles(Path log) throws IOException {
+    try (Stream<Path> paths = Files.list(log)) {
+      return paths
+          .map(LogFile::of)
+          .flatMap(Optional::stream)
+          .sorted(Comparator.comparingLong(LogFile::first))
+          .toList();
+    }
+  }
+
+  /// Returns whether the log file to which entries are appended has entries up to this index.
+  public boolean appendsToFileFrom(long index) throws IOException {
+    return logFiles().stream().anyMatch(file -> file.last().isEmpty() && file.first() <= index);
+  }
+
+  /// Returns whether any log file or snapshot is from this index or before it.
+  public boolean hasFilesFrom(long index) throws IOException {
+    return logFiles().stream().anyMatch(file -> file.first() <= index)
+        || store().files().stream().anyMatch(file -> file.index() <= index);
+  }
+
+  private List<LogFile> logFiles() throws IOException {
+    File log = logDirectory;
+    return log == null ? List.of() : logFiles(log.toPath());
+  }
+
+  private Optional<SnapshotFile> newestFile() {
+    try {
+      List<SnapshotFile> files = store().files();
+      return files.isEmpty() ? Optional.empty() : Optional.of(files.getLast());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /// Returns the newest snapshot, to send it to a follower that lags.
+  @Override
+  public @Nullable SnapshotInfo getLatestSnapshot() {
+    if (store == null) {
+      return null;
+    }
+    return newestFile().map(RatisSnapshotStorage::info).orElse(null);
+  }
+
+  private static SnapshotInfo info(SnapshotFile file) {
+    return new SnapshotInfo() {
+      @Override
+      public TermIndex getTermIndex() {
+        return TermIndex.valueOf(file.term(), file.index());
+      }
+
+      @Override
+      public List<FileInfo> getFiles() {
+        // No digest: it is computed while the file is sent.
+        return List.of(new FileInfo(file.path(), null));
+      }
+    };
+  }
+
+  @Override
+  public @Nullable File getSnapshotDir() {
+    return directory;
+  }
+
+  @Override
+  public void format() {}
+
+  @Override
+  public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {}
+}

@@ -1,0 +1,333 @@
+package io.binnacle.backend.raft.peer.apply;
+
+import io.binnacle.backend.raft.codec.LogEntryCodec;
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.peer.log.LogDirectory;
+import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
+import io.binnacle.backend.raft.snapshot.EntryPlacement;
+import io.binnacle.backend.raft.snapshot.SnapshotStore;
+import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
+import io.binnacle.files.Fsync;
+import io.binnacle.mvcc.LargeValues;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import org.apache.ratis.proto.RaftProtos;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Connects Ratis with the store's state machine: applies the log entries to it in order, on one
+/// thread, and writes and loads its snapshots.
+public final class RatisStateMachine extends BaseStateMachine {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
+
+  private final RatisSnapshotStorage snapshots = new RatisSnapshotStorage();
+  private final BiConsumer<String, Throwable> whenFailed;
+  private final SnapshotWriter writer;
+  private final SnapshotTransferState transfers = new SnapshotTransferState();
+  private final AtomicLong loadedBytes = new AtomicLong();
+  private final LogDirectory logDirectory;
+  private final Map<Long, Runnable> actionsBeforeAppend = new ConcurrentHashMap<>();
+
+  /// Held while an entry changes the state, and while the state is read for a snapshot.
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private volatile LargeValues largeValues = LargeValues.inHeap();
+  private volatile StoreStateMachine store = new StoreStateMachine(StoreStateMachine.emptyState());
+  private volatile Listener listener = new Listener() {};
+  private volatile boolean isLoadingSnapshot;
+
+  public RatisStateMachine(
+      LogLimits limits, LogDirectory logDirectory, BiConsumer<String, Throwable> whenFailed) {
+    this.logDirectory = logDirectory;
+    this.writer = new SnapshotWriter(snapshots, limits, transfers, this::snapshotIfDue);
+    this.whenFailed = whenFailed;
+  }
+
+  /// Receives the events of this state machine.
+  public interface Listener {
+    /// An operation was applied, whichever member proposed it.
+    default void onApplied(Operation operation, Outcome outcome) {}
+
+    /// This member is the leader and has applied everything that earlier leaders committed.
+    default void onLeaderReady() {}
+
+    /// A leader was elected: this member or another one.
+    default void onLeaderElected(String member) {}
+
+    /// A snapshot was loaded that covers the log up to an entry. The log itself may not be open
+    /// yet.
+    default void onSnapshotLoaded(long index) {}
+
+    /// The effects of an entry, and of all entries before it, can be read.
+    default void onAppliedUpTo(long index) {}
+
+    /// A leader's snapshot has replaced the state.
+    ///
+    /// @param previous the state machine with the state before
+    default void onStateReplaced(StoreStateMachine previous) {}
+  }
+
+  /// Sets the listener, before the start.
+  public void setListener(Listener newListener) {
+    listener = newListener;
+  }
+
+  public StoreStateMachine store() {
+    return store;
+  }
+
+  public SnapshotTransferState transfers() {
+    return transfers;
+  }
+
+  /// Returns whether this member is starting and reads its own newest snapshot.
+  public boolean isOpening() {
+    return getLifeCycleState() == LifeCycle.State.STARTING && !isLoadingSnapshot;
+  }
+
+  /// Returns whether a leader's snapshot was received and is not loaded yet.
+  public boolean isLoadingSnapshot() {
+    return isLoadingSnapshot;
+  }
+
+  /// Returns a number that changes while a snapshot is being loaded.
+  public long loadedBytes() {
+    return loadedBytes.get();
+  }
+
+  /// Registers an action to run before the entry of a call is appended to the log.
+  public void runBeforeAppend(long callId, Runnable action) {
+    actionsBeforeAppend.put(callId, action);
+  }
+
+  /// Removes the action of a call that has ended.
+  public void forgetCall(long callId) {
+    actionsBeforeAppend.remove(callId);
+  }
+
+  @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    logDirectory.init(storage.getStorageDir().getCurrentDir().toPath());
+    snapshots.init(storage);
+    largeValues =
+        LargeValues.in(
+            storage.getStorageDir().getRoot().toPath(),
+            reason ->
+                LOG.atWarn()
+                    .addKeyValue("reason", reason)
+                    .log(
+                        "large values stay in the heap until the disk has space; free some, or"
+                            + " enlarge it"));
+    store = new StoreStateMachine(StoreStateMachine.emptyState(), largeValues);
+    getLifeCycle().startAndTransition(this::loadNewestSnapshot, IOException.class);
+    snapshots.deleteCoveredLogFiles();
+  }
+
+  /// Called before a leader's snapshot replaces this member's own snapshots.
+  @Override
+  public void pause() {
+    try {
+      snapshots.forceReceivedSnapshot();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the received snapshot cannot be forced to the disk", e);
+    }
+    isLoadingSnapshot = true;
+    getLifeCycle().transition(LifeCycle.State.PAUSING);
+    getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  /// Loads a leader's snapshot, which Ratis has put in place, and resumes.
+  @Override
+  public void reinitialize() throws IOException {
+    StoreStateMachine previous = store;
+    snapshots.forceSnapshots();
+    Fsync.force(logDirectory.groupDirectory());
+    loadNewestSnapshot();
+    listener.onStateReplaced(previous);
+    isLoadingSnapshot = false;
+    getLifeCycle().transition(LifeCycle.State.STARTING);
+    getLifeCycle().transition(LifeCycle.State.RUNNING);
+  }
+
+  private void loadNewestSnapshot() throws IOException {
+    Optional<SnapshotStore.LoadedSnapshot> loaded =
+        snapshots
+            .store()
+            .loadNewest(
+                SnapshotThrottle.reportingProgress(loadedBytes::addAndGet),
+                EntryPlacement.sharing(store.timeline().newest().state(), largeValues));
+    writer.readExistingSnapshots();
+    if (loaded.isPresent()) {
+      store = new StoreStateMachine(loaded.get().state(), largeValues);
+      setLastAppliedTermIndex(TermIndex.valueOf(loaded.get().term(), loaded.get().index()));
+      listener.onSnapshotLoaded(loaded.get().index());
+    }
+  }
+
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    return snapshots;
+  }
+
+  @Override
+  public @Nullable SnapshotInfo getLatestSnapshot() {
+    return snapshots.getLatestSnapshot();
+  }
+
+  /// Called only on the leader, before the entry is appended.
+  @Override
+  public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+    Runnable action = actionsBeforeAppend.get(request.getCallId());
+    if (action != null) {
+      action.run();
+    }
+    return super.startTransaction(request);
+  }
+
+  @Override
+  public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    RaftProtos.LogEntryProto entry = transaction.getLogEntry();
+    try {
+      List<Operation> operations =
+          LogEntryCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
+      List<Outcome> outcomes;
+      lock.lock();
+      try {
+        outcomes = store.apply(entry.getTerm(), operations);
+        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        writer.countEntry(entry.getSerializedSize());
+      } finally {
+        lock.unlock();
+      }
+      for (int i = 0; i < operations.size(); i++) {
+        listener.onApplied(operations.get(i), outcomes.get(i));
+      }
+      listener.onAppliedUpTo(entry.getIndex());
+      return CompletableFuture.completedFuture(Message.EMPTY);
+    } catch (IOException | RuntimeException | Error e) {
+      // The member must stop: without this entry, its state would differ from that of the others.
+      // Ratis closes the group in any case.
+      String reason = "log entry " + entry.getIndex() + " cannot be applied: " + e.getMessage();
+      whenFailed.accept(reason, e);
+      LOG.atError()
+          .setCause(e)
+          .addKeyValue("index", entry.getIndex())
+          .log("failed to apply a log entry; the member stops");
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /// Called for an entry that Ratis itself added to the log.
+  @Override
+  public void notifyTermIndexUpdated(long term, long index) {
+    super.notifyTermIndexUpdated(term, index);
+    listener.onAppliedUpTo(index);
+  }
+
+  /// Starts a snapshot when one is due. Called by the thread that applies entries.
+  ///
+  /// @return the index up to which Ratis may purge the log, see [SnapshotWriter#newPurgeIndex]
+  @Override
+  public long takeSnapshot() {
+    snapshotIfDue();
+    return writer.newPurgeIndex();
+  }
+
+  private void snapshotIfDue() {
+    if (writer.isDue(getLastAppliedTermIndex().getIndex())) {
+      snapshot();
+    }
+  }
+
+  /// The snapshots and the log.
+  public RatisSnapshotStorage files() {
+    return snapshots;
+  }
+
+  /// Starts a snapshot, unless no entry was applied since the last one or a restore is under way.
+  public void snapshot() {
+    lock.lock();
+    try {
+      TermIndex lastApplied = getLastAppliedTermIndex();
+      if (lastApplied.getIndex() >= 0 && !store.isRestoring()) {
+        writer.begin(lastApplied.getTerm(), lastApplied.getIndex(), store::currentState);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Called on the log's thread before written entries are forced.
+  @Override
+  public CompletableFuture<Void> flush(long index) {
+    try {
+      logDirectory.beforeFlush(
+          index, getServer().join().getDivision(getGroupId()).getRaftLog().getFlushIndex());
+      return CompletableFuture.completedFuture(null);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public void notifyLeaderChanged(RaftGroupMemberId self, @Nullable RaftPeerId leader) {
+    if (leader != null) {
+      listener.onLeaderElected(leader.toString());
+    }
+  }
+
+  @Override
+  public void notifyLeaderReady() {
+    listener.onLeaderReady();
+  }
+
+  @Override
+  public void notifyLogFailed(Throwable cause, RaftProtos.@Nullable LogEntryProto entry) {
+    Throwable rootCause = cause;
+    while (rootCause.getCause() != null) {
+      rootCause = rootCause.getCause();
+    }
+    // The message does not name `entry`: it may be a later one, which was refused because the log
+    // had failed before.
+    whenFailed.accept(
+        "the log next to "
+            + snapshots.getSnapshotDir()
+            + " cannot be written: "
+            + rootCause.getMessage(),
+        cause);
+  }
+
+  @Override
+  public void close() throws IOException {
+    transfers.close();
+    writer.close();
+    super.close();
+  }
+}

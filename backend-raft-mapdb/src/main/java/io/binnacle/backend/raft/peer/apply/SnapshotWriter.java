@@ -1,0 +1,152 @@
+package io.binnacle.backend.raft.peer.apply;
+
+import io.binnacle.backend.raft.machine.StoreState;
+import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
+import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
+import java.io.IOException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides when a snapshot is due, and writes one at a time on its own thread, so that log entries
+/// are still applied meanwhile. Thread-safe.
+final class SnapshotWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
+  private static final long CLOSE_TIMEOUT_SECONDS = 60;
+
+  /// If the log grows by more than `dueBytes` times this factor while a snapshot is written, the
+  /// snapshot is no longer throttled.
+  private static final long UNTHROTTLED_FACTOR = 4;
+
+  private final RatisSnapshotStorage storage;
+  private final AtomicBoolean busy = new AtomicBoolean();
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("raft-snapshot").factory());
+
+  private final LogLimits limits;
+  private final SnapshotTransferState transfers;
+  private final Runnable whenWritten;
+
+  /// The index at which the last snapshot was begun, whether or not it could be written.
+  private volatile long beginIndex = RaftLog.INVALID_LOG_INDEX;
+
+  /// The index of the second-newest snapshot.
+  private volatile long secondNewestIndex = RaftLog.INVALID_LOG_INDEX;
+
+  /// The bytes of the entries applied since the last snapshot was begun.
+  private volatile long bytes;
+
+  /// The bytes at which the next snapshot is due.
+  private volatile long dueBytes;
+
+  private volatile SnapshotThrottle throttle = SnapshotThrottle.none();
+
+  /// The index that [#newPurgeIndex] returned last.
+  private volatile long lastPurgeIndex = RaftLog.INVALID_LOG_INDEX;
+
+  /// The index of the newest snapshot at the start. Ratis would close if it had to purge up to an
+  /// older index.
+  private volatile long newestIndexAtStart = RaftLog.INVALID_LOG_INDEX;
+
+  /// @param transfers tells which log entries the followers still need
+  /// @param whenWritten called by the thread that writes, when it can write the next snapshot
+  SnapshotWriter(
+      RatisSnapshotStorage storage,
+      LogLimits limits,
+      SnapshotTransferState transfers,
+      Runnable whenWritten) {
+    this.transfers = transfers;
+    this.storage = storage;
+    this.limits = limits;
+    this.whenWritten = whenWritten;
+    this.dueBytes = limits.snapshotBytes(0);
+  }
+
+  /// Reads the indices and sizes of the existing snapshots.
+  void readExistingSnapshots() {
+    beginIndex = storage.newestIndex().orElse(RaftLog.INVALID_LOG_INDEX);
+    secondNewestIndex = storage.secondNewestIndex();
+    newestIndexAtStart = beginIndex;
+    lastPurgeIndex = RaftLog.INVALID_LOG_INDEX;
+    bytes = 0;
+    dueBytes = limits.snapshotBytes(storage.newestBytes());
+  }
+
+  /// Counts an applied entry. Called by the thread that applies entries.
+  void countEntry(long entryBytes) {
+    long total = bytes + entryBytes;
+    bytes = total;
+    if (total > UNTHROTTLED_FACTOR * dueBytes) {
+      throttle.lift();
+    }
+  }
+
+  /// Returns the index up to which Ratis may purge the log; `INVALID_LOG_INDEX` if there is nothing
+  /// new to purge.
+  ///
+  /// The entries after the second-newest snapshot are kept, since the newest may turn out to be
+  /// damaged. So are the entries that followers need after a snapshot.
+  long newPurgeIndex() {
+    long index = Math.min(secondNewestIndex, transfers.lastUnneededEntry());
+    if (index < newestIndexAtStart || index <= lastPurgeIndex) {
+      return RaftLog.INVALID_LOG_INDEX;
+    }
+    lastPurgeIndex = index;
+    return index;
+  }
+
+  boolean isDue(long index) {
+    return index - beginIndex >= limits.snapshotEntries() || bytes >= dueBytes;
+  }
+
+  /// Begins a snapshot, unless one is being written or no entry was applied since the last one.
+  ///
+  /// @param state returns the state to write; called before this method returns
+  void begin(long term, long index, Supplier<StoreState> state) {
+    if (beginIndex < index && !thread.isShutdown() && busy.compareAndSet(false, true)) {
+      beginIndex = index;
+      bytes = 0;
+      StoreState stateToWrite = state.get();
+      throttle = SnapshotThrottle.withPauses();
+      thread.execute(() -> write(term, index, stateToWrite));
+    }
+  }
+
+  private void write(long term, long index, StoreState state) {
+    try {
+      storage.store().write(term, index, state, throttle);
+      secondNewestIndex = storage.secondNewestIndex();
+      dueBytes = limits.snapshotBytes(storage.newestBytes());
+    } catch (IOException e) {
+      // Nothing is lost: the log still has the entries.
+      LOG.atError()
+          .setCause(e)
+          .addKeyValue("index", index)
+          .log("failed to write a snapshot; trying again later");
+    } finally {
+      busy.set(false);
+      if (!thread.isShutdown()) {
+        whenWritten.run();
+      }
+    }
+  }
+
+  void close() {
+    thread.shutdown();
+    throttle.lift();
+    try {
+      if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        LOG.atWarn().log("stopped before the snapshot was written; the log contains its entries");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package io.binnacle.backend.raft.peer.lease;
+
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.peer.call.CallKind;
+import io.binnacle.backend.raft.peer.call.LeaderCalls;
+import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.read.NoQuorumException;
+import io.binnacle.backend.raft.peer.read.ReadIndex;
+import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/// Renews and expires the store's leases, and reads their remaining times. Only the leader's clock
+/// counts, so the other members ask the leader. Thread-safe.
+public final class LeaseManager {
+  private static final long POLL_MILLIS = 100;
+  private static final long RETRY_MILLIS = 20;
+  private static final long ANSWER_MILLIS = 2000;
+  private static final long NO_TERM = -1;
+
+  private final Supplier<StoreStateMachine> store;
+  private final RaftStatus status;
+  private final ReadIndex readIndex;
+  private final LeaderCalls leaderCalls;
+  private final ProposalBatcher batcher;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /// Those of the last term in which this member has led.
+  private volatile LeaseDeadlines deadlines = new LeaseDeadlines(NO_TERM, Map.of());
+
+  public LeaseManager(
+      Supplier<StoreStateMachine> store,
+      RaftStatus status,
+      ReadIndex readIndex,
+      LeaderCalls leaderCalls,
+      ProposalBatcher batcher) {
+    this.store = store;
+    this.status = status;
+    this.readIndex = readIndex;
+    this.leaderCalls = leaderCalls;
+    this.batcher = batcher;
+  }
+
+  public void start() {
+    Thread.ofVirtual().name("raft-leases").start(this::expire);
+  }
+
+  public void close() {
+    closed.countDown();
+  }
+
+  /// Renews every lease for its full TTL, since a new leader does not know the remaining times.
+  public void renewAll() {
+    deadlines = new LeaseDeadlines(status.term(), store.get().leaseTtls());
+  }
+
+  /// Returns the deadlines if this member leads and has renewed all leases in its term. Ratis says
+  /// that a leader is ready before it lets [#renewAll] be called.
+  private Optional<LeaseDeadlines> deadlinesAsLeader() {
+    LeaseDeadlines last = deadlines;
+    return status.isLeader() && status.term() == last.term() ? Optional.of(last) : Optional.empty();
+  }
+
+  /// Adds and removes the deadlines of leases that were granted or have ended.
+  public void onApplied(Operation operation, Outcome outcome) {
+    if (operation instanceof Operation.GrantLease grant
+        && outcome instanceof Outcome.LeaseGranted grantedLease) {
+      deadlines.add(grantedLease.leaseId(), grant.ttlMillis());
+    }
+    if (outcome instanceof Outcome.Done) {
+      if (operation instanceof Operation.RevokeLease revoke) {
+        deadlines.remove(revoke.leaseId());
+      }
+      if (operation instanceof Operation.ExpireLease expire) {
+        deadlines.remove(expire.leaseId());
+      }
+    }
+  }
+
+  /// Returns the remaining time by the leader's clock; empty when there is no such lease.
+  public Optional<Duration> timeToLive(long leaseId) throws StorageException {
+    boolean renew = false;
+    return askLeader(new LeaseCall(leaseId, renew));
+  }
+
+  /// Renews a lease for its full TTL, and returns the remaining time like [#timeToLive].
+  public Optional<Duration> renew(long leaseId) throws StorageException {
+    boolean renew = true;
+    return askLeader(new LeaseCall(leaseId, renew));
+  }
+
+  /// Asks the leader, which may be this member. Tries again while there is no leader.
+  private Optional<Duration> askLeader(LeaseCall call) throws StorageException {
+    long began = System.nanoTime();
+    while (true) {
+      try {
+        OptionalLong nanos = requestTimeToLive(call);
+        return nanos.isEmpty()
+            ? Optional.empty()
+            : Optional.of(Duration.ofNanos(nanos.getAsLong()));
+      } catch (IOException e) {
+        if (System.nanoTime() - began
+            > TimeUnit.MILLISECONDS.toNanos(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS)) {
+          throw new StorageException(
+              StorageException.Code.NO_LEADER,
+              "no leader answered the request for the lease: " + e.getMessage());
+        }
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new StorageException(StorageException.Code.TIMEOUT, "the wait was interrupted", e);
+      }
+    }
+  }
+
+  private OptionalLong requestTimeToLive(LeaseCall call) throws IOException {
+    if (status.isLeader()) {
+      return timeToLiveAsLeader(call);
+    }
+    String leader =
+        status.otherLeader().orElseThrow(() -> new NoQuorumException("there is no leader"));
+    try {
+      return LeaseCall.decodeAnswer(
+          leaderCalls
+              .call(leader, CallKind.LEASE_TIME_TO_LIVE, call.encode())
+              .get(ANSWER_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the wait was interrupted", e);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("the leader did not answer", e);
+    }
+  }
+
+  /// Answers as the leader.
+  ///
+  /// @throws IOException when this member does not lead
+  public OptionalLong timeToLiveAsLeader(LeaseCall call) throws IOException {
+    LeaseDeadlines current =
+        deadlinesAsLeader()
+            .orElseThrow(() -> new NoQuorumException("this member is not the leader"));
+    Optional<Long> ttl = store.get().leaseTtl(call.leaseId());
+    boolean alive =
+        ttl.isPresent() && (!call.renew() || current.renewIfAlive(call.leaseId(), ttl.get()));
+    OptionalLong timeToLive =
+        alive
+            ? current
+                .remainingNanos(call.leaseId())
+                .map(OptionalLong::of)
+                .orElse(OptionalLong.empty())
+            : OptionalLong.empty();
+    // Only answer if this member is still the leader: a deposed leader can neither renew a lease
+    // nor measure its time.
+    try {
+      long _ = readIndex.findAsLeader().get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+      if (status.term() != current.term()) {
+        throw new NoQuorumException("leadership was lost meanwhile");
+      }
+      return timeToLive;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the wait was interrupted", e);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new NoQuorumException("this member cannot prove that it is the leader");
+    }
+  }
+
+  private void expire() {
+    try {
+      while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        endExpired();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Ends the expired leases, if this member leads.
+  public void endExpired() {
+    deadlinesAsLeader()
+        .ifPresent(current -> current.findExpired().forEach(lease -> end(lease, current)));
+  }
+
+  private void end(long lease, LeaseDeadlines current) {
+    long term = current.term();
+    try {
+      batcher.propose(id -> new Operation.ExpireLease(id, lease, term), Deadline.usual()).orThrow();
+    } catch (StorageException e) {
+      // After any other failure the next round tries again, if this member still leads.
+      if (e.reason() == StorageException.Code.LEASE_NOT_FOUND) {
+        current.remove(lease);
+      }
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.binnacle.backend.raft.peer.log;
+
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Checks that there is space for the log before it is opened. Ratis would only log that it cannot
+/// write, and the member would wait for a leader in vain.
+public final class DiskSpace {
+  /// The space that Ratis reserves for a new log file. Every new term begins one.
+  private static final long NEEDED_BYTES = 8 << 20;
+
+  private DiskSpace() {}
+
+  /// @throws StorageException `NO_SPACE` naming the directory
+  public static void check(Path directory) throws IOException, StorageException {
+    FileStore disk = Files.getFileStore(directory);
+    // Some file systems do not report their size.
+    if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < NEEDED_BYTES) {
+      throw new StorageException(
+          StorageException.Code.NO_SPACE,
+          "the disk of "
+              + directory
+              + " is full: a start needs "
+              + (NEEDED_BYTES >> 20)
+              + " MB of free space");
+    }
+  }
+}

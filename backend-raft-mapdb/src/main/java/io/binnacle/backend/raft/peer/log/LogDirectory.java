@@ -1,0 +1,142 @@
+package io.binnacle.backend.raft.peer.log;
+
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/// Forces changes of Ratis' log directory to the disk. The directory contains the log files and the
+/// file `raft-meta`, which has the term and the vote.
+///
+/// Ratis forces the files that it writes, but never the directory itself, so a power failure may
+/// undo the renaming of a forced `raft-meta` or the creation of a log file. Therefore this class
+/// forces the directory once after each change, before anything relies on the change. Thread-safe.
+public final class LogDirectory {
+  /// Stands for the candidate when no vote was given.
+  public static final String NO_VOTE = "";
+
+  /// Forces the names in a directory to the disk.
+  public interface Disk {
+    void force(Path directory) throws IOException;
+  }
+
+  private final Disk disk;
+  private final BiConsumer<String, Throwable> whenFailed;
+  private volatile Path path = Path.of("");
+
+  /// The term and the vote that are certainly on the disk. Written under this object's lock.
+  private volatile long forcedTerm = -1;
+
+  private String forcedVote = NO_VOTE;
+
+  /// The log file to which entries are appended, if its name is on the disk. This field and the
+  /// next one are used only by the log's own thread.
+  private Optional<Path> openFile = Optional.empty();
+
+  /// The index of the last entry that was forced.
+  private long forcedIndex = -1;
+
+  /// @param whenFailed called when the directory cannot be forced. The member must then stop, since
+  ///   a disk that failed to write data may later claim to have written it
+  public LogDirectory(Disk disk, BiConsumer<String, Throwable> whenFailed) {
+    this.disk = disk;
+    this.whenFailed = whenFailed;
+  }
+
+  /// Sets the directory of the log, and forces its parent directories, which may be new as well.
+  /// Called once, before all other methods.
+  public void init(Path directory) throws IOException {
+    path = directory;
+    for (String parent : List.of("../../..", "../..", "..")) {
+      disk.force(directory.resolve(parent).normalize());
+    }
+  }
+
+  /// Returns the directory of the Raft group, which contains the directory of the log.
+  public Path groupDirectory() {
+    return path.resolveSibling("");
+  }
+
+  /// Makes sure that the term is on the disk, so that it may be sent to other members. Ratis has
+  /// already written it to `raft-meta`.
+  public void forceTerm(long term) throws IOException {
+    if (term > forcedTerm) {
+      forceVote(term, NO_VOTE);
+    }
+  }
+
+  /// Makes sure that the term and a vote in it are on the disk, so that they may be sent to other
+  /// members.
+  ///
+  /// @param candidate the member that got the vote, or [#NO_VOTE]
+  public synchronized void forceVote(long term, String candidate) throws IOException {
+    // Votes in an earlier term no longer count, so they are not forced.
+    boolean isNewVote =
+        term == forcedTerm && !candidate.equals(NO_VOTE) && !candidate.equals(forcedVote);
+    if (term > forcedTerm || isNewVote) {
+      force();
+      forcedVote = candidate;
+      forcedTerm = term;
+    }
+  }
+
+  /// Called on the log's thread before written entries are forced. The first entry of a term always
+  /// begins a new file, so the log on the disk never has a later term than `raft-meta` on the disk.
+  ///
+  /// @param index the last entry written
+  /// @param flushed the last entry forced so far. It decreases when entries are truncated, after
+  ///   which a new file may have the name of an earlier one
+  public void beforeFlush(long index, long flushed) throws IOException {
+    if (flushed < forcedIndex || openFile.isEmpty() || !Files.exists(openFile.get())) {
+      openFile = newestOpenFile();
+      force();
+    }
+    forcedIndex = index;
+  }
+
+  private Optional<Path> newestOpenFile() throws IOException {
+    try (Stream<Path> files = Files.list(path)) {
+      return files
+          .map(LogFile::of)
+          .flatMap(Optional::stream)
+          .filter(file -> file.last().isEmpty())
+          .max(Comparator.comparingLong(LogFile::first))
+          .map(LogFile::path);
+    }
+  }
+
+  /// Forces the directory, and tries again after an interrupt. Ratis interrupts the threads of a
+  /// finished election, which closes the files that they are forcing, but this is not a failure of
+  /// the disk.
+  private void force() throws IOException {
+    boolean interrupted = false;
+    try {
+      while (!forceUnlessInterrupted()) {
+        interrupted = true;
+      }
+    } catch (IOException e) {
+      whenFailed.accept(
+          "the directory " + path + " cannot be forced to the disk: " + e.getMessage(), e);
+      throw e;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private boolean forceUnlessInterrupted() throws IOException {
+    try {
+      disk.force(path);
+      return true;
+    } catch (ClosedByInterruptException e) {
+      Thread.interrupted();
+      return false;
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.binnacle.backend.raft.peer.log;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+
+/// A file of the Raft log. It contains a header, the entries one after the other, and zeros up to
+/// the end. Ratis names it by the indices of its first and last entries. The open file, to which
+/// entries are appended, has no last index yet.
+///
+/// @param last the index of the last entry; empty for the open file
+public record LogFile(Path path, long first, Optional<Long> last) {
+  private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
+  private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
+  private static final ByteBuffer HEADER =
+      ByteBuffer.wrap("RaftLog1".getBytes(StandardCharsets.US_ASCII)).asReadOnlyBuffer();
+
+  /// The size of a sector. A disk writes a sector completely or not at all.
+  private static final int SECTOR_BYTES = 512;
+
+  /// The range of the complete entries in a file.
+  ///
+  /// @param next the index that the next entry would have
+  /// @param firstTerm the term of the first entry; 0 when there is none
+  /// @param lastTerm the term of the last entry; 0 when there is none
+  record Extent(long next, long firstTerm, long lastTerm) {}
+
+  /// The result of examining a file.
+  sealed interface Finding {}
+
+  /// The file contains only complete entries, followed by zeros.
+  record IntactFile(Extent extent) implements Finding {}
+
+  /// The last complete entry is followed by an entry that was only partly written.
+  ///
+  /// @param length the length of the file without the partly written entry
+  record TornFile(int length, Extent extent) implements Finding {}
+
+  /// An entry that was written completely has changed since.
+  record DamagedFile(int position) implements Finding {}
+
+  /// Returns the log file at a path; empty if its name is not that of a log file.
+  public static Optional<LogFile> of(Path path) {
+    String name = path.getFileName().toString();
+    Matcher closed = CLOSED.matcher(name);
+    if (closed.matches()) {
+      return Optional.of(
+          new LogFile(
+              path, Long.parseLong(closed.group(1)), Optional.of(Long.parseLong(closed.group(2)))));
+    }
+    Matcher open = OPEN.matcher(name);
+    return open.matches()
+        ? Optional.of(new LogFile(path, Long.parseLong(open.group(1)), Optional.empty()))
+        : Optional.empty();
+  }
+
+  /// Takes the entries of a log in their order.
+  interface EntryConsumer {
+    void accept(LogEntryProto entry) throws IOException;
+  }
+
+  /// Reads the complete entries of a file in which [#examine] found no damage.
+  void readEntries(EntryConsumer consumer) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+        Arena arena = Arena.ofConfined()) {
+      ByteBuffer bytes = map(channel, arena);
+      int position = HEADER.remaining();
+      Optional<LogFrame> frame = LogFrame.at(bytes, position);
+      while (frame.isPresent()) {
+        LogFrame.Length length = LogFrame.length(bytes, position).orElseThrow();
+        byte[] entry = new byte[length.bytes()];
+        bytes.get(length.body(), entry);
+        consumer.accept(LogEntryProto.parseFrom(entry));
+        position = frame.get().end();
+        frame = LogFrame.at(bytes, position);
+      }
+    }
+  }
+
+  private static ByteBuffer map(FileChannel channel, Arena arena) throws IOException {
+    return channel
+        .map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
+        .asByteBuffer()
+        .asReadOnlyBuffer();
+  }
+
+  /// Reads the whole file, and checks every entry.
+  Finding examine() throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+        Arena arena = Arena.ofConfined()) {
+      return examine(map(channel, arena));
+    }
+  }
+
+  private Finding examine(ByteBuffer bytes) {
+    int used = usedLength(bytes);
+    int header = HEADER.remaining();
+    if (bytes.limit() < header || !bytes.slice(0, header).equals(HEADER)) {
+      return tornOrDamaged(bytes, 0, used, new Extent(first, 0, 0));
+    }
+    int position = header;
+    long next = first;
+    long firstTerm = 0;
+    long lastTerm = 0;
+    Optional<LogFrame> frame = LogFrame.at(bytes, position);
+    while (frame.isPresent() && frame.get().index() == next && frame.get().term() >= lastTerm) {
+      lastTerm = frame.get().term();
+      firstTerm = firstTerm == 0 ? lastTerm : firstTerm;
+      position = frame.get().end();
+      next++;
+      frame = LogFrame.at(bytes, position);
+    }
+    Extent extent = new Extent(next, firstTerm, lastTerm);
+    return used <= position ? new IntactFile(extent) : tornOrDamaged(bytes, position, used, extent);
+  }
+
+  /// Distinguishes a partly written entry from a damaged one, at a position where no entry can be
+  /// read.
+  private static Finding tornOrDamaged(ByteBuffer bytes, int position, int used, Extent extent) {
+    if (used == 0) {
+      return new TornFile(0, extent);
+    }
+    for (int at = position; at < used; at++) {
+      if (LogFrame.at(bytes, at).isPresent()) {
+        return new DamagedFile(position);
+      }
+    }
+    return isTornEntry(bytes, position, used)
+        ? new TornFile(position, extent)
+        : new DamagedFile(position);
+  }
+
+  /// Returns whether a part of the entry was never written: the entry continues beyond the end of
+  /// the file, or a sector of it still has the zeros that the file was filled with.
+  private static boolean isTornEntry(ByteBuffer bytes, int position, int used) {
+    // If only the length of an entry is wrong, the entry is damaged. Its checksum may end with
+    // zeros, which cannot be told from the zeros after the entry, so several ends are tried.
+    for (int end = used; end < Math.min(used + Integer.BYTES, bytes.limit() + 1); end++) {
+      if (LogFrame.isValidExceptLength(bytes, position, end)) {
+        return false;
+      }
+    }
+    Optional<LogFrame.Length> length = LogFrame.length(bytes, position);
+    if (length.isEmpty()) {
+      // Perhaps not even the length of the entry was written completely.
+      return LogFrame.endsWithinLength(bytes, position)
+          || (used > sectorEnd(position) && allZeros(bytes, position, sectorEnd(position)));
+    }
+    if (length.get().frameEnd() > bytes.limit()) {
+      return true;
+    }
+    int end = (int) length.get().frameEnd();
+    for (int from = position; from < end; from = sectorEnd(from)) {
+      if (allZeros(bytes, from, Math.min(sectorEnd(from), end))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static int sectorEnd(int position) {
+    return position - position % SECTOR_BYTES + SECTOR_BYTES;
+  }
+
+  private static boolean allZeros(ByteBuffer bytes, int from, int to) {
+    for (int at = from; at < to; at++) {
+      if (bytes.get(at) != 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Returns the position where the zeros at the end of the file begin.
+  private static int usedLength(ByteBuffer bytes) {
+    int end = bytes.limit();
+    while (end > 0 && bytes.get(end - 1) == 0) {
+      end--;
+    }
+    return end;
+  }
+}

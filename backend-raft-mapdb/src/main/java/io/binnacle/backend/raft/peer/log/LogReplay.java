@@ -1,0 +1,81 @@
+package io.binnacle.backend.raft.peer.log;
+
+import io.binnacle.backend.raft.codec.LogEntryCodec;
+import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.snapshot.EntryPlacement;
+import io.binnacle.backend.raft.snapshot.SnapshotFile;
+import io.binnacle.backend.raft.snapshot.SnapshotStore;
+import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+
+/// Builds the state of a member from its newest snapshot and its log, without Ratis and without
+/// changing a file. Used once, by one thread.
+///
+/// Applies the whole log, not only the entries that the member knew to be committed: a follower
+/// learns of a commit later than the client whose write it was.
+public final class LogReplay {
+  private StoreStateMachine machine = new StoreStateMachine(StoreStateMachine.emptyState());
+  private long term;
+  private long index = -1;
+
+  private LogReplay() {}
+
+  /// @param group the directory of the Raft group, which need not exist
+  /// @throws StorageException `CORRUPT` naming a file with which the member could not start
+  public static LogReplay of(Path group) throws IOException, StorageException {
+    RaftLogVerifier verifier = RaftLogVerifier.verifyBeforeStart(group);
+    verifier.requireNoFatalDamage();
+    LogReplay replay = new LogReplay();
+    Optional<SnapshotFile> snapshot = verifier.newestIntactSnapshot();
+    if (snapshot.isPresent()) {
+      replay.load(snapshot.get());
+    }
+    for (LogFile file : verifier.files()) {
+      if (file.last().orElse(Long.MAX_VALUE) > replay.index) {
+        file.readEntries(replay::apply);
+      }
+    }
+    return replay;
+  }
+
+  private void load(SnapshotFile file) throws IOException {
+    SnapshotStore.LoadedSnapshot loaded =
+        SnapshotStore.load(file, SnapshotThrottle.none(), EntryPlacement.IN_HEAP);
+    machine = new StoreStateMachine(loaded.state());
+    term = loaded.term();
+    index = loaded.index();
+  }
+
+  private void apply(LogEntryProto entry) throws IOException {
+    // An earlier term is that of an entry which a leader's snapshot has overruled.
+    if (entry.getIndex() != index + 1 || entry.getTerm() < term) {
+      return;
+    }
+    term = entry.getTerm();
+    index = entry.getIndex();
+    if (entry.hasStateMachineLogEntry()) {
+      byte[] operations = entry.getStateMachineLogEntry().getLogData().toByteArray();
+      var _ = machine.apply(term, LogEntryCodec.decode(operations));
+      // Nobody reads the history, which could fill the heap.
+      machine.timeline().compactTo(machine.timeline().newest().number());
+    }
+  }
+
+  public StoreStateMachine machine() {
+    return machine;
+  }
+
+  /// The term of the last entry.
+  public long term() {
+    return term;
+  }
+
+  /// The index of the last entry; -1 if there is none.
+  public long index() {
+    return index;
+  }
+}

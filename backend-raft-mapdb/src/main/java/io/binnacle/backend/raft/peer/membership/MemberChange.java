@@ -1,0 +1,70 @@
+package io.binnacle.backend.raft.peer.membership;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/// A change of the cluster's members, as it is sent to the leader.
+public sealed interface MemberChange {
+
+  /// Adds a member. It receives the log, and votes when it has caught up.
+  ///
+  /// @param id the new member's id, which was never used before
+  /// @param learner whether it remains a learner, without a vote, until it is promoted
+  record Add(String id, String name, String address, boolean learner) implements MemberChange {}
+
+  /// Makes a learner a voter.
+  record Promote(String name) implements MemberChange {}
+
+  /// Removes a member for good.
+  record Remove(String name) implements MemberChange {}
+
+  /// Makes a voter the leader.
+  record TransferLeadership(String name) implements MemberChange {}
+
+  /// Encodes a change. The codes of the kinds of changes must never change.
+  static byte[] encode(MemberChange change) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      switch (change) {
+        case Add add -> {
+          out.writeByte(1);
+          out.writeUTF(add.id());
+          out.writeUTF(add.name());
+          out.writeUTF(add.address());
+          out.writeBoolean(add.learner());
+        }
+        case Promote promote -> {
+          out.writeByte(2);
+          out.writeUTF(promote.name());
+        }
+        case Remove remove -> {
+          out.writeByte(3);
+          out.writeUTF(remove.name());
+        }
+        case TransferLeadership transfer -> {
+          out.writeByte(4);
+          out.writeUTF(transfer.name());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory cannot fail", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  static MemberChange decode(byte[] bytes) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+    byte kind = in.readByte();
+    return switch (kind) {
+      case 1 -> new Add(in.readUTF(), in.readUTF(), in.readUTF(), in.readBoolean());
+      case 2 -> new Promote(in.readUTF());
+      case 3 -> new Remove(in.readUTF());
+      case 4 -> new TransferLeadership(in.readUTF());
+      default -> throw new IOException("unknown kind of member change: " + kind);
+    };
+  }
+}

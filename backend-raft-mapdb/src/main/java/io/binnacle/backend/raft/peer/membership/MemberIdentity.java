@@ -1,0 +1,126 @@
+package io.binnacle.backend.raft.peer.membership;
+
+import io.binnacle.files.DurableFile;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.PeerNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.ratis.protocol.RaftGroupId;
+
+/// The cluster and the member that a data directory belongs to. Created at the first start, and
+/// kept in a file.
+///
+/// @param cluster the cluster's id, the same for all its members
+/// @param member the member's id. It is never reused within a cluster: a member that returns with
+///   an empty directory has forgotten its votes, so it must not count as the same member
+/// @param origin how the member became a part of the cluster
+public record MemberIdentity(UUID cluster, String member, Origin origin) {
+  private static final String FILE = "member";
+  private static final int RANDOM_ID_BYTES = 4;
+  private static final String SINGLE_MEMBER_NAME = "n1";
+
+  public enum Origin {
+    /// It created the cluster.
+    FOUNDER,
+    /// It joined as a voter.
+    VOTER,
+    /// It joined as a learner; it may have been promoted since.
+    LEARNER
+  }
+
+  /// Returns the configured name of the member.
+  public static String name(Optional<PeerNetwork> network) {
+    return network.map(PeerNetwork::name).orElse(SINGLE_MEMBER_NAME);
+  }
+
+  /// Reads the identity of a directory, or creates one for a new directory.
+  public static MemberIdentity open(Path directory, Optional<PeerNetwork> network)
+      throws IOException {
+    Optional<MemberIdentity> existing = read(directory);
+    if (existing.isPresent()) {
+      return existing.get();
+    }
+    if (network.isPresent() && network.get().entrance() instanceof Entrance.Join join) {
+      try {
+        return createJoining(
+            directory, UUID.fromString(join.cluster()), name(network), join.learner());
+      } catch (IllegalArgumentException e) {
+        throw new IOException("\"" + join.cluster() + "\" is not the id of a cluster", e);
+      }
+    }
+    return createFounder(directory, name(network));
+  }
+
+  /// Returns the directory in which Ratis keeps its groups.
+  public static Path logDirectory(Path directory) {
+    return directory.resolve("log");
+  }
+
+  /// Returns the directory in which Ratis keeps the log and the snapshots of this member's group.
+  public Path groupDirectory(Path directory) {
+    return logDirectory(directory).resolve(cluster.toString());
+  }
+
+  public RaftGroupId groupId() {
+    return RaftGroupId.valueOf(cluster);
+  }
+
+  /// @throws IOException naming the file when it cannot be read
+  public static Optional<MemberIdentity> read(Path directory) throws IOException {
+    Path file = directory.resolve(FILE);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    List<String> lines = Files.readAllLines(file);
+    // The files of single nodes used to have only two lines.
+    String origin = lines.size() > 2 ? lines.get(2) : Origin.FOUNDER.name();
+    if (lines.size() < 2 || lines.size() > 3 || lines.get(1).isBlank()) {
+      throw damaged(file);
+    }
+    try {
+      return Optional.of(
+          new MemberIdentity(UUID.fromString(lines.get(0)), lines.get(1), Origin.valueOf(origin)));
+    } catch (IllegalArgumentException e) {
+      throw damaged(file);
+    }
+  }
+
+  private static IOException damaged(Path file) {
+    return new IOException(file + " does not name a cluster and a member");
+  }
+
+  /// Creates the identity of a cluster's first member.
+  private static MemberIdentity createFounder(Path directory, String name) throws IOException {
+    return write(directory, new MemberIdentity(UUID.randomUUID(), uniqueId(name), Origin.FOUNDER));
+  }
+
+  /// Creates the identity of a new member of an existing cluster.
+  private static MemberIdentity createJoining(
+      Path directory, UUID cluster, String name, boolean learner) throws IOException {
+    return write(
+        directory,
+        new MemberIdentity(cluster, uniqueId(name), learner ? Origin.LEARNER : Origin.VOTER));
+  }
+
+  /// Returns a new id that contains the member's name.
+  private static String uniqueId(String name) {
+    byte[] bytes = new byte[RANDOM_ID_BYTES];
+    new SecureRandom().nextBytes(bytes);
+    return name.replaceAll("[^A-Za-z0-9.-]", "-") + "-" + HexFormat.of().formatHex(bytes);
+  }
+
+  public static MemberIdentity write(Path directory, MemberIdentity identity) throws IOException {
+    Files.createDirectories(directory);
+    String text =
+        String.join(
+            "\n", identity.cluster().toString(), identity.member(), identity.origin().name(), "");
+    DurableFile.writePrivate(directory.resolve(FILE), text);
+    return identity;
+  }
+}

@@ -1,0 +1,172 @@
+package io.binnacle.backend.raft.peer.membership;
+
+import io.binnacle.backend.raft.machine.MemberRegistry;
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.machine.RegisteredMember;
+import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.read.ReadBarrier;
+import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.PeerNetwork;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Prepares a member of a cluster to serve requests: joins the cluster, or catches up with the
+/// leader, and registers the member's name and address. Thread-safe.
+public final class MemberStartup {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberStartup.class);
+  private static final long RETRY_SECONDS = 1;
+
+  /// How long the start waits for a leader. The other members may be down.
+  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
+
+  private final PeerNetwork network;
+  private final MemberIdentity identity;
+  private final MemberAddressFile addresses;
+  private final RaftStatus status;
+  private final MembershipClient membership;
+  private final ReadBarrier barrier;
+  private final ProposalBatcher batcher;
+  private final CatchUpProgress progress;
+  private final Supplier<MemberRegistry> registry;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile boolean hasCaughtUp;
+
+  public MemberStartup(
+      PeerNetwork network,
+      MemberIdentity identity,
+      MemberAddressFile addresses,
+      RaftStatus status,
+      MembershipClient membership,
+      ReadBarrier barrier,
+      ProposalBatcher batcher,
+      CatchUpProgress progress,
+      Supplier<MemberRegistry> registry) {
+    this.network = network;
+    this.identity = identity;
+    this.addresses = addresses;
+    this.status = status;
+    this.membership = membership;
+    this.barrier = barrier;
+    this.batcher = batcher;
+    this.progress = progress;
+    this.registry = registry;
+  }
+
+  /// Joins the cluster, or catches up with it. When an existing member finds no leader, this method
+  /// returns, and the member continues to look for one in the background.
+  public void run() throws StorageException, InterruptedException {
+    if (!isMember() && network.entrance() instanceof Entrance.Join join) {
+      String ownAddress = network.advertisedAddress();
+      membership.join(
+          new MemberChange.Add(identity.member(), network.name(), ownAddress, join.learner()),
+          MembershipClient.seeds(join.members().values(), ownAddress));
+      hasCaughtUp = true;
+      return;
+    }
+    try {
+      awaitLeader(Deadline.after(LEADER_TIMEOUT));
+      hasCaughtUp = true;
+    } catch (StorageException e) {
+      LOG.atWarn()
+          .addKeyValue("reason", progress.snapshotProgress().orElse(String.valueOf(e.getMessage())))
+          .log("not caught up with the cluster; serving stale reads only");
+      Thread.ofVirtual().name("raft-catch-up").start(this::catchUp);
+    }
+  }
+
+  /// Called instead of [#run] when this member was the only voter, and so had nothing to catch up
+  /// with. It may follow another leader later.
+  public void startedAsOnlyVoter() {
+    hasCaughtUp = true;
+  }
+
+  /// Waits until this member has caught up with the leader, and looks for one until the deadline.
+  private void awaitLeader(Deadline deadline) throws StorageException {
+    while (true) {
+      try {
+        barrier.await(deadline);
+        return;
+      } catch (StorageException e) {
+        if (deadline.passed()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /// Returns whether this member has joined the cluster already. For a voter, the Raft
+  /// configuration shows this. A learner is in its own configuration from its first start, so for a
+  /// learner the address file shows it.
+  private boolean isMember() {
+    return status.isVoter(identity.member())
+        || (identity.origin() == MemberIdentity.Origin.LEARNER
+            && addresses.find(identity.member()).isPresent());
+  }
+
+  private void catchUp() {
+    String loggedReason = "";
+    try {
+      while (!hasCaughtUp && !closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
+        try {
+          barrier.await(Deadline.usual());
+          hasCaughtUp = true;
+          LOG.atInfo().log("caught up with the cluster");
+        } catch (StorageException e) {
+          String reason = String.valueOf(e.getMessage());
+          if (progress.snapshotProgress().isEmpty() && !reason.equals(loggedReason)) {
+            LOG.atInfo()
+                .addKeyValue("reason", reason)
+                .log(
+                    status.leader().isPresent()
+                        ? "still catching up with the leader"
+                        : "still waiting for a leader");
+            loggedReason = reason;
+          }
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Returns whether this member has caught up with the cluster since its start.
+  public boolean hasCaughtUp() {
+    return hasCaughtUp;
+  }
+
+  /// Adds this member's name and address to the member registry, unless they are there already.
+  public void advertise() {
+    Thread.ofVirtual().name("raft-advertise").start(this::registerAddress);
+  }
+
+  private void registerAddress() {
+    RegisteredMember self = new RegisteredMember(network.name(), network.advertisedAddress());
+    try {
+      while (!self.equals(registry.get().members().get(identity.member()))) {
+        try {
+          batcher
+              .propose(id -> new Operation.PutMember(id, identity.member(), self), Deadline.usual())
+              .orThrow();
+        } catch (StorageException e) {
+          LOG.atDebug().setCause(e).log("failed to register this member's address; trying again");
+        }
+        if (closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
+          return;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  public void close() {
+    closed.countDown();
+  }
+}

@@ -1,0 +1,288 @@
+package io.binnacle.backend.raft.peer.proposal;
+
+import io.binnacle.backend.raft.codec.LogEntryCodec;
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.machine.OperationId;
+import io.binnacle.backend.raft.machine.Outcome;
+import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Gathers operations into log entries, and proposes these entries to the leader. The operations
+/// come from this server's own callers, or from followers that forward them.
+///
+/// A separate thread submits the entries, since submitting blocks. A few entries are in flight at a
+/// time; operations that arrive meanwhile wait for the next entry. If there is no leader, or the
+/// leader does not answer, an operation is proposed again with the same id, so that the state
+/// machine applies it only once. Thread-safe.
+public final class ProposalBatcher {
+  /// How long an operation is proposed again and again while there is no leader.
+  public static final long NO_LEADER_TIMEOUT_MILLIS = 3000;
+
+  private static final int MAX_ENTRY_OPERATIONS = 256;
+  private static final int MAX_ENTRY_BYTES = 1 << 20;
+  private static final int ENTRIES_IN_FLIGHT = 4;
+  private static final long RETRY_MILLIS = 20;
+  private static final String CLOSED_MESSAGE = "the store is closed";
+  private static final String NO_LEADER_MESSAGE = "no leader with a quorum accepted the write";
+
+  /// The first part of the [OperationId] of all operations that this process proposes.
+  private final UUID client = UUID.randomUUID();
+
+  /// The second part of the last [OperationId].
+  private final AtomicLong sequence = new AtomicLong();
+
+  private final RaftStatus status;
+  private final RatisProposer proposer;
+  private final ProposalForwarder forwarder;
+  private final LinkedBlockingDeque<PendingOperation> waiting = new LinkedBlockingDeque<>();
+
+  /// The operations of this server's callers that are not applied yet, by the second part of their
+  /// ids.
+  private final Map<Long, PendingOperation> unapplied = new ConcurrentHashMap<>();
+
+  private final Semaphore freeEntries = new Semaphore(ENTRIES_IN_FLIGHT);
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("raft-batcher").unstarted(this::run);
+
+  /// An operation that wakes the thread, so that it ends. Its deadline has passed already, so it is
+  /// never proposed.
+  private final PendingOperation wakeUp =
+      PendingOperation.forwarded(
+          new Operation.SetQuota(new OperationId(client, 0), 0), Deadline.after(Duration.ZERO));
+
+  private volatile boolean closed;
+
+  public ProposalBatcher(RaftStatus status, RatisProposer proposer, ProposalForwarder forwarder) {
+    this.status = status;
+    this.proposer = proposer;
+    this.forwarder = forwarder;
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  public void close() {
+    closed = true;
+    failWaiting();
+    // The thread may be waiting for an entry in flight.
+    freeEntries.release();
+  }
+
+  /// Proposes an operation, so that all members apply it, and returns its outcome on this member.
+  public Outcome propose(Function<OperationId, Operation> operation, Deadline deadline)
+      throws StorageException {
+    OperationId id = new OperationId(client, sequence.incrementAndGet());
+    PendingOperation pending = PendingOperation.own(operation.apply(id), deadline);
+    unapplied.put(id.sequence(), pending);
+    try {
+      enqueue(pending);
+      return pending.await();
+    } finally {
+      unapplied.remove(id.sequence());
+    }
+  }
+
+  /// Returns the number of operations of this server's callers that are not applied yet.
+  public int unapplied() {
+    return unapplied.size();
+  }
+
+  /// Proposes operations that a follower forwarded, if this member leads.
+  ///
+  /// @return the result for all of them together; does not fail
+  public CompletableFuture<ProposalResult> proposeForwarded(List<Operation> operations) {
+    if (!status.isLeader()) {
+      return CompletableFuture.completedFuture(ProposalResult.NOT_PROPOSED);
+    }
+    List<PendingOperation> forwarded = new ArrayList<>();
+    for (Operation operation : operations) {
+      forwarded.add(PendingOperation.forwarded(operation, Deadline.usual()));
+    }
+    CompletableFuture<ProposalResult> result =
+        CompletableFuture.allOf(
+                forwarded.stream().map(PendingOperation::outcome).toArray(CompletableFuture[]::new))
+            .handle(
+                (_, failure) ->
+                    failure == null
+                        ? ProposalResult.COMMITTED
+                        : forwarded.stream().anyMatch(PendingOperation::mayBeInLog)
+                            ? ProposalResult.UNKNOWN
+                            : ProposalResult.NOT_PROPOSED);
+    forwarded.forEach(this::enqueue);
+    return result;
+  }
+
+  private void enqueue(PendingOperation pending) {
+    waiting.add(pending);
+    if (closed) {
+      failWaiting();
+    }
+  }
+
+  /// Called for each applied operation, whichever member proposed it.
+  public void onApplied(Operation operation, Outcome outcome) {
+    if (operation.id().client().equals(client)) {
+      PendingOperation pending = unapplied.get(operation.id().sequence());
+      if (pending != null) {
+        pending.complete(outcome);
+      }
+    }
+  }
+
+  /// Called when this member received a snapshot instead of log entries. These entries may have
+  /// contained operations of this server's callers.
+  public void onEntriesSkipped() {
+    for (PendingOperation pending : unapplied.values()) {
+      if (pending.mayBeInLog()) {
+        pending.fail(
+            StorageException.Code.INDETERMINATE, "this member caught up by a snapshot meanwhile");
+      }
+    }
+  }
+
+  private void run() {
+    try {
+      while (!closed) {
+        PendingOperation first = waiting.take();
+        // What arrives during this wait goes into the same entry.
+        freeEntries.acquire();
+        if (closed) {
+          first.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
+          break;
+        }
+        List<PendingOperation> entry = gatherEntry(first);
+        if (!status.isLeader() && status.otherLeader().isEmpty()) {
+          // Without an attempt, so that callers can be told for certain that nothing was applied.
+          finishAttempt(entry, ProposalResult.NOT_PROPOSED);
+        } else {
+          submit(entry);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    failWaiting();
+  }
+
+  /// Gathers waiting operations for one log entry, and drops those that have expired.
+  private List<PendingOperation> gatherEntry(PendingOperation first) {
+    List<PendingOperation> entry = new ArrayList<>();
+    int bytes = 0;
+    for (PendingOperation next = first; next != null; next = nextFitting(entry, bytes)) {
+      if (next.hasExpired()) {
+        // Without this, a follower that forwarded the operation would never get a result.
+        next.fail(StorageException.Code.TIMEOUT, "the deadline passed before the log was free");
+      } else {
+        entry.add(next);
+        bytes += next.size();
+      }
+    }
+    return entry;
+  }
+
+  /// Removes and returns the next waiting operation; null if there is none that fits into the
+  /// entry.
+  private @Nullable PendingOperation nextFitting(List<PendingOperation> entry, int bytes) {
+    PendingOperation next = waiting.peek();
+    boolean fits =
+        next != null
+            && entry.size() < MAX_ENTRY_OPERATIONS
+            && (entry.isEmpty() || bytes + next.size() <= MAX_ENTRY_BYTES);
+    return fits ? waiting.poll() : null;
+  }
+
+  // Every result, including a failure, is handled by `finishAttempt`.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private void submit(List<PendingOperation> entry) {
+    entry.removeIf(pending -> !pending.tryBeginAttempt());
+    if (entry.isEmpty()) {
+      freeEntries.release();
+      return;
+    }
+    byte[] bytes = LogEntryCodec.encode(entry.stream().map(PendingOperation::operation).toList());
+    // Operations that a follower forwarded must not be forwarded again to a third member.
+    boolean proposeHere =
+        status.isLeader() || entry.stream().anyMatch(PendingOperation::isForwarded);
+    CompletableFuture<ProposalResult> attempt =
+        proposeHere ? proposer.propose(bytes) : forwarder.forward(bytes);
+    attempt.whenComplete(
+        (result, failure) -> {
+          if (result == ProposalResult.NOT_PROPOSED) {
+            entry.forEach(PendingOperation::undoAttempt);
+          }
+          finishAttempt(entry, result);
+        });
+  }
+
+  private void finishAttempt(List<PendingOperation> entry, @Nullable ProposalResult result) {
+    List<PendingOperation> retries = new ArrayList<>();
+    for (PendingOperation pending : entry) {
+      if (result == ProposalResult.COMMITTED) {
+        if (pending.isForwarded()) {
+          pending.complete(new Outcome.Done());
+        }
+      } else if (pending.isForwarded()) {
+        pending.fail(StorageException.Code.NO_LEADER, NO_LEADER_MESSAGE);
+      } else if (!pending.hasExpired()) {
+        if (result == ProposalResult.UNKNOWN) {
+          pending.resetTimeWithoutLeader();
+        }
+        retries.add(pending);
+      }
+    }
+    if (retries.isEmpty()) {
+      freeEntries.release();
+    } else {
+      // The permit is released only after a pause, so that a server without a leader does not use a
+      // whole processor for retries.
+      Thread.ofVirtual().name("raft-retry").start(() -> proposeAgain(retries));
+    }
+  }
+
+  private void proposeAgain(List<PendingOperation> entry) {
+    try {
+      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    for (PendingOperation pending : entry.reversed()) {
+      waiting.addFirst(pending);
+    }
+    // Operations that wait behind these would not find a leader either.
+    for (PendingOperation pending : waiting) {
+      if (pending.hasBeenWithoutLeaderFor(NO_LEADER_TIMEOUT_MILLIS)) {
+        pending.fail(StorageException.Code.NO_LEADER, NO_LEADER_MESSAGE);
+      }
+    }
+    freeEntries.release();
+    if (closed) {
+      failWaiting();
+    }
+  }
+
+  private void failWaiting() {
+    for (PendingOperation pending = waiting.poll(); pending != null; pending = waiting.poll()) {
+      pending.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
+    }
+    for (PendingOperation pending : unapplied.values()) {
+      pending.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
+    }
+    // Wakes the thread, since the operation that would have woken it may have been removed above.
+    waiting.add(wakeUp);
+  }
+}

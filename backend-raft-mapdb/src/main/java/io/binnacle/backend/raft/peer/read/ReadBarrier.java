@@ -1,0 +1,68 @@
+package io.binnacle.backend.raft.peer.read;
+
+import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.status.AppliedIndex;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Waits until this member has applied everything that any member acknowledged before the call.
+/// Thread-safe.
+public final class ReadBarrier {
+  private static final long RETRY_MILLIS = 20;
+
+  private final ReadIndex readIndex;
+  private final AppliedIndex applied;
+
+  public ReadBarrier(ReadIndex readIndex, AppliedIndex applied) {
+    this.readIndex = readIndex;
+    this.applied = applied;
+  }
+
+  /// @return the index of the last log entry that was acknowledged
+  /// @throws StorageException `NO_LEADER` when no leader could prove that it is the leader,
+  ///   `TIMEOUT` when this member did not catch up before the deadline
+  public long await(Deadline deadline) throws StorageException {
+    long index = findReadIndex(deadline);
+    applied.await(index, deadline);
+    return index;
+  }
+
+  private long findReadIndex(Deadline deadline) throws StorageException {
+    long began = System.nanoTime();
+    while (true) {
+      String failure;
+      try {
+        return readIndex.find().get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      } catch (ExecutionException e) {
+        failure =
+            e.getCause() instanceof TimeoutException
+                ? "a majority of the members did not answer"
+                : String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
+      } catch (TimeoutException e) {
+        throw new StorageException(
+            StorageException.Code.TIMEOUT, "no quorum answered before the deadline", e);
+      } catch (InterruptedException e) {
+        throw interrupted(e);
+      }
+      if (deadline.passed()
+          || System.nanoTime() - began
+              > TimeUnit.MILLISECONDS.toNanos(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS)) {
+        throw new StorageException(
+            StorageException.Code.NO_LEADER, "no leader with a quorum: " + failure);
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+      } catch (InterruptedException e) {
+        throw interrupted(e);
+      }
+    }
+  }
+
+  private static StorageException interrupted(InterruptedException e) {
+    Thread.currentThread().interrupt();
+    return new StorageException(StorageException.Code.TIMEOUT, "the wait was interrupted", e);
+  }
+}

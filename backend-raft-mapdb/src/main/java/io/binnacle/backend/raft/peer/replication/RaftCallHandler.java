@@ -1,0 +1,85 @@
+package io.binnacle.backend.raft.peer.replication;
+
+import io.binnacle.backend.raft.channel.CallHandler.Answer;
+import io.binnacle.backend.raft.peer.log.LogDirectory;
+import java.io.IOException;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+
+/// Answers the calls of other members' Ratis servers. Everything that an answer confirms is forced
+/// to the disk before the answer is sent. Thread-safe.
+///
+/// @param flushIndex returns the index of the last log entry on this member's disk
+public record RaftCallHandler(
+    RaftServer server, LogDirectory logDirectory, LongSupplier flushIndex) {
+
+  public void vote(byte[] body, Answer answer) throws IOException {
+    RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(body);
+    RequestVoteReplyProto reply = server.requestVote(request);
+    boolean voteGranted = reply.getServerReply().getSuccess() && !request.getPreVote();
+    String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
+    logDirectory.forceVote(reply.getTerm(), voteGranted ? candidate : LogDirectory.NO_VOTE);
+    send(reply, answer);
+  }
+
+  // The result of an append, including a failure, is sent as the answer.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  public void append(byte[] body, Answer answer) throws IOException {
+    server
+        .appendEntriesAsync(AppendEntriesRequestProto.parseFrom(body))
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure != null) {
+                answer.fail(failure);
+              } else {
+                answerAppend(reply, answer);
+              }
+            });
+  }
+
+  private void answerAppend(AppendEntriesReplyProto reply, Answer answer) {
+    if (!isOnDisk(reply)) {
+      answer.fail("entries that were sent before are not on disk yet");
+      return;
+    }
+    try {
+      logDirectory.forceTerm(reply.getTerm());
+    } catch (IOException e) {
+      answer.fail(e);
+      return;
+    }
+    send(reply, answer);
+  }
+
+  /// Returns whether all entries that the reply acknowledges are on the disk. When entries are sent
+  /// again, Ratis acknowledges them at once, even if they are not on the disk yet.
+  private boolean isOnDisk(AppendEntriesReplyProto reply) {
+    return reply.getResult() != AppendResult.SUCCESS
+        || reply.getIsHearbeat() // Ratis spells it like this.
+        || flushIndex.getAsLong() >= reply.getMatchIndex();
+  }
+
+  public void startElection(byte[] body, Answer answer) throws IOException {
+    send(server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(body)), answer);
+  }
+
+  public void installSnapshot(InstallSnapshotRequestProto request, Answer answer)
+      throws IOException {
+    InstallSnapshotReplyProto reply = server.installSnapshot(request);
+    logDirectory.forceTerm(reply.getTerm());
+    send(reply, answer);
+  }
+
+  private static void send(MessageLite reply, Answer answer) {
+    answer.send(reply.toByteArray());
+  }
+}

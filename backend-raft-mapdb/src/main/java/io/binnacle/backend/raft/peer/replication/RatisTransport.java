@@ -1,0 +1,147 @@
+package io.binnacle.backend.raft.peer.replication;
+
+import io.binnacle.backend.raft.channel.ConnectionType;
+import io.binnacle.backend.raft.channel.PeerConnections;
+import io.binnacle.backend.raft.peer.call.CallKind;
+import io.binnacle.backend.raft.peer.log.LogDirectory;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+
+/// Sends Ratis' messages to other members over Binnacle's own connections. It does not listen for
+/// messages: `PeerCallHandler` receives them together with all other calls. Thread-safe.
+///
+/// @param type the type by which Ratis finds this transport
+/// @param logDirectory forces the term and the vote to the disk, before they are sent to other
+///   members
+record RatisTransport(RpcType type, PeerConnections connections, LogDirectory logDirectory)
+    implements RaftServerRpc {
+  private static final long ANSWER_TIMEOUT_SECONDS = 10;
+
+  @Override
+  public RpcType getRpcType() {
+    return type;
+  }
+
+  @Override
+  public void start() {}
+
+  @Override
+  public @Nullable InetSocketAddress getInetSocketAddress() {
+    return null;
+  }
+
+  @Override
+  public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    String self = request.getServerRequest().getRequestorId().toStringUtf8();
+    String candidate = request.getPreVote() ? LogDirectory.NO_VOTE : self;
+    logDirectory.forceVote(request.getCandidateTerm(), candidate);
+    return RequestVoteReplyProto.parseFrom(
+        call(request.getServerRequest(), CallKind.VOTE, request));
+  }
+
+  @Override
+  public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
+      throws IOException {
+    logDirectory.forceTerm(request.getLeaderTerm());
+    return AppendEntriesReplyProto.parseFrom(
+        call(request.getServerRequest(), CallKind.APPEND, request));
+  }
+
+  /// Sends entries without waiting for the answer. The calls of one thread arrive in order, as long
+  /// as none fails.
+  ///
+  /// @param mayConnect whether the thread may wait until a connection is open
+  CompletableFuture<AppendEntriesReplyProto> append(
+      AppendEntriesRequestProto request, boolean mayConnect) {
+    try {
+      logDirectory.forceTerm(request.getLeaderTerm());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    String member = request.getServerRequest().getReplyId().toStringUtf8();
+    byte kind = CallKind.APPEND.code();
+    byte[] body = request.toByteArray();
+    CompletableFuture<byte[]> answer =
+        mayConnect
+            ? connections.call(member, ConnectionType.RAFT, kind, body)
+            : connections.callIfConnected(member, ConnectionType.RAFT, kind, body);
+    return answer.thenApply(RatisTransport::decodeAppendReply);
+  }
+
+  private static AppendEntriesReplyProto decodeAppendReply(byte[] body) {
+    try {
+      return AppendEntriesReplyProto.parseFrom(body);
+    } catch (InvalidProtocolBufferException e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  @Override
+  public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
+      throws IOException {
+    logDirectory.forceTerm(request.getLeaderTerm());
+    return InstallSnapshotReplyProto.parseFrom(
+        call(request.getServerRequest(), CallKind.INSTALL_SNAPSHOT, request));
+  }
+
+  @Override
+  public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+      throws IOException {
+    return StartLeaderElectionReplyProto.parseFrom(
+        call(request.getServerRequest(), CallKind.START_ELECTION, request));
+  }
+
+  private byte[] call(RaftRpcRequestProto head, CallKind kind, MessageLite request)
+      throws IOException {
+    try {
+      return connections
+          .call(
+              head.getReplyId().toStringUtf8(),
+              ConnectionType.RAFT,
+              kind.code(),
+              request.toByteArray())
+          .get(ANSWER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw (InterruptedIOException)
+          new InterruptedIOException("the call was interrupted").initCause(e);
+    } catch (TimeoutException e) {
+      throw new TimeoutIOException("no answer within " + ANSWER_TIMEOUT_SECONDS + " s", e);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+    }
+  }
+
+  @Override
+  public void addRaftPeers(Collection<RaftPeer> peers) {}
+
+  @Override
+  public void handleException(RaftPeerId member, Exception cause, boolean reconnect) {}
+
+  @Override
+  public void close() {}
+}

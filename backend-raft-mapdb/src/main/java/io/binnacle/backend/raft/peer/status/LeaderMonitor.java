@@ -1,0 +1,94 @@
+package io.binnacle.backend.raft.peer.status;
+
+import io.binnacle.spi.storage.StorageException;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Watches whether this member knows a leader.
+///
+/// During an election, requests wait for the new leader. When there has been none for longer than
+/// elections take, most voters are probably down: requests that need a leader then fail at once,
+/// with an exception that is marked as lasting. Thread-safe.
+public final class LeaderMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderMonitor.class);
+  private static final long POLL_MILLIS = 500;
+
+  /// The number of polls without a leader after which it counts as missing. By then two elections
+  /// are over, in case the first one fails. Polls are counted instead of time, since a member that
+  /// was suspended must first hear from the others.
+  private static final int ELECTION_POLLS = 10;
+
+  private final Supplier<Optional<String>> leader;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /// The number of polls since a leader was known. Written by one thread.
+  private volatile int pollsWithoutLeader;
+
+  /// @param leader returns the leader's id as far as this member knows it
+  public LeaderMonitor(Supplier<Optional<String>> leader) {
+    this.leader = leader;
+  }
+
+  /// A request that needs a leader.
+  public interface Request<T> {
+    T run() throws StorageException;
+  }
+
+  public void start() {
+    Thread.ofVirtual().name("raft-leader-monitor").start(this::watch);
+  }
+
+  public void close() {
+    closed.countDown();
+  }
+
+  private void watch() {
+    try {
+      while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        poll();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Called at regular intervals.
+  void poll() {
+    int polls = leader.get().isPresent() ? 0 : pollsWithoutLeader + 1;
+    pollsWithoutLeader = polls;
+    if (polls == ELECTION_POLLS) {
+      LOG.atWarn()
+          .log(
+              "there is no leader: writes and consistent reads fail until more than half of the"
+                  + " voters run and reach each other");
+    }
+  }
+
+  private boolean isLeaderMissing() {
+    return pollsWithoutLeader >= ELECTION_POLLS && leader.get().isEmpty();
+  }
+
+  /// Runs a request, unless the leader is missing.
+  ///
+  /// @throws StorageException what the request throws. `NO_LEADER` is marked as lasting if the
+  ///   leader is missing
+  public <T> T run(Request<T> request) throws StorageException {
+    if (isLeaderMissing()) {
+      throw StorageException.lasting(
+          StorageException.Code.NO_LEADER,
+          "there is no leader; start the other members, or restore the network between them");
+    }
+    try {
+      return request.run();
+    } catch (StorageException e) {
+      if (e.reason() == StorageException.Code.NO_LEADER && isLeaderMissing()) {
+        throw StorageException.lasting(e.reason(), String.valueOf(e.getMessage()));
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.binnacle.backend.raft.peer.status;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+
+/// Reads the leader, the voters, the learners and the indices of the log from Ratis, as this member
+/// knows them. Thread-safe.
+public final class RaftStatus {
+  private final RaftServer.Division division;
+
+  public RaftStatus(RaftServer.Division division) {
+    this.division = division;
+  }
+
+  /// Returns this member's id.
+  public String self() {
+    return division.getId().toString();
+  }
+
+  /// Returns whether the Ratis server still runs.
+  public boolean isRunning() {
+    return division.getInfo().isAlive();
+  }
+
+  /// Returns whether this member leads, and has applied everything that earlier leaders committed.
+  /// It may not know yet that it was deposed.
+  public boolean isLeader() {
+    return division.getInfo().isLeaderReady();
+  }
+
+  /// Returns the leader's id.
+  public Optional<String> leader() {
+    if (division.getInfo().isLeader()) {
+      return Optional.of(self());
+    }
+    return Optional.ofNullable(division.getInfo().getLeaderId()).map(RaftPeerId::toString);
+  }
+
+  /// Returns the leader's id when it is another member.
+  public Optional<String> otherLeader() {
+    return leader().filter(leader -> !leader.equals(self()));
+  }
+
+  public long term() {
+    return division.getInfo().getCurrentTerm();
+  }
+
+  public long commitIndex() {
+    return division.getRaftLog().getLastCommittedIndex();
+  }
+
+  /// Returns the index of the last entry on this member's own disk.
+  public long flushIndex() {
+    return division.getRaftLog().getFlushIndex();
+  }
+
+  /// Returns the ids of the voters. While the voters change, these are the new ones.
+  public List<String> voters() {
+    return voterGroups().getFirst();
+  }
+
+  /// Returns the groups of voters of which each must agree: usually one group, but two while the
+  /// voters change (joint consensus). The new voters are the first group.
+  public List<List<String>> voterGroups() {
+    RaftConfiguration configuration = division.getRaftConf();
+    List<List<String>> groups = new ArrayList<>();
+    groups.add(ids(configuration.getCurrentPeers()));
+    Collection<RaftPeer> previousPeers = configuration.getPreviousPeers();
+    if (!previousPeers.isEmpty()) {
+      groups.add(ids(previousPeers));
+    }
+    return groups;
+  }
+
+  /// Returns the ids of the learners.
+  public List<String> learners() {
+    return ids(division.getRaftConf().getAllPeers(RaftPeerRole.LISTENER));
+  }
+
+  public boolean isVoter(String member) {
+    return voters().contains(member);
+  }
+
+  /// Returns whether this member is the only voter.
+  public boolean isOnlyVoter() {
+    RaftConfiguration configuration = division.getRaftConf();
+    return configuration.getCurrentPeers().size() == 1
+        && configuration.getPreviousPeers().isEmpty()
+        && configuration.getPeer(division.getId()) != null;
+  }
+
+  /// Returns the ids of all members but this one.
+  public List<String> others() {
+    return Stream.concat(voterGroups().stream().flatMap(List::stream), learners().stream())
+        .distinct()
+        .filter(id -> !id.equals(self()))
+        .toList();
+  }
+
+  private static List<String> ids(Collection<RaftPeer> peers) {
+    return peers.stream().map(peer -> peer.getId().toString()).toList();
+  }
+}

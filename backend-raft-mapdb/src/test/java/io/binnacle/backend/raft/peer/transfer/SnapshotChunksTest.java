@@ -1,0 +1,85 @@
+package io.binnacle.backend.raft.peer.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.backend.raft.DigestCounter;
+import io.binnacle.testing.Tier;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileChunkReader;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag(Tier.FULL)
+class SnapshotChunksTest {
+  private static final long SIZE = (2L << 30) + (1 << 20);
+
+  @TempDir private Path directory = Path.of("unset");
+
+  @Test
+  void aFileAboveTwoGibibytesIsSentWhole() throws Exception {
+    Path path = directory.resolve("snapshot");
+    try (RandomAccessFile sparse = new RandomAccessFile(path.toFile(), "rw")) {
+      sparse.setLength(SIZE);
+    }
+    long at = 0;
+    DigestCounter digests = new DigestCounter();
+    try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path))) {
+      for (int i = 0; chunks.hasNext(); i++) {
+        SnapshotChunkProto chunkMessage = chunks.next();
+        FileChunkProto chunk = chunkMessage.getFileChunks(0);
+        assertThat(chunkMessage.getRequestIndex()).isEqualTo(i);
+        assertThat(chunkMessage.getTotalSize()).isEqualTo(SIZE);
+        assertThat(chunk.getOffset()).isEqualTo(at);
+        at += chunk.getData().size();
+        assertThat(chunks.bytesTaken()).isEqualTo(at);
+        assertThat(chunkMessage.getDone()).isEqualTo(at == SIZE);
+        assertThat(chunks.next()).isSameAs(chunkMessage);
+        chunks.advance();
+        assertThat(chunk.getFileDigest().isEmpty()).isNotEqualTo(chunkMessage.getDone());
+      }
+      assertThat(digests.digestsOf(SIZE)).isEqualTo(1);
+    }
+    assertThat(at).isEqualTo(SIZE);
+  }
+
+  /// Members of earlier releases pass the chunks to Ratis as they are, which checks the digest.
+  @Test
+  void withoutOptOutTheChunksAreThoseOfRatis() throws Exception {
+    byte[] content = new byte[5 << 20];
+    new Random(1).nextBytes(content);
+    Path path = Files.write(directory.resolve("snapshot"), content);
+    try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path));
+        FileChunkReader ratis =
+            FileChunkReader.newInstance(new FileInfo(path, null), Path.of("sm", "snapshot"))) {
+      for (int i = 0; i < 3; i++) {
+        assertThat(chunks.next().getFileChunks(0)).isEqualTo(ratis.readFileChunk(2 << 20));
+        chunks.advance();
+      }
+      assertThat(chunks.hasNext()).isFalse();
+    }
+  }
+
+  static SnapshotInfo snapshot(Path path) {
+    return new SnapshotInfo() {
+      @Override
+      public TermIndex getTermIndex() {
+        return TermIndex.valueOf(1, 1);
+      }
+
+      @Override
+      public List<FileInfo> getFiles() {
+        return List.of(new FileInfo(path, null));
+      }
+    };
+  }
+}
