@@ -2,6 +2,20 @@ package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.codec.LogEntryCodec;
+import io.binnacle.backend.raft.peer.call.CallKind;
+import io.binnacle.backend.raft.peer.lease.LeaseCall;
+import io.binnacle.backend.raft.peer.lease.LeaseManager;
+import io.binnacle.backend.raft.peer.membership.MemberChange;
+import io.binnacle.backend.raft.peer.membership.MemberChangeResponse;
+import io.binnacle.backend.raft.peer.membership.MemberListCodec;
+import io.binnacle.backend.raft.peer.membership.MemberReleases;
+import io.binnacle.backend.raft.peer.membership.MembershipClient;
+import io.binnacle.backend.raft.peer.membership.MembershipCoordinator;
+import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.read.ReadIndex;
+import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
+import io.binnacle.backend.raft.peer.replication.WaitingFollowers;
+import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /// Answers the calls of other members, by passing each call to the responsible part of this member.
 /// Thread-safe.
@@ -49,7 +62,7 @@ record PeerCallHandler(
     try {
       handle(from, callKind, body, answer);
     } catch (IOException | RuntimeException e) {
-      answer.fail(reason(e));
+      answer.fail(e);
     }
   }
 
@@ -94,7 +107,7 @@ record PeerCallHandler(
           if (failure == null) {
             answer.send(bytes);
           } else {
-            answer.fail(reason(failure));
+            answer.fail(failure);
           }
         });
   }
@@ -112,7 +125,7 @@ record PeerCallHandler(
               try {
                 answer.send(work.run());
               } catch (IOException | StorageException | RuntimeException e) {
-                answer.fail(reason(e));
+                answer.fail(e);
               }
             });
   }
@@ -133,15 +146,5 @@ record PeerCallHandler(
 
   private static long decodeLong(byte[] body) {
     return ByteBuffer.wrap(body).getLong();
-  }
-
-  /// Returns the message of a failure, for the answer to the caller.
-  static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    String message = cause.getMessage();
-    return message == null ? cause.getClass().getSimpleName() : message;
   }
 }
