@@ -15,37 +15,37 @@ final class ApiListener implements AutoCloseable {
   private static final int DEFAULT_PORT = 6443;
 
   private final ServerNames names;
-  private final RequestHandler handler;
 
   /// Null until the server can handle requests, and after its stop. Guarded by this.
-  private @Nullable HttpSettings settings;
+  private @Nullable Endpoint endpoint;
 
   /// Guarded by this.
   private @Nullable HttpServer http;
 
   private volatile URI address;
 
+  private record Endpoint(HttpSettings settings, RequestHandler handler) {}
+
   /// @param port 0 for a free one
-  ApiListener(ServerNames names, int port, RequestHandler handler) {
+  ApiListener(ServerNames names, int port) {
     this.names = names;
-    this.handler = handler;
     this.address = names.url(port == 0 ? DEFAULT_PORT : port);
   }
 
   /// Allows [#listen] from now on.
-  synchronized void prepare(HttpSettings httpSettings) {
-    settings = httpSettings;
+  synchronized void prepare(HttpSettings settings, RequestHandler handler) {
+    endpoint = new Endpoint(settings, handler);
   }
 
   /// Listens, if it does not yet.
   ///
   /// @throws SpiException when the address cannot be bound
   synchronized void listen() throws SpiException {
-    if (settings == null) {
+    if (endpoint == null) {
       throw StartException.stopped();
     }
     if (http == null) {
-      http = HttpServer.start(settings, handler);
+      http = HttpServer.start(endpoint.settings(), endpoint.handler());
       address = names.url(http.address().getPort());
     }
   }
@@ -57,7 +57,7 @@ final class ApiListener implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    settings = null;
+    endpoint = null;
     if (http != null) {
       http.close();
     }

@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -51,21 +50,15 @@ final class RequestComponentsFactory {
   private final ServerKeys keys;
   private final RequestLimits limits;
   private final Supplier<URI> address;
-  private final BooleanSupplier memoryIsShort;
 
   /// @param storage need not be open yet
   /// @param address returns the current URL of the server
   RequestComponentsFactory(
-      ServerContext server,
-      ServerStorage storage,
-      ServerKeys keys,
-      Supplier<URI> address,
-      BooleanSupplier memoryIsShort) {
+      ServerContext server, ServerStorage storage, ServerKeys keys, Supplier<URI> address) {
     this.server = server;
     this.storage = storage;
     this.keys = keys;
     this.address = address;
-    this.memoryIsShort = memoryIsShort;
     this.limits =
         new RequestLimits(
             server.options().flowControl(),
@@ -139,7 +132,8 @@ final class RequestComponentsFactory {
         new RequestPipeline(
             authentication,
             authorization,
-            new MemoryAwareDispatcher(storage::dispatch, memoryIsShort, ServerContext.SELF),
+            new MemoryAwareDispatcher(
+                storage::dispatch, server.memoryShortage(), ServerContext.SELF),
             List.of(storage::answerJoinRequest),
             aggregation,
             Stream.concat(ownPaths(aggregation).stream(), otherPaths.stream()).toList(),

@@ -37,6 +37,7 @@ record ServerContext(
     Extensions extensions,
     BackgroundTasks background,
     PostStartHooks hooks,
+    MemoryShortage memoryShortage,
     ServerLifecycle lifecycle) {
   /// The user for the server's own requests.
   static final UserInfo SELF =
@@ -72,6 +73,7 @@ record ServerContext(
             options, plugins, environment, random, metrics, client, fileWatcher, lifecycle::fail),
         new BackgroundTasks(),
         new PostStartHooks(),
+        new MemoryShortage(),
         lifecycle);
   }
 

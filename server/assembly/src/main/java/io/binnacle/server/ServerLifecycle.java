@@ -39,8 +39,8 @@ final class ServerLifecycle {
   }
 
   @FunctionalInterface
-  interface FirstStep {
-    void run() throws SpiException;
+  interface FirstStep<T> {
+    T run() throws SpiException;
   }
 
   @FunctionalInterface
@@ -48,12 +48,12 @@ final class ServerLifecycle {
     void run() throws SpiException, InterruptedException;
   }
 
-  /// Runs the first step of the start on this thread.
+  /// Runs the first step of the start on this thread, and returns its result.
   ///
   /// @throws StartException when it fails; all parts are stopped then
-  void begin(FirstStep step) throws StartException {
+  <T> T begin(FirstStep<T> step) throws StartException {
     try {
-      step.run();
+      return step.run();
     } catch (SpiException e) {
       stop();
       throw startFailure(e);

@@ -28,17 +28,13 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;
-import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
-import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
@@ -57,7 +53,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// The store and the request handlers that need it: those for API objects, for administrators and
@@ -66,26 +61,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safe; opened and closed by the server.
 final class ServerStorage implements AutoCloseable {
-  /// After how many seconds clients should repeat a request that came while the server starts.
-  static final int RETRY_SECONDS = 1;
-
-  /// The parts of the server that the store's handlers need.
-  ///
-  /// @param objects for the server's own reads, once the store is open
-  /// @param client for the server's own requests
-  /// @param encryption returns the current encryption of stored objects
-  record Dependencies(
-      ServerOptions options,
-      LiveCatalog catalog,
-      CachedObjectReader objects,
-      ControllerClient client,
-      Supplier<Encryption> encryption,
-      Metrics metrics,
-      ServerTime time,
-      RandomGenerator random) {}
 
   private final StorageBackend storage;
-  private final Dependencies dependencies;
+  private final ServerContext server;
+  private final Supplier<Encryption> encryption;
   private final StorageHealthChecks health;
   private final StartupErrors startupErrors;
   private volatile boolean runsDefaultControllers = true;
@@ -96,9 +75,11 @@ final class ServerStorage implements AutoCloseable {
   private volatile List<PathHandler> operatorHandlers = List.of();
   private volatile @Nullable JoinHandler joinHandler;
 
-  ServerStorage(StorageBackend storage, Dependencies dependencies) {
+  /// @param encryption returns the current encryption of stored objects
+  ServerStorage(StorageBackend storage, ServerContext server, Supplier<Encryption> encryption) {
     this.storage = storage;
-    this.dependencies = dependencies;
+    this.server = server;
+    this.encryption = encryption;
     this.health = new StorageHealthChecks(storage, () -> objectStore != null);
     this.startupErrors = new StartupErrors(storage, System::nanoTime);
     this.operations =
@@ -119,19 +100,19 @@ final class ServerStorage implements AutoCloseable {
             storage.membership(),
             storage.leadership().map(Leadership::cluster),
             new ClusterFeatures(storage)::inUse,
-            dependencies.client(),
-            dependencies.options().dataDirectory().resolve("pki"),
-            dependencies.time().clock());
+            server.client(),
+            server.options().dataDirectory().resolve("pki"),
+            server.clock());
     StoreMaintenance current =
         new StoreMaintenance(
             storage,
-            dependencies.options(),
+            server.options(),
             etcd,
-            dependencies.encryption(),
+            encryption,
             identity(),
-            dependencies.time().clock(),
-            dependencies.random(),
-            dependencies.metrics());
+            server.clock(),
+            server.random(),
+            server.metrics());
     maintenance = current;
     operatorHandlers =
         List.of(
@@ -140,9 +121,9 @@ final class ServerStorage implements AutoCloseable {
             new MembershipHandler(storage));
     // From here on a quorum is needed. Operators and metrics can tell by now that there is none.
     if (hadStore) {
-      StoreOnlyData.requireNotStoreOnly(storage.store(), dependencies.options().dataDirectory());
+      StoreOnlyData.requireNotStoreOnly(storage.store(), server.options().dataDirectory());
     }
-    if (!dependencies.options().ephemeral()) {
+    if (!server.options().ephemeral()) {
       runsDefaultControllers =
           StoreRetries.whileUnavailable(
               () -> ClusterDefault.CONTROLLERS.enableIfNew(storage.store()));
@@ -164,18 +145,17 @@ final class ServerStorage implements AutoCloseable {
 
   private ServedDefinitions serveDefinitions(ObjectStore store)
       throws SpiException, InterruptedException {
-    LiveCatalog catalog = dependencies.catalog();
+    LiveCatalog catalog = server.catalog();
     ServedDefinitions definitions =
         new ServedDefinitions(
             catalog,
             store,
             new CustomResourceConverterFactory(
                 new WebhookClient(
-                    new EndpointServiceResolver(dependencies.objects(), dependencies.random()),
+                    new EndpointServiceResolver(server.objects(), server.random()),
                     WebhookUsers.none(),
-                    CertificateDefectReporter.ofWebhooks(
-                        dependencies.metrics().kubernetesMeters()))),
-            dependencies.time());
+                    CertificateDefectReporter.ofWebhooks(server.metrics().kubernetesMeters()))),
+            server.time());
     StoreRetries.whileUnavailable(
         () -> {
           definitions.start();
@@ -198,36 +178,33 @@ final class ServerStorage implements AutoCloseable {
       throws SpiException, InterruptedException {
     ObjectStore store =
         new ObjectStore(
-            backend,
-            BuiltInApis.storedResources(),
-            dependencies.metrics().storage(),
-            dependencies.time());
+            backend, BuiltInApis.storedResources(), server.metrics().storage(), server.time());
     objectStore = store;
     StoreRetries.whileUnavailable(
         () -> {
           store.start();
           return store;
         });
-    dependencies.objects().readFrom(store);
+    server.objects().readFrom(store);
     return store;
   }
 
   private OperationDispatcher dispatcher(ObjectStore store, RequestComponents components) {
-    ServerOptions options = dependencies.options();
+    ServerOptions options = server.options();
     ResourceEngine engine =
         ResourceEngine.of(
-            dependencies.catalog(),
+            server.catalog(),
             store,
             DispatcherAdapters.admissionControl(
                 components.admission(),
-                new EscalationCheck(components.authorization(), dependencies.objects()),
+                new EscalationCheck(components.authorization(), server.objects()),
                 List.of(
                     new JoinTokenWriteCheck(components.authorization())::check,
                     new PolicyParameterCheck(
                             components.authorization(),
-                            dependencies.objects(),
+                            server.objects(),
                             kind ->
-                                dependencies
+                                server
                                     .catalog()
                                     .get()
                                     .ofKind(kind)
@@ -237,8 +214,8 @@ final class ServerStorage implements AutoCloseable {
                 DispatcherAdapters.requireCreatePermission(components.authorization(), request),
             (request, verb) ->
                 DispatcherAdapters.refusal(components.authorization(), request, verb),
-            dependencies.time().clock(),
-            dependencies.random());
+            server.clock(),
+            server.random());
     return BuiltInApis.dispatcher(
         new ApiDependencies(
             engine,
@@ -248,21 +225,21 @@ final class ServerStorage implements AutoCloseable {
                 components.authentication(),
                 components.authorization(),
                 options.tokens().audiences(),
-                dependencies.time().clock()),
+                server.clock()),
             new TokenRequests(
                 options.tokens(),
                 components.keys().tokenSigner(),
-                dependencies.objects(),
-                dependencies.time().clock(),
-                dependencies.random()),
+                server.objects(),
+                server.clock(),
+                server.random()),
             new ProxySettings(
                 new Proxy(new OutboundClient(components.keys().outboundTls())),
                 options.kubelets().addressTypes(),
                 request ->
                     DispatcherAdapters.connectionRefusal(components.authorization(), request)),
             this::quorumFailure,
-            dependencies.time().clock(),
-            dependencies.random()));
+            server.clock(),
+            server.random()));
   }
 
   /// Handles a request for objects.
@@ -294,7 +271,7 @@ final class ServerStorage implements AutoCloseable {
     }
     Map<GroupVersionResource, Integer> counts = new LinkedHashMap<>();
     Set<String> counted = new HashSet<>();
-    for (ServedResource served : dependencies.catalog().get().allServed()) {
+    for (ServedResource served : server.catalog().get().allServed()) {
       ResourceDefinition resource = served.definition();
       if (resource.isStored() && counted.add(resource.storagePath())) {
         store.count(resource).ifPresent(count -> counts.put(resource.address(), count));
@@ -339,13 +316,10 @@ final class ServerStorage implements AutoCloseable {
   /// The health checks under the names that kube-apiserver has for etcd and informers.
   List<HealthCheck> etcdChecks() {
     List<HealthCheck> checks = new ArrayList<>(health.etcdChecks());
-    if (dependencies.encryption().get().usesKeyServices()
-        || dependencies.options().encryption().automaticReload()) {
+    if (encryption.get().usesKeyServices() || server.options().encryption().automaticReload()) {
       checks.add(
           new HealthCheck(
-              "kms-providers",
-              HealthEndpoint.ALL,
-              () -> dependencies.encryption().get().keyServiceProblem()));
+              "kms-providers", HealthEndpoint.ALL, () -> encryption.get().keyServiceProblem()));
     }
     checks.add(new HealthCheck("informer-sync", Set.of(HealthEndpoint.READYZ), this::cacheFailure));
     return checks;
@@ -405,7 +379,7 @@ final class ServerStorage implements AutoCloseable {
   }
 
   ServerIdentity identity() {
-    return identity(storage, dependencies.options());
+    return identity(storage, server.options());
   }
 
   static ServerIdentity identity(StorageBackend storage, ServerOptions options) {

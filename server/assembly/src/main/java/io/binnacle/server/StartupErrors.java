@@ -9,6 +9,9 @@ import java.util.function.LongSupplier;
 
 /// Creates the errors for requests that arrive before the store is open. Thread-safe.
 final class StartupErrors {
+  /// After how many seconds clients should repeat a request that came while the server starts.
+  private static final int RETRY_SECONDS = 1;
+
   /// How long a member of a cluster usually takes to find the leader.
   private static final Duration LEADER_SEARCH = Duration.ofSeconds(5);
 
@@ -30,10 +33,9 @@ final class StartupErrors {
     StorageHealth health = storage.health();
     boolean isLeaderOverdue = nanoTime.getAsLong() - startNanos > LEADER_SEARCH.toNanos();
     if (storage.leadership().isEmpty() || !isLeaderOverdue || health.message().isEmpty()) {
-      return error("the store is not open yet", ServerStorage.RETRY_SECONDS);
+      return error("the store is not open yet", RETRY_SECONDS);
     }
-    return error(
-        health.message(), health.leader() ? ServerStorage.RETRY_SECONDS : ApiErrors.NO_RETRY_AFTER);
+    return error(health.message(), health.leader() ? RETRY_SECONDS : ApiErrors.NO_RETRY_AFTER);
   }
 
   private static ApiException error(String reason, int retryAfterSeconds) {

@@ -55,6 +55,7 @@ final class StoreOnlyServer implements NodeServer {
   private final FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
   private final BackgroundTasks background = new BackgroundTasks();
   private final List<AutoCloseable> runningParts = new CopyOnWriteArrayList<>();
+  private final MemoryShortage memoryShortage = new MemoryShortage();
   private final ServerLifecycle lifecycle = new ServerLifecycle(this::stopParts);
 
   /// Part of the context of every plugin. It never has objects here.
@@ -64,7 +65,6 @@ final class StoreOnlyServer implements NodeServer {
   private final Extensions extensions;
   private volatile Optional<StorageBackend> startedStore = Optional.empty();
   private volatile Map<String, URI> endpointAddresses = Map.of();
-  private volatile BooleanSupplier memoryIsShort = () -> false;
   private volatile URI address;
 
   private StoreOnlyServer(ServerOptions options, PluginRegistry plugins) {
@@ -91,8 +91,11 @@ final class StoreOnlyServer implements NodeServer {
       ServerOptions options, PluginRegistry plugins, PathHandler processPaths)
       throws StartException {
     StoreOnlyServer server = new StoreOnlyServer(options, plugins);
-    server.lifecycle.begin(() -> server.listen(processPaths));
-    return server;
+    return server.lifecycle.begin(
+        () -> {
+          server.listen(processPaths);
+          return server;
+        });
   }
 
   /// Listens before the store starts: a node whose port is in use must not become a member.
@@ -175,7 +178,7 @@ final class StoreOnlyServer implements NodeServer {
         StoreOnlyData.requireNoObjects(backend.store(), data);
         StoreOnlyData.mark(data);
       }
-      etcd.start(backend, Optional.empty(), () -> memoryIsShort.getAsBoolean(), metrics, random);
+      etcd.start(backend, Optional.empty(), memoryShortage, metrics, random);
       endpointAddresses = etcd.addresses();
       StoreMaintenance maintenance =
           new StoreMaintenance(
@@ -233,8 +236,8 @@ final class StoreOnlyServer implements NodeServer {
   }
 
   @Override
-  public void refuseDataWhen(BooleanSupplier memoryShortage) {
-    memoryIsShort = memoryShortage;
+  public void refuseDataWhen(BooleanSupplier isShort) {
+    memoryShortage.setCondition(isShort);
   }
 
   @Override

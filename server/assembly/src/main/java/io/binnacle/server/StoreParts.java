@@ -1,0 +1,40 @@
+package io.binnacle.server;
+
+import io.binnacle.encryption.Encryption;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageBackend;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The store of a server, and the parts that are created around it before it starts.
+///
+/// @param existed whether the data directory had a store before this start
+record StoreParts(
+    StorageBackend backend,
+    boolean existed,
+    FeatureSettings features,
+    Supplier<Encryption> encryption,
+    ServerStorage storage,
+    Optional<ServerRotation> rotation,
+    Optional<EtcdEndpointLifecycle> etcd) {
+
+  static StoreParts create(
+      ServerContext server, ServerOrigin origin, Optional<EtcdEndpointLifecycle> etcd)
+      throws SpiException {
+    ServerOptions options = server.options();
+    boolean existed = !options.ephemeral() && OfflineStore.exists(options.dataDirectory());
+    StorageBackend backend = origin.createStore(server);
+    FeatureSettings features = FeatureSettings.of(options);
+    Supplier<Encryption> encryption = ConfiguredEncryption.start(server);
+    ServerStorage storage =
+        new ServerStorage(server.environment().storage().apply(backend), server, encryption);
+    return new StoreParts(
+        backend,
+        existed,
+        features,
+        encryption,
+        storage,
+        origin.createRotation(server, backend),
+        etcd);
+  }
+}
