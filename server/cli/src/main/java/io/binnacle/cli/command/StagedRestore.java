@@ -29,13 +29,13 @@ final class StagedRestore {
   private final Path data;
   private final Path staging;
   private final Path ready;
-  private final InPlaceRestoreRemains remains;
+  private final LegacyRestoreLeftovers leftovers;
 
   StagedRestore(Path data) {
     this.data = data;
     this.staging = data.resolve("restore.new");
     this.ready = data.resolve("restore.ready");
-    this.remains = new InPlaceRestoreRemains(data);
+    this.leftovers = new LegacyRestoreLeftovers(data);
   }
 
   /// Writes the new state.
@@ -73,7 +73,7 @@ final class StagedRestore {
   private void build(String store, Contents contents) throws IOException, SpiException {
     DurableDirectory.make(staging, ReadAccess.OWNER);
     emptyStaging();
-    remains.delete();
+    leftovers.delete();
     DurableDirectory.make(OfflineStore.directory(staging), ReadAccess.OWNER);
     DurableFile.write(
         staging.resolve(DataDirectory.STORE_NAME), ReadAccess.EVERYBODY, store + "\n");
@@ -112,7 +112,7 @@ final class StagedRestore {
   /// Whether a restore or import has begun and has no complete store yet. No lock is needed.
   boolean isInterrupted() throws StartException {
     return !isDecided()
-        && ((Files.exists(staging) && !OfflineStore.exists(data)) || !remains.files().isEmpty());
+        && ((Files.exists(staging) && !OfflineStore.exists(data)) || !leftovers.files().isEmpty());
   }
 
   /// @throws StartException if [#isInterrupted]
@@ -123,7 +123,7 @@ final class StagedRestore {
           data
               + ": a restore or import has not finished, so there is no usable store; run that"
               + " command again, or delete "
-              + Stream.concat(Stream.of(staging).filter(Files::exists), remains.files().stream())
+              + Stream.concat(Stream.of(staging).filter(Files::exists), leftovers.files().stream())
                   .map(Path::toString)
                   .collect(Collectors.joining(" and "))
               + " to start without data");

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /// Finds what an interrupted `restore` or `import` of release 0.2.0 left, which wrote into the data
 /// directory itself. None of these files has data that a server acknowledged. Only the `h2` store
 /// can tell whether tables that are not empty are complete, so it checks that itself.
-final class InPlaceRestoreRemains {
+final class LegacyRestoreLeftovers {
   private final Path data;
 
-  InPlaceRestoreRemains(Path data) {
+  LegacyRestoreLeftovers(Path data) {
     this.data = data;
   }
 
