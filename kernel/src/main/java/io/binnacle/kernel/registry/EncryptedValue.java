@@ -24,7 +24,7 @@ public final class EncryptedValue {
   private static final int MAX_PREFIX_BYTES = 256;
 
   /// The field `keyID` of the protobuf message `EncryptedObject` of KMS v2.
-  private static final int KMS_KEY_ID = 2;
+  public static final int KMS_KEY_ID = 2;
 
   private EncryptedValue() {}
 

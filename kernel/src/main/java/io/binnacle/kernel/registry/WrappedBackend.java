@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
@@ -12,10 +13,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A storage backend whose store is wrapped, for example to encrypt or to limit what is written.
-/// The owner of the backend starts and closes it.
+/// All other calls go to the backend.
 ///
 /// @param store takes the place of the backend's store
 public record WrappedBackend(StorageBackend backend, Store store) implements StorageBackend {
+
+  @Override
+  public void start() throws SpiException {
+    backend.start();
+  }
+
+  @Override
+  public void close() {
+    backend.close();
+  }
+
   @Override
   public Leases leases() {
     return backend.leases();

@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.admissionpolicy.CompiledMatchConditions;
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.admission.AdmissionChain;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -202,20 +204,21 @@ final class Extensions implements AutoCloseable {
   /// Starts the admission plugins.
   ///
   /// @param authorization the authorizer for the plugins
-  /// @param runsDefaultControllers whether this server runs the default controllers; only then are
-  ///   the admission plugins called that belong to them
-  /// @param authorizesNodesByDefault the same for [NodeAuthorization]
+  /// @param isEnabled whether a default is enabled in the cluster; only then are the admission
+  ///   plugins called that belong to it
   List<AdmissionChain.OrderedPlugin> startAdmission(
-      Authorizer authorization,
-      BooleanSupplier runsDefaultControllers,
-      BooleanSupplier authorizesNodesByDefault)
-      throws SpiException {
+      Authorizer authorization, Predicate<ClusterDefault> isEnabled) throws SpiException {
     setAuthorizer(authorization);
     List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
     addAdmission(orderedPlugins, options.admission(), () -> true);
     addAdmission(
-        orderedPlugins, options.controllers().admissionByDefault(), runsDefaultControllers);
-    addAdmission(orderedPlugins, options.nodeAuthorization().admission(), authorizesNodesByDefault);
+        orderedPlugins,
+        options.controllers().admissionByDefault(),
+        () -> isEnabled.test(ClusterDefault.CONTROLLERS));
+    addAdmission(
+        orderedPlugins,
+        options.nodeAuthorization().admission(),
+        () -> isEnabled.test(ClusterDefault.NODE_AUTHORIZATION));
     return orderedPlugins;
   }
 

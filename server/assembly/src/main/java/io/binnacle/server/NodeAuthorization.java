@@ -36,15 +36,17 @@ final class NodeAuthorization {
   /// the server handles requests for objects.
   void followCluster(Store store) throws SpiException, InterruptedException {
     NodeAuthorizationOptions options = server.nodeAuthorization();
-    if (options.isDefaultOfNewCluster()) {
-      var _ =
-          StoreRetries.whileUnavailable(() -> ClusterDefault.NODE_AUTHORIZATION.enableIfNew(store));
-    }
     Optional<ExtensionChoice> authorizer = options.authorizer();
+    boolean isClusterDefault =
+        StoreRetries.whileUnavailable(
+            () ->
+                options.isDefaultOfNewCluster()
+                    ? ClusterDefault.NODE_AUTHORIZATION.enableIfNew(store)
+                    : authorizer.isPresent() && ClusterDefault.NODE_AUTHORIZATION.isEnabled(store));
     if (authorizer.isEmpty()) {
       return;
     }
-    if (StoreRetries.whileUnavailable(() -> ClusterDefault.NODE_AUTHORIZATION.isEnabled(store))) {
+    if (isClusterDefault) {
       List<Authorizer> all =
           Stream.concat(Stream.of(source.start(authorizer.get())), authorizers.get().stream())
               .toList();

@@ -5,6 +5,7 @@ import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
 import io.binnacle.audit.AuditLogFactory;
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.discovery.DiscoveryHandler;
 import io.binnacle.discovery.OpenApiHandler;
 import io.binnacle.kernel.access.AuthenticationChain;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -108,11 +110,15 @@ final class RequestComponentsFactory {
         new AuthorizationChain(
             nodes::authorizers,
             List.of(new StartupHealthAuthorizer(server.lifecycle()::hasStarted)));
+    Predicate<ClusterDefault> isEnabled =
+        clusterDefault ->
+            switch (clusterDefault) {
+              case CONTROLLERS -> storage.runsDefaultControllers();
+              case NODE_AUTHORIZATION -> nodes.isEnabled();
+            };
     AdmissionChain admission =
         new AdmissionChain(
-            server
-                .extensions()
-                .startAdmission(authorization, storage::runsDefaultControllers, nodes::isEnabled),
+            server.extensions().startAdmission(authorization, isEnabled),
             new AdmissionObjectConverter(
                 server.catalog(), server.objects()::get, server.objects()::getCached),
             server.metrics().admission());

@@ -46,7 +46,7 @@ final class EnvelopeCipher implements ValueCipher {
   /// The fields of a stored value, and the type of its key.
   private static final int DATA = 1;
 
-  private static final int KEY_ID = 2;
+  private static final int KEY_ID = EncryptedValue.KMS_KEY_ID;
   private static final int KEY = 3;
   private static final int ANNOTATIONS = 4;
   private static final int KEY_TYPE = 5;

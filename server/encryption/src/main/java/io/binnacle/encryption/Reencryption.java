@@ -1,6 +1,7 @@
 package io.binnacle.encryption;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 /// Rewrites the objects that are not encrypted as the current configuration says, as after a key
 /// rotation. Thread-safe.
 public final class Reencryption {
-  private static final KeyRange OBJECTS = KeyRange.prefix(Bytes.utf8(StorageResources.ROOT));
+  private static final KeyRange OBJECTS = KeyRange.prefix(Bytes.utf8(StorageKeys.ROOT));
   private static final int PAGE = 500;
 
   /// Less than clients wait for a response.

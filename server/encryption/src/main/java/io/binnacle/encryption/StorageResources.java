@@ -1,5 +1,6 @@
 package io.binnacle.encryption;
 
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.value.Bytes;
 import java.util.HashMap;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Optional;
 
 /// Finds the resource of a key in the store. Immutable.
 public final class StorageResources {
-  static final String ROOT = "/registry/";
 
   /// The built-in resources by the part of their keys below the root, with a slash at the end.
   private final Map<String, ResourceName> builtIn;
@@ -23,24 +23,24 @@ public final class StorageResources {
   /// API serves.
   Optional<ResourceName> of(Bytes storageKey) {
     String key = storageKey.utf8();
-    if (!key.startsWith(ROOT)) {
+    if (!key.startsWith(StorageKeys.ROOT)) {
       return Optional.empty();
     }
-    int first = key.indexOf('/', ROOT.length()) + 1;
+    int first = key.indexOf('/', StorageKeys.ROOT.length()) + 1;
     int second = first == 0 ? 0 : key.indexOf('/', first) + 1;
     if (first == 0) {
       return Optional.empty();
     }
-    ResourceName resource = builtIn.get(key.substring(ROOT.length(), first));
+    ResourceName resource = builtIn.get(key.substring(StorageKeys.ROOT.length(), first));
     if (resource != null || second == 0) {
       return Optional.ofNullable(resource);
     }
-    resource = builtIn.get(key.substring(ROOT.length(), second));
+    resource = builtIn.get(key.substring(StorageKeys.ROOT.length(), second));
     if (resource != null) {
       return Optional.of(resource);
     }
     // The keys of custom resources begin with their group, which has a dot.
-    String group = key.substring(ROOT.length(), first - 1);
+    String group = key.substring(StorageKeys.ROOT.length(), first - 1);
     return group.indexOf('.') > 0
         ? Optional.of(new ResourceName(key.substring(first, second - 1), group))
         : Optional.empty();

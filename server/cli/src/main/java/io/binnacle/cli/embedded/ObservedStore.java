@@ -16,7 +16,13 @@ import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
 
 /// A store that reports its commits to a listener.
-record ObservedStore(Store delegate, ObservedBackend.CommitListener listener) implements Store {
+public record ObservedStore(Store delegate, CommitListener listener) implements Store {
+
+  /// Receives each commit that has succeeded, on the thread that made it.
+  @FunctionalInterface
+  public interface CommitListener {
+    void committed(Commit commit, CommitResult.Committed result);
+  }
 
   @Override
   public ReadResult read(Bytes key, ReadOptions options) throws StorageException {

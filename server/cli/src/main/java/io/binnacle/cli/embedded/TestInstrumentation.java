@@ -8,6 +8,7 @@ import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInterceptor;
@@ -52,7 +53,7 @@ final class TestInstrumentation implements RequestInterceptor {
         time,
         this,
         webhooks -> new ControlledWebhooks(webhooks, faults, time),
-        store -> new ObservedBackend(store, this::record),
+        backend -> new WrappedBackend(backend, new ObservedStore(backend.store(), this::record)),
         /* listensAtStart= */ false,
         /* runsNamespaceController= */ true);
   }

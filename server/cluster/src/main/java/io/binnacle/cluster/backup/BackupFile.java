@@ -29,22 +29,24 @@ public final class BackupFile {
 
   /// Reads the header of a backup file, which needs no key. The rest of the file is not checked.
   public static BackupHeader readHeader(Path file) throws IOException {
-    return parseHeader(file).header();
-  }
-
-  /// Returns whether a backup file is encrypted.
-  public static boolean isEncrypted(Path file) throws IOException {
-    return parseHeader(file).encryption().isPresent();
-  }
-
-  private static BackupHeader.ParsedHeader parseHeader(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return BackupHeader.read(in, new Sha256Checksum());
+      return BackupHeader.read(in, new Sha256Checksum()).header();
     }
   }
 
   /// Opens a backup file.
   public static BackupInput open(Path file, Optional<BackupKey> key) throws IOException {
+    return open(file, _ -> key);
+  }
+
+  /// Opens a backup file, and accepts an unencrypted one even if there is a key. Do not use this to
+  /// restore: anyone who can write the file could replace its content.
+  public static BackupInput openEncryptedOrPlain(Path file, Optional<BackupKey> key)
+      throws IOException {
+    return open(file, isEncrypted -> isEncrypted ? key : Optional.empty());
+  }
+
+  private static BackupInput open(Path file, BackupInput.KeyChoice key) throws IOException {
     InputStream in = new BufferedInputStream(Files.newInputStream(file), BackupOutput.CHUNK_BYTES);
     try {
       return new BackupInput(in, key);

@@ -24,15 +24,25 @@ public final class BackupInput extends InputStream {
   /// The revision of the snapshot; negative until the end has been read.
   private long revision = -1;
 
+  /// Chooses the key once the header is read.
+  @FunctionalInterface
+  interface KeyChoice {
+    Optional<BackupKey> choose(boolean isEncrypted);
+  }
+
   /// Opens a backup and reads its header.
   ///
   /// @param in the source, closed by [#close]
   /// @param key the encryption key; empty for a backup that is not encrypted
   public BackupInput(InputStream in, Optional<BackupKey> key) throws IOException {
+    this(in, _ -> key);
+  }
+
+  BackupInput(InputStream in, KeyChoice key) throws IOException {
     this.in = in;
     BackupHeader.ParsedHeader parsed = BackupHeader.read(in, checksum);
     this.header = parsed.header();
-    this.seal = seal(parsed, key);
+    this.seal = seal(parsed, key.choose(parsed.encryption().isPresent()));
   }
 
   private static FrameSeal seal(BackupHeader.ParsedHeader parsed, Optional<BackupKey> key)

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,13 +55,15 @@ final class BackupAncestry {
   }
 
   private boolean matches(Path file, Comparison comparison) {
-    try (BackupInput in =
-        BackupFile.open(file, BackupFile.isEncrypted(file) ? schedule.key() : Optional.empty())) {
+    try (BackupInput in = BackupFile.openEncryptedOrPlain(file, schedule.key())) {
       schedule.snapshots().readEntries(in, comparison::compare);
       in.verifyRest();
       return comparison.matches();
     } catch (IOException | StorageException unreadable) {
-      LOG.atDebug().setCause(unreadable).addKeyValue("file", file).log("cannot read a backup");
+      LOG.atDebug()
+          .setCause(unreadable)
+          .addKeyValue("file", file)
+          .log("cannot read a backup to check its origin; it is not counted and never deleted");
       return false;
     }
   }

@@ -1,6 +1,7 @@
 package io.binnacle.servertests.fuzz;
 
-import io.binnacle.cli.embedded.ObservedBackend;
+import io.binnacle.cli.embedded.ObservedStore;
+import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.Change;
@@ -33,9 +34,9 @@ final class RecordingStore {
   /// @param created whether there was none under its key
   record Written(Bytes value, boolean created) {}
 
+  private final StorageBackend memory = new MemoryBackend(Ticker.system(), Duration.ofSeconds(10));
   private final StorageBackend backend =
-      new ObservedBackend(
-          new MemoryBackend(Ticker.system(), Duration.ofSeconds(10)), RecordingStore::record);
+      new WrappedBackend(memory, new ObservedStore(memory.store(), RecordingStore::record));
 
   StorageBackend backend() {
     return backend;
