@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 /// @param webhooks wraps the client that calls admission webhooks
 /// @param storage wraps the store to which API objects are written
 /// @param listensAtStart whether the server listens as soon as it starts, or only when
-///   [BinnacleServer#listen] is called
+///   `BinnacleServer.listen` is called
 /// @param runsNamespaceController whether the server runs the namespace controller, which deletes
 ///   the objects of deleted namespaces; kube-apiserver does not
 public record ServerEnvironment(

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// Whether a server is starting, ready or stopped, and the steps between these states. Thread-safe.
 final class ServerLifecycle {
   /// Operators know these messages by the name of the server's class.
-  private static final Logger LOG = LoggerFactory.getLogger(BinnacleServer.class);
+  private static final Logger LOG = LoggerFactory.getLogger("io.binnacle.server.BinnacleServer");
 
   private static final Duration START_INTERRUPT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration FAILED_STOP_TIMEOUT = Duration.ofSeconds(10);
