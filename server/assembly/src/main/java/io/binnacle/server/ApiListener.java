@@ -1,5 +1,7 @@
 package io.binnacle.server;
 
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.options.ServerNames;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.http.HttpServer;
 import io.binnacle.transport.http.HttpSettings;

@@ -2,6 +2,13 @@ package io.binnacle.server;
 
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.server.bootstrap.ServerBootstrap;
+import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.pki.CertificateRenewalTask;
+import io.binnacle.server.pki.ServerCertificates;
+import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.pki.ServerRotation;
+import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.transport.tls.PeerTls;

@@ -10,6 +10,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.server.storage.StartupErrors;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.transport.http.RequestHandler;

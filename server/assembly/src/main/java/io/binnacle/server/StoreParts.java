@@ -1,6 +1,14 @@
 package io.binnacle.server;
 
 import io.binnacle.encryption.Encryption;
+import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.encryption.ConfiguredEncryption;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.server.pki.ServerRotation;
+import io.binnacle.server.storage.EtcdEndpointLifecycle;
+import io.binnacle.server.storage.FeatureSettings;
+import io.binnacle.server.storage.OfflineStore;
+import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import java.util.Optional;

@@ -1,6 +1,17 @@
 package io.binnacle.server;
 
 import io.binnacle.controllermanager.ControllerManager;
+import io.binnacle.server.bootstrap.ServerBootstrap;
+import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.lifecycle.StartProgress;
+import io.binnacle.server.pki.SharedStoreAuthority;
+import io.binnacle.server.request.RequestComponents;
+import io.binnacle.server.storage.EtcdEndpointLifecycle;
+import io.binnacle.server.storage.FeatureCheck;
+import io.binnacle.server.storage.NewlyEnforcedObjects;
+import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;

@@ -1,6 +1,6 @@
-/// Wires the server together: [io.binnacle.server.BinnacleServer] creates and starts all parts in
-/// their order and stops them in reverse. Also the health checks, the background tasks, and the
-/// store of a data directory without a server.
+/// Wires a server together, and defines the order of its startup and shutdown. Start with
+/// [io.binnacle.server.BinnacleServer]. The subpackages set up one concern each, and do not depend
+/// on this package.
 @NullMarked
 package io.binnacle.server;
 

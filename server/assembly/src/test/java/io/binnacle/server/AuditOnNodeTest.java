@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.audit.AuditOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.server.options.EncryptionOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -2,6 +2,8 @@ package io.binnacle.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.lifecycle.PostStartHooks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 
 /// A replicated store as servers meet it: one state, seen through as many members as there are
 /// servers. Thread-safe.
-final class SharedStore implements AutoCloseable {
+public final class SharedStore implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   final ReferenceStore state = new ReferenceStore(System::nanoTime, Duration.ZERO);
@@ -23,7 +23,7 @@ final class SharedStore implements AutoCloseable {
   /// The servers that the store names if it has no members.
   volatile List<String> servers = List.of("a", "b");
 
-  SharedStore() {
+  public SharedStore() {
     state.start();
   }
 

@@ -34,12 +34,12 @@ import java.util.concurrent.locks.LockSupport;
 
 /// One member's view of a shared store, which can lose its quorum, lag, or fail commits.
 /// Thread-safe.
-final class StoreMember implements StorageBackend, Store, Membership {
+public final class StoreMember implements StorageBackend, Store, Membership {
   private final String name;
   private final SharedStore shared;
 
   /// Whether this member is cut off: no linearizable reads, no commits.
-  volatile boolean cutOff;
+  public volatile boolean cutOff;
 
   /// Commits of keys that contain this are applied, and nobody told.
   volatile Optional<String> answersLost = Optional.empty();
@@ -55,7 +55,7 @@ final class StoreMember implements StorageBackend, Store, Membership {
 
   final CountDownLatch startBegun = new CountDownLatch(1);
 
-  StoreMember(String name, SharedStore shared) {
+  public StoreMember(String name, SharedStore shared) {
     this.name = name;
     this.shared = shared;
   }

@@ -4,6 +4,7 @@ import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.server.Node.Answer;
+import io.binnacle.server.health.StorageHealthChecks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;

@@ -10,7 +10,7 @@ import io.binnacle.cli.command.ServerStarter.RunningServer;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;

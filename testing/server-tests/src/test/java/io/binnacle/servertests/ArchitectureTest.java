@@ -75,7 +75,7 @@ class ArchitectureTest {
                       slice
                           .getNamePart(1)
                           .matches(
-                              "(kernel|apimachinery|transport|apis|cluster|customresources|controllermanager|observability)\\b.*")))
+                              "(kernel|apimachinery|server|transport|apis|cluster|customresources|controllermanager|observability)\\b.*")))
           .should()
           .beFreeOfCycles()
           .because("each package can be understood with those below it");

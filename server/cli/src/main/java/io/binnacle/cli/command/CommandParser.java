@@ -1,7 +1,7 @@
 package io.binnacle.cli.command;
 
 import io.binnacle.cli.configuration.Setting;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -8,7 +8,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginException;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.plugin.Suggestion;
-import io.binnacle.server.ControllerOptions;
+import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -2,7 +2,7 @@ package io.binnacle.cli.command;
 
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

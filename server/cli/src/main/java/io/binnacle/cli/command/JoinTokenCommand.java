@@ -7,7 +7,7 @@ import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.cluster.join.StoredJoinTokens;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

@@ -2,7 +2,7 @@ package io.binnacle.cli.command;
 
 import io.binnacle.cli.command.ServerStarter.RunningServer;
 import io.binnacle.server.NodeServer;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import java.net.URI;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package io.binnacle.cli.command;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.files.FileErrors;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.nio.file.Files;

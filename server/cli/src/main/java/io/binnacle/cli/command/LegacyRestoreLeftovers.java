@@ -2,8 +2,8 @@ package io.binnacle.cli.command;
 
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
-import io.binnacle.server.OfflineStore;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.storage.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.OfflineStore;
+import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Salvage;
 import java.io.PrintStream;

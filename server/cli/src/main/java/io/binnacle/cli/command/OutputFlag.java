@@ -1,7 +1,7 @@
 package io.binnacle.cli.command;
 
 import io.binnacle.files.FileErrors;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;

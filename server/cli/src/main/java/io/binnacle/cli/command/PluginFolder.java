@@ -4,7 +4,7 @@ import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.launcher.FileTrust;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import java.io.File;
 import java.nio.file.Files;

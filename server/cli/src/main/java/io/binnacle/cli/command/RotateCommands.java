@@ -6,7 +6,7 @@ import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cluster.rotation.RotationHandler;
 import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

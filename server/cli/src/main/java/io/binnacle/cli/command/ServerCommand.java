@@ -8,7 +8,7 @@ import io.binnacle.cluster.join.MemberName;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.OfflineStore;
+import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.AuthorityHash;

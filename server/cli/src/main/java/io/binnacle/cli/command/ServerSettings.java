@@ -3,7 +3,7 @@ package io.binnacle.cli.command;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.ServerOptions;
+import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.transport.tls.PeerSettings;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.binnacle.cli.command;
 
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.ServerOptions;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.options.ServerOptions;
 import java.net.URI;
 import java.util.Map;
 

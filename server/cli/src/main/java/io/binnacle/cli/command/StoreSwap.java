@@ -4,7 +4,7 @@ import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
-import io.binnacle.server.OfflineStore;
+import io.binnacle.server.storage.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.server.ServerEnvironment;
+import io.binnacle.server.options.ServerEnvironment;
 import io.binnacle.spi.SpiException;
 import java.net.URI;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.binnacle.cli.envtest;
 import io.binnacle.cli.command.EmbeddedSettings;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.server.ServerEnvironment;
+import io.binnacle.server.options.ServerEnvironment;
 import io.binnacle.spi.SpiException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

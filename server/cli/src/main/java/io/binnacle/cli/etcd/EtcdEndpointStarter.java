@@ -3,7 +3,7 @@ package io.binnacle.cli.etcd;
 import io.binnacle.etcd.keyspace.ApiObjects;
 import io.binnacle.etcd.server.EtcdOptions;
 import io.binnacle.etcd.server.EtcdServer;
-import io.binnacle.server.EtcdEndpoint;
+import io.binnacle.server.options.EtcdEndpoint;
 import io.binnacle.spi.SpiException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

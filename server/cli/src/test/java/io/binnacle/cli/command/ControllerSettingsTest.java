@@ -8,7 +8,7 @@ import io.binnacle.cli.configuration.Setting;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.ControllerOptions;
+import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cluster.join.StoredJoinTokens;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.server.NodeServer;
-import io.binnacle.server.StoreOnlyData;
+import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Tier;
 import io.binnacle.transport.tls.EtcdPki;

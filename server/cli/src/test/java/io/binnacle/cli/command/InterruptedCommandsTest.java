@@ -13,7 +13,7 @@ import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.OfflineStore;
+import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.storage.Salvage;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;

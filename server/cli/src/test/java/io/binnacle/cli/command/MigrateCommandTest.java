@@ -8,7 +8,7 @@ import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
-import io.binnacle.server.OfflineStore;
+import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.testing.Tier;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.OfflineStore;
+import io.binnacle.server.storage.OfflineStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

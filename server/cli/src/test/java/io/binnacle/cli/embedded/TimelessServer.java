@@ -7,7 +7,7 @@ import io.binnacle.embedded.HttpReply;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.server.ServerEnvironment;
+import io.binnacle.server.options.ServerEnvironment;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.binnacle.cli.configuration.ConfigurationFile;
 import io.binnacle.encryption.EncryptionConfiguration;
 import io.binnacle.files.TextFile;
 import io.binnacle.observability.tracing.TracingConfiguration;
-import io.binnacle.server.AuthorizationConfiguration;
+import io.binnacle.server.authorization.AuthorizationConfiguration;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -103,7 +103,7 @@ final class FileParsers {
   }
 
   static ObjectValue object(byte[] input) throws Throwable {
-    return (ObjectValue) call("server.ObjectFile.parse", "input", input);
+    return (ObjectValue) call("server.options.ObjectFile.parse", "input", input);
   }
 
   private static Object configuration(byte[] input) throws Throwable {

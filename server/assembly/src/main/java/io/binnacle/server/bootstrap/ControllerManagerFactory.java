@@ -1,0 +1,137 @@
+package io.binnacle.server.bootstrap;
+
+import io.binnacle.controllermanager.ControllerDependencies;
+import io.binnacle.controllermanager.ControllerManager;
+import io.binnacle.controllermanager.EnabledController;
+import io.binnacle.controllermanager.StoreLeadership;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.server.extension.ControllerServices;
+import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ApiResource;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerFactory;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates the manager of the controllers that this server runs. Plugins provide the controllers.
+final class ControllerManagerFactory {
+  private static final Logger LOG = LoggerFactory.getLogger(ControllerManagerFactory.class);
+
+  private final PluginRegistry plugins;
+  private final Extensions extensions;
+  private final Supplier<ResourceCatalog> catalog;
+
+  ControllerManagerFactory(
+      PluginRegistry plugins, Extensions extensions, Supplier<ResourceCatalog> catalog) {
+    this.plugins = plugins;
+    this.extensions = extensions;
+    this.catalog = catalog;
+  }
+
+  /// Returns the manager of the controllers; empty if this server runs none.
+  ///
+  /// @param dependencies what the controllers need to run
+  /// @param identity identifies this server in the Leases of the controllers
+  Optional<ControllerManager> create(
+      ControllerOptions options,
+      ServerStorage storage,
+      ControllerDependencies dependencies,
+      String identity)
+      throws SpiException {
+    List<ExtensionChoice> choices = new ArrayList<>(options.enabled());
+    if (storage.runsDefaultControllers()) {
+      choices.addAll(options.byDefault());
+    } else if (!options.byDefault().isEmpty()) {
+      LOG.atWarn()
+          .log(
+              "the data was written by a release without controllers, so none run; enable them with"
+                  + " --controllers, --scheduler and --nodes");
+    }
+    return choices.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ControllerManager(
+                enabledControllers(choices), dependencies, leadership(storage), identity));
+  }
+
+  private static StoreLeadership leadership(ServerStorage storage) {
+    return new StoreLeadership() {
+      @Override
+      public boolean isLeader() {
+        return storage.isLeader();
+      }
+
+      @Override
+      public boolean choosesLeader() {
+        return storage.choosesLeader();
+      }
+    };
+  }
+
+  private List<EnabledController> enabledControllers(List<ExtensionChoice> choices)
+      throws SpiException {
+    List<EnabledController> controllers = new ArrayList<>();
+    for (ExtensionChoice choice : choices) {
+      if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
+          instanceof ControllerFactory<?> factory) {
+        controllers.add(
+            new EnabledController(
+                choice.name(),
+                factory.leaseName(),
+                factory.user(),
+                factory.fieldManager(),
+                factory.eventComponent(),
+                informers ->
+                    createController(choice, new ControllerServices(informers, this::resources))));
+      }
+    }
+    return controllers;
+  }
+
+  private Controller createController(ExtensionChoice choice, ControllerServices services)
+      throws SpiException {
+    return extensions.createController(choice, services);
+  }
+
+  /// Returns each resource whose objects can be listed and watched, in the version that its group
+  /// prefers, or the first one that has it.
+  private List<ApiResource> resources() {
+    ResourceCatalog current = catalog.get();
+    Map<String, ApiResource> resources = new LinkedHashMap<>();
+    current
+        .groups()
+        .forEach(
+            (group, versions) -> {
+              for (String version : versions) {
+                for (ServedResource served : current.of(group, version)) {
+                  ResourceDefinition definition = served.definition();
+                  if (definition.isStored()) {
+                    resources.putIfAbsent(
+                        definition.address().qualifiedResource(),
+                        new ApiResource(
+                            definition.address(),
+                            definition.kind().kind(),
+                            definition.namespaced(),
+                            Set.copyOf(served.discoveryVerbs())));
+                  }
+                }
+              }
+            });
+    return List.copyOf(resources.values());
+  }
+}

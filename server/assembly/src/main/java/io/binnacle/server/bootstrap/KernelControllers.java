@@ -1,0 +1,164 @@
+package io.binnacle.server.bootstrap;
+
+import io.binnacle.admissionpolicy.PolicyStatusController;
+import io.binnacle.aggregation.ApiAggregator;
+import io.binnacle.apis.bootstrap.ObjectReconciler;
+import io.binnacle.apis.core.namespace.NamespaceController;
+import io.binnacle.apis.core.service.ServiceAllocationRepair;
+import io.binnacle.apis.networking.DefaultServiceCidr;
+import io.binnacle.apis.networking.ServiceCidrController;
+import io.binnacle.cluster.join.JoinTokenCleaner;
+import io.binnacle.cluster.presence.IdentityLeaseController;
+import io.binnacle.cluster.presence.LeaseEndpointReconciler;
+import io.binnacle.cluster.presence.MasterLeases.Server;
+import io.binnacle.customresources.DefinitionStatusController;
+import io.binnacle.customresources.InstanceDeletionController;
+import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.VirtualThreadScope;
+import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.lifecycle.PostStartTasks;
+import io.binnacle.server.storage.ServerStorage;
+import java.util.random.RandomGenerator;
+
+/// Starts the controllers that every server has, whichever plugins it runs: those of namespaces,
+/// custom resources, Services' addresses, leases and aggregated APIs.
+final class KernelControllers {
+  private final LiveCatalog catalog;
+  private final ResourceCatalog builtIn;
+  private final CachedObjectReader objects;
+  private final ServerStorage storage;
+  private final ObjectReconciler reconciler;
+  private final PostStartTasks tasks;
+  private final ServerTime time;
+  private final RandomGenerator random;
+
+  KernelControllers(
+      LiveCatalog catalog,
+      CachedObjectReader objects,
+      ServerStorage storage,
+      ObjectReconciler reconciler,
+      PostStartTasks tasks,
+      ServerTime time,
+      RandomGenerator random) {
+    this.catalog = catalog;
+    this.builtIn = catalog.get();
+    this.objects = objects;
+    this.storage = storage;
+    this.reconciler = reconciler;
+    this.tasks = tasks;
+    this.time = time;
+    this.random = random;
+  }
+
+  /// @param addresses the ranges of the Services' addresses
+  /// @param self the address and port of this server
+  /// @param runsNamespaceController whether to run the controller of namespaces
+  /// @param hasControllers whether the server does the work of kube-controller-manager too
+  void start(
+      DefaultServiceCidr addresses,
+      Server self,
+      ApiAggregator aggregation,
+      boolean runsNamespaceController,
+      boolean hasControllers) {
+    tasks.start(
+        "custom-resources",
+        storage.servedDefinitions()::run,
+        PostStartHook.CUSTOM_RESOURCE_INFORMERS);
+    tasks.start(
+        "definition-status",
+        new DefinitionStatusController(
+                catalog,
+                storage.objects(),
+                storage::dispatch,
+                storage.servedDefinitions(),
+                storage::isLeader,
+                time.clock())
+            ::run,
+        PostStartHook.CUSTOM_RESOURCE_CONTROLLERS);
+    tasks.start(
+        "definition-deletion",
+        new InstanceDeletionController(
+                storage.servedDefinitions(),
+                catalog,
+                storage.objects(),
+                storage::dispatch,
+                storage::isLeader,
+                new VirtualThreadScope(time),
+                time)
+            ::run);
+    if (runsNamespaceController) {
+      tasks.start(
+          "namespace-controller",
+          new NamespaceController(
+                  catalog,
+                  storage.objects(),
+                  storage::dispatch,
+                  aggregation.remoteObjectDeleter(),
+                  storage::isLeader,
+                  new VirtualThreadScope(time),
+                  time)
+              ::run);
+    }
+    tasks.start(
+        "service-allocation-repair",
+        new ServiceAllocationRepair(
+                builtIn, storage.objects(), storage::isLeader, time.clock(), random)
+            ::run,
+        PostStartHook.SERVICE_REPAIR);
+    tasks.start(
+        "service-cidrs",
+        new ServiceCidrController(
+                builtIn,
+                storage.objects(),
+                storage::dispatch,
+                addresses,
+                reconciler,
+                storage::isLeader,
+                time.clock())
+            ::run,
+        PostStartHook.SERVICE_CIDR);
+    tasks.start(
+        "policy-status",
+        new PolicyStatusController(
+                catalog, storage.objects(), storage::dispatch, storage::isLeader, hasControllers)
+            ::run);
+    tasks.start(
+        "kubernetes-endpoints",
+        new LeaseEndpointReconciler(storage.masterLeases(self), reconciler, objects, time)::run,
+        PostStartHook.KUBERNETES_SERVICE);
+    tasks.start(
+        "join-token-cleaner",
+        new JoinTokenCleaner(reconciler, objects, storage::isLeader, time.clock(), time)::run);
+    tasks.start(
+        "identity-leases",
+        new IdentityLeaseController(
+                storage.identity().node(), reconciler, objects, storage::isLeader, time, random)
+            ::run,
+        PostStartHook.IDENTITY_LEASE,
+        PostStartHook.IDENTITY_LEASE_COLLECTION);
+    startAggregation(aggregation);
+  }
+
+  private void startAggregation(ApiAggregator aggregation) {
+    tasks.start(
+        "apiservice-availability",
+        () -> aggregation.checkAvailability(storage::isLeader),
+        PostStartHook.LOCAL_AVAILABILITY,
+        PostStartHook.REMOTE_AVAILABILITY);
+    tasks.start(
+        "aggregated-documents",
+        aggregation::fetchDocuments,
+        PostStartHook.AGGREGATION_INFORMERS,
+        PostStartHook.API_REGISTRATION,
+        PostStartHook.AGGREGATED_DISCOVERY,
+        PostStartHook.AGGREGATED_OPENAPI_V2,
+        PostStartHook.AGGREGATED_OPENAPI_V3);
+    tasks.start(
+        "local-apiservices",
+        () -> aggregation.registerLocalApis(storage::isLeader),
+        PostStartHook.LOCAL_REGISTRATION);
+  }
+}

@@ -1,0 +1,167 @@
+package io.binnacle.server.bootstrap;
+
+import io.binnacle.aggregation.BuiltInApiServices;
+import io.binnacle.apis.bootstrap.LegacyTokenTracking;
+import io.binnacle.apis.bootstrap.ObjectReconciler;
+import io.binnacle.apis.bootstrap.SystemObjectUpkeep;
+import io.binnacle.apis.bootstrap.SystemObjects;
+import io.binnacle.apis.networking.DefaultServiceCidr;
+import io.binnacle.cluster.presence.MasterLeases.Server;
+import io.binnacle.controllermanager.ControllerDependencies;
+import io.binnacle.controllermanager.ControllerManager;
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.kernel.request.RequestPipeline;
+import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.lifecycle.PostStartHooks;
+import io.binnacle.server.lifecycle.PostStartTasks;
+import io.binnacle.server.lifecycle.StartProgress;
+import io.binnacle.server.request.RequestComponents;
+import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.spi.BootstrapObjects;
+import io.binnacle.spi.SpiException;
+import java.util.Optional;
+
+/// The steps of a start that follow the opening of the store: creates the system objects, and
+/// starts the controllers. Confined to the thread that starts the server.
+public final class ServerBootstrap {
+  private final ServerContext server;
+  private final RequestComponents components;
+  private final ServerStorage storage;
+  private final int port;
+  private final DefaultServiceCidr addresses;
+  private final SystemObjects systemObjects;
+  private final ObjectReconciler reconciler;
+  private final ClientAuthorityPublisher authorities;
+
+  /// @param storage an open store
+  /// @param port the port of the server, which the Service `kubernetes` names
+  public ServerBootstrap(
+      ServerContext server, RequestComponents components, ServerStorage storage, int port) {
+    this.server = server;
+    this.components = components;
+    this.storage = storage;
+    this.port = port;
+    this.addresses = new DefaultServiceCidr(components.ranges());
+    this.systemObjects = new SystemObjects(components.ranges().getFirst().firstAddress(), port);
+    this.reconciler = newReconciler(server, components);
+    this.authorities =
+        new ClientAuthorityPublisher(
+            components.keys().certificates().clientAuthorities(),
+            components.keys().frontProxy(),
+            reconciler);
+  }
+
+  private static ObjectReconciler newReconciler(
+      ServerContext server, RequestComponents components) {
+    return new ObjectReconciler(
+        server.builtIn(), components::handleAsServer, new ConcurrentSteps());
+  }
+
+  /// Publishes the authorities of client certificates.
+  public ClientAuthorityPublisher authorities() {
+    return authorities;
+  }
+
+  public void createSystemObjects() throws SpiException, InterruptedException {
+    PostStartHooks hooks = server.hooks();
+    try (StartProgress progress =
+        new StartProgress("creating the system objects", storage::quorumFailure)) {
+      reconciler.reconcile(addresses);
+      reconciler.reconcile(systemObjects);
+      hooks.markFinished(
+          PostStartHook.SYSTEM_NAMESPACES,
+          PostStartHook.PRIORITY_CLASSES,
+          PostStartHook.FLOW_CONTROL);
+      authorities.publish(Optional.empty());
+      server.background().start("client-authorities", authorities::run);
+      hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
+      reconciler.reconcile(new LegacyTokenTracking(server.clock()));
+      hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
+      reconciler.reconcile(new BuiltInApiServices(server.builtIn()));
+      hooks.markFinished(PostStartHook.LOCAL_REGISTRATION_COMPLETE);
+      for (BootstrapObjects wanted : server.extensions().bootstrapObjects()) {
+        progress.enter("creating the objects of plugins");
+        reconciler.reconcile(wanted);
+      }
+      hooks.markFinished(PostStartHook.ROLES);
+    }
+  }
+
+  /// For a fork, which has the system objects of its origin.
+  public void skipSystemObjects() {
+    server
+        .hooks()
+        .markFinished(
+            PostStartHook.SYSTEM_NAMESPACES,
+            PostStartHook.PRIORITY_CLASSES,
+            PostStartHook.FLOW_CONTROL,
+            PostStartHook.CLUSTER_AUTHENTICATION,
+            PostStartHook.LEGACY_TOKEN_TRACKING,
+            PostStartHook.LOCAL_REGISTRATION_COMPLETE,
+            PostStartHook.ROLES);
+  }
+
+  /// Starts the tasks that every server has, whichever plugins it runs.
+  public void startKernelControllers() {
+    PostStartTasks tasks =
+        new PostStartTasks(
+            server.background(),
+            server.hooks(),
+            server.lifecycle()::isStopRequested,
+            server.time());
+    new KernelControllers(
+            server.catalog(),
+            server.objects(),
+            storage,
+            reconciler,
+            tasks,
+            server.time(),
+            server.random())
+        .start(
+            addresses,
+            new Server(AdvertisedAddress.of(server.names().advertisedHost()), port),
+            components.aggregation(),
+            server.environment().runsNamespaceController(),
+            !server.options().controllers().isEmpty());
+    tasks.start(
+        "system-objects",
+        new SystemObjectUpkeep(
+                systemObjects, reconciler, server.objects(), storage::isLeader, server.time())
+            ::run);
+    components
+        .limits()
+        .start(
+            tasks,
+            server.objects(),
+            components::handleAsServer,
+            reconciler,
+            storage::isLeader,
+            server.time());
+  }
+
+  /// Returns the manager of the plugins' controllers, not started yet; empty if none runs.
+  public Optional<ControllerManager> createControllerManager() throws SpiException {
+    RequestPipeline pipeline = components.pipeline();
+    ControllerDependencies dependencies =
+        new ControllerDependencies(
+            server.client(),
+            (user, fieldManager) -> {
+              LoopbackClient own = new LoopbackClient(server.objects(), fieldManager);
+              own.setPipeline(request -> pipeline.handleForController(user, request));
+              return own;
+            },
+            server.objects()::followWhenServed,
+            wanted -> newReconciler(server, components).reconcile(wanted),
+            server.featureMetrics().workQueues(),
+            server.time());
+    return new ControllerManagerFactory(server.plugins(), server.extensions(), server.catalog())
+        .create(
+            server.options().controllers(),
+            storage,
+            dependencies,
+            storage.identity().node()
+                + "_"
+                + Integer.toHexString(components.keys().pki().clientAuthorityPem().hashCode()));
+  }
+}

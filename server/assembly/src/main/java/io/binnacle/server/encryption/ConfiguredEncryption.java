@@ -1,0 +1,206 @@
+package io.binnacle.server.encryption;
+
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.cluster.rotation.DerivedKey;
+import io.binnacle.encryption.Encryption;
+import io.binnacle.encryption.EncryptionConfiguration;
+import io.binnacle.encryption.EncryptionFactory;
+import io.binnacle.encryption.KeyService;
+import io.binnacle.encryption.SecretsKeyFile;
+import io.binnacle.encryption.StorageResources;
+import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.metrics.ConfigurationMetrics;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.options.EncryptionOptions;
+import io.binnacle.server.options.ObjectFile;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.encryption.KeyManagement;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The encryption of stored objects by an `EncryptionConfiguration` file. Confined to the thread
+/// that loads the file.
+public final class ConfiguredEncryption {
+  private final Path file;
+  private final Optional<String> keyProvider;
+  private final EncryptionFactory factory;
+  private final ConfigurationMetrics metrics;
+  private boolean isLoaded;
+
+  private ConfiguredEncryption(
+      Path file,
+      Optional<String> keyProvider,
+      EncryptionFactory factory,
+      ConfigurationMetrics metrics) {
+    this.file = file;
+    this.keyProvider = keyProvider;
+    this.factory = factory;
+    this.metrics = metrics;
+  }
+
+  /// Starts the key provider of a server and the checks of its key services, and loads its
+  /// encryption as [#open] does.
+  public static Supplier<Encryption> start(ServerContext server) throws SpiException {
+    Optional<ExtensionChoice> choice = server.options().encryption().keyProvider();
+    Optional<KeyManagement> keyProvider =
+        choice.isPresent()
+            ? Optional.of(server.extensions().start(ExtensionPoint.ENCRYPTION, choice.get()))
+            : Optional.empty();
+    Supplier<Encryption> encryption =
+        open(
+            server.options(),
+            new EncryptionFactory(
+                builtInResources(),
+                server.featureMetrics().encryption(),
+                server
+                    .featureMetrics()
+                    .encryption()
+                    .registerEnvelopes(server.names().serverId(), server.clock()),
+                server.random(),
+                provider ->
+                    keyProvider
+                        .filter(_ -> provider.isKeyProvider(choice.orElseThrow().name()))
+                        .<KeyService>map(ExtensionKeyService::new)
+                        .orElseGet(
+                            () ->
+                                new GrpcKeyService(
+                                    provider, server.featureMetrics().encryption()))),
+            server.fileWatcher(),
+            new ConfigurationMetrics(
+                server.metrics().kubernetesMeters(),
+                server.clock(),
+                "encryption",
+                server.names().serverId()));
+    server.background().start("key-services", new KeyServiceChecks(encryption)::run);
+    return encryption;
+  }
+
+  /// Loads the file that the options name, or the one that `--encrypt-secrets` has made here or on
+  /// the node through which this one joined. Where the options name no file, the key provider of a
+  /// plugin encrypts Secrets, and that other file only decrypts them.
+  ///
+  /// @return a supplier of the current encryption, which changes with the file
+  /// @throws SpiException naming the file and what is wrong, in kube-apiserver's words
+  static Supplier<Encryption> open(
+      ServerOptions options,
+      EncryptionFactory factory,
+      FileWatcher files,
+      ConfigurationMetrics metrics)
+      throws SpiException {
+    EncryptionOptions encryption = options.encryption();
+    Optional<String> keyProvider = encryption.keyProvider().map(ExtensionChoice::name);
+    Path directory = options.dataDirectory().resolve("pki");
+    if (encryption.encryptsSecrets()) {
+      DerivedKey.SECRETS.requireAvailable(directory);
+      SecretsKeyFile.create(directory);
+    }
+    Path own = directory.resolve(SecretsKeyFile.NAME);
+    if (encryption.configurationFile().isEmpty() && keyProvider.isPresent()) {
+      Optional<EncryptionConfiguration> earlier =
+          Files.exists(own) ? Optional.of(read(own, Optional.empty())) : Optional.empty();
+      Encryption secrets =
+          factory.create(EncryptionConfiguration.ofSecrets(keyProvider.get(), earlier));
+      return () -> secrets;
+    }
+    if (encryption.configurationFile().isEmpty() && !Files.exists(own)) {
+      Encryption none = Encryption.none(builtInResources());
+      return () -> none;
+    }
+    ConfiguredEncryption configured =
+        new ConfiguredEncryption(
+            encryption.configurationFile().orElse(own), keyProvider, factory, metrics);
+    if (encryption.configurationFile().isEmpty() || encryption.automaticReload()) {
+      return files.watch(List.of(configured.file), configured::load);
+    }
+    Encryption unchanging = configured.load();
+    return () -> unchanging;
+  }
+
+  /// Checks the file that the options name, without asking its key services.
+  ///
+  /// @throws SpiException naming the file and what is wrong
+  public static void check(EncryptionOptions options) throws SpiException {
+    if (options.configurationFile().isPresent()) {
+      var _ =
+          read(options.configurationFile().get(), options.keyProvider().map(ExtensionChoice::name));
+    }
+  }
+
+  static EncryptionConfiguration read(Path file, Optional<String> keyProvider) throws SpiException {
+    try {
+      EncryptionConfiguration configuration =
+          EncryptionConfiguration.of(ObjectFile.read(file), keyProvider);
+      requireUse(keyProvider, configuration);
+      return configuration;
+    } catch (SpiException e) {
+      throw withName(file, e);
+    }
+  }
+
+  /// Whoever configures a key provider expects it to encrypt something.
+  private static void requireUse(
+      Optional<String> keyProvider, EncryptionConfiguration configuration) throws SpiException {
+    if (keyProvider.isPresent() && !configuration.usesKeyProvider(keyProvider.get())) {
+      throw SpiException.misconfigured(
+          "the key provider is not used; add the provider kms: {apiVersion: v2, name: "
+              + keyProvider.get()
+              + "}, or remove its section from the configuration");
+    }
+  }
+
+  private static SpiException withName(Path file, SpiException e) {
+    return e.getMessage() != null && e.getMessage().startsWith(file.toString())
+        ? e
+        : SpiException.misconfigured(file + ": " + e.getMessage());
+  }
+
+  /// The keys of built-in resources in the store.
+  static StorageResources builtInResources() {
+    Map<String, String> names = new HashMap<>();
+    for (ServedResource served : BuiltInApis.catalog().allServed()) {
+      ResourceDefinition resource = served.definition();
+      // Events have two groups; the core one comes first, and its name counts.
+      if (resource.isStored()) {
+        names.putIfAbsent(resource.storagePath(), resource.address().qualifiedResource());
+      }
+    }
+    return new StorageResources(names);
+  }
+
+  private Encryption load() throws SpiException {
+    boolean isReload = isLoaded;
+    try {
+      byte[] content = ObjectFile.readBytes(file);
+      EncryptionConfiguration configuration =
+          EncryptionConfiguration.of(ObjectFile.parse(file.toString(), content), keyProvider);
+      if (!isReload) {
+        requireUse(keyProvider, configuration);
+      }
+      Encryption encryption = factory.create(configuration);
+      if (isReload && encryption.keyServiceProblem().isPresent()) {
+        throw SpiException.misconfigured(encryption.keyServiceProblem().get());
+      }
+      metrics.setConfiguration(content);
+      isLoaded = true;
+      if (isReload) {
+        metrics.countReload(/* success= */ true);
+      }
+      return encryption;
+    } catch (SpiException e) {
+      if (isReload) {
+        metrics.countReload(/* success= */ false);
+      }
+      throw withName(file, e);
+    }
+  }
+}

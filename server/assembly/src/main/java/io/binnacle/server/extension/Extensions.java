@@ -1,0 +1,323 @@
+package io.binnacle.server.extension;
+
+import io.binnacle.admissionpolicy.CompiledMatchConditions;
+import io.binnacle.cluster.release.ClusterDefault;
+import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.admission.AdmissionChain;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.options.ServerEnvironment;
+import io.binnacle.server.options.ServerNames;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.BootstrapObjects;
+import io.binnacle.spi.Entrance;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.PeerNetwork;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionFactory;
+import io.binnacle.spi.admission.AdmissionPlugin;
+import io.binnacle.spi.authentication.TokenTrust;
+import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.transport.tls.PeerSettings;
+import io.binnacle.transport.tls.PeerTls;
+import io.binnacle.transport.webhook.AdmissionWebhookClient;
+import io.binnacle.transport.webhook.CertificateDefectReporter;
+import io.binnacle.transport.webhook.EndpointServiceResolver;
+import io.binnacle.transport.webhook.WebhookClient;
+import io.binnacle.transport.webhook.WebhookUsers;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// Creates and starts the configured extensions, and closes them in reverse order.
+///
+/// One thread creates all extensions and starts all but the store. A second thread starts the
+/// store, which may have to wait for other members.
+public final class Extensions implements AutoCloseable {
+  private static final String RBAC = "rbac.authorization.k8s.io/";
+
+  private final ServerOptions options;
+  private final PluginRegistry plugins;
+  private final ServerEnvironment environment;
+  private final RandomGenerator random;
+  private final Metrics metrics;
+  private final ControllerClient client;
+  private final FileWatcher fileWatcher;
+  private final BiConsumer<String, Throwable> failure;
+  private final Deque<Lifecycle> started = new ArrayDeque<>();
+  private final List<BootstrapObjects> bootstrapProviders = new ArrayList<>();
+
+  /// The CAs of client certificates that only some extensions accept.
+  private final List<Supplier<List<X509Certificate>>> otherAuthorities =
+      new CopyOnWriteArrayList<>();
+
+  private final String serverId;
+  private Optional<PeerNetwork> peers = Optional.empty();
+  private Optional<Supplier<TokenTrust>> tokenTrust = Optional.empty();
+  private Optional<Authorizer> authorizer = Optional.empty();
+
+  /// @param fileWatcher reloads the files that extensions read
+  /// @param failure called when an extension reports a fatal error
+  public Extensions(
+      ServerOptions options,
+      PluginRegistry plugins,
+      ServerEnvironment environment,
+      RandomGenerator random,
+      Metrics metrics,
+      ControllerClient client,
+      FileWatcher fileWatcher,
+      BiConsumer<String, Throwable> failure) {
+    this.options = options;
+    this.serverId = new ServerNames(options).serverId();
+    this.plugins = plugins;
+    this.environment = environment;
+    this.random = random;
+    this.metrics = metrics;
+    this.client = client;
+    this.fileWatcher = fileWatcher;
+    this.failure = failure;
+  }
+
+  /// Sets the network for the store's connections to other members.
+  public void setPeers(PeerNetwork network) {
+    peers = Optional.of(network);
+  }
+
+  /// Loads or creates the certificates of a member, and sets the network that uses them.
+  ///
+  /// @return empty for a server that is not part of a cluster
+  public Optional<PeerTls> openPeers() throws SpiException {
+    if (options.peers().isEmpty()) {
+      return Optional.empty();
+    }
+    PeerTls tls =
+        PeerTls.open(
+            options.dataDirectory().resolve("pki"),
+            options.peers().get(),
+            environment.time().clock());
+    setPeers(tls);
+    return Optional.of(tls);
+  }
+
+  /// Sets which service account tokens extensions accept.
+  public void setTokenTrust(Supplier<TokenTrust> trust) {
+    tokenTrust = Optional.of(trust);
+  }
+
+  /// Creates an extension without starting it.
+  public <T> T create(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
+    return plugins.create(point, choice, context(point, choice, Optional.empty()));
+  }
+
+  /// Creates a controller without starting it. The controller manager starts and closes it.
+  public Controller createController(ExtensionChoice choice, ControllerServices services)
+      throws SpiException {
+    return plugins.create(
+        ExtensionPoint.CONTROLLERS,
+        choice,
+        context(ExtensionPoint.CONTROLLERS, choice, Optional.of(services)));
+  }
+
+  /// Starts the store, which is closed last, after all extensions that use it.
+  public void startStore(StorageBackend store) throws SpiException {
+    synchronized (started) {
+      started.addLast(store);
+    }
+    if (options.peers().isPresent()) {
+      store.membership().ifPresent(members -> members.setRelease(ThisRelease.get()));
+    }
+    Optional<Entrance> entrance = options.peers().map(PeerSettings::entrance);
+    if (entrance.isPresent() && entrance.get() instanceof Entrance.Join join) {
+      startJoinedStore(store, join);
+    } else {
+      store.start();
+    }
+  }
+
+  /// Starts the store of a node that has joined a cluster, and checks that it is that cluster's.
+  private void startJoinedStore(StorageBackend store, Entrance.Join join) throws SpiException {
+    if (join.members().isEmpty() && store.capabilities().contains(Capability.REPLICATED)) {
+      throw wrongStore("is not the one that the servers of the cluster share; name it by --store");
+    }
+    store.start();
+    Leadership leadership = store.leadership().orElseThrow(() -> wrongStore("is not replicated"));
+    if (store.membership().isEmpty() && !leadership.cluster().equals(join.cluster())) {
+      throw wrongStore(
+          "has other data than the cluster that this node has joined; configure it as on the"
+              + " other nodes, or join again with an empty --data-dir");
+    }
+  }
+
+  private StartException wrongStore(String why) {
+    return new StartException(
+        ErrorKind.CALLER, "--join: the store \"" + options.storage().name() + "\" " + why);
+  }
+
+  private void start(Object extension) throws SpiException {
+    if (extension instanceof Lifecycle lifecycle) {
+      synchronized (started) {
+        started.push(lifecycle);
+      }
+      lifecycle.start();
+    }
+    if (extension instanceof BootstrapObjects provider) {
+      bootstrapProviders.add(provider);
+    }
+  }
+
+  public <T> T start(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
+    T extension = create(point, choice);
+    start(extension);
+    return extension;
+  }
+
+  public <T> List<T> start(ExtensionPoint<T> point, List<ExtensionChoice> choices)
+      throws SpiException {
+    List<T> extensions = new ArrayList<>();
+    for (ExtensionChoice choice : choices) {
+      extensions.add(start(point, choice));
+    }
+    return extensions;
+  }
+
+  /// Sets the authorizer for admission plugins.
+  public void setAuthorizer(Authorizer authorization) {
+    authorizer = Optional.of(authorization);
+  }
+
+  /// Starts the admission plugins.
+  ///
+  /// @param authorization the authorizer for the plugins
+  /// @param isEnabled whether a default is enabled in the cluster; only then are the admission
+  ///   plugins called that belong to it
+  public List<AdmissionChain.OrderedPlugin> startAdmission(
+      Authorizer authorization, Predicate<ClusterDefault> isEnabled) throws SpiException {
+    setAuthorizer(authorization);
+    List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
+    addAdmission(orderedPlugins, options.admission(), () -> true);
+    addAdmission(
+        orderedPlugins,
+        options.controllers().admissionByDefault(),
+        () -> isEnabled.test(ClusterDefault.CONTROLLERS));
+    addAdmission(
+        orderedPlugins,
+        options.nodeAuthorization().admission(),
+        () -> isEnabled.test(ClusterDefault.NODE_AUTHORIZATION));
+    return orderedPlugins;
+  }
+
+  private void addAdmission(
+      List<AdmissionChain.OrderedPlugin> orderedPlugins,
+      List<ExtensionChoice> choices,
+      BooleanSupplier isActive)
+      throws SpiException {
+    for (ExtensionChoice choice : choices) {
+      int order =
+          plugins.factory(ExtensionPoint.ADMISSION, choice) instanceof AdmissionFactory<?> factory
+              ? factory.order()
+              : Integer.MAX_VALUE;
+      AdmissionPlugin plugin = start(ExtensionPoint.ADMISSION, choice);
+      orderedPlugins.add(new AdmissionChain.OrderedPlugin(choice.name(), order, plugin, isActive));
+    }
+  }
+
+  /// Returns the CAs whose client certificates the server or one of its extensions accepts.
+  ///
+  /// @param own the CAs whose certificates the server itself accepts
+  public List<X509Certificate> clientAuthorities(List<X509Certificate> own) {
+    return Stream.concat(
+            own.stream(), otherAuthorities.stream().flatMap(others -> others.get().stream()))
+        .toList();
+  }
+
+  /// Returns the extensions that need objects in the API, such as RBAC roles.
+  public List<BootstrapObjects> bootstrapObjects() {
+    return List.copyOf(bootstrapProviders);
+  }
+
+  /// Whether an extension needs RBAC objects.
+  public boolean needRoles() {
+    return bootstrapProviders.stream()
+        .flatMap(provider -> provider.bootstrapObjects().stream())
+        .anyMatch(object -> object.text("apiVersion").orElse("").startsWith(RBAC));
+  }
+
+  private ExtensionContext context(
+      ExtensionPoint<?> point, ExtensionChoice choice, Optional<ControllerServices> controllers) {
+    boolean storage = point.equals(ExtensionPoint.STORAGE);
+    Path directory =
+        storage
+            ? options.dataDirectory().resolve("store")
+            : options
+                .dataDirectory()
+                .resolve("plugins")
+                .resolve(point.key())
+                .resolve(choice.name());
+    return new ExtensionContext(
+        choice.name(),
+        directory,
+        environment.time(),
+        random,
+        metrics.meters(point.key() + "_" + choice.name()),
+        metrics.kubernetesMeters(),
+        serverId,
+        client,
+        point.equals(ExtensionPoint.ADMISSION)
+            ? authorizer.map(this::admissionServices)
+            : Optional.empty(),
+        controllers,
+        controllers.map(_ -> options.dataDirectory().resolve("pki")),
+        tokenTrust,
+        storage ? peers : Optional.empty(),
+        fileWatcher,
+        otherAuthorities::add,
+        failure);
+  }
+
+  private AdmissionServices admissionServices(Authorizer authorization) {
+    return new AdmissionServices(
+        authorization,
+        kubeconfig ->
+            environment
+                .webhooks()
+                .apply(
+                    new AdmissionWebhookClient(
+                        new WebhookClient(
+                            new EndpointServiceResolver(client, random),
+                            kubeconfig.isPresent()
+                                ? WebhookUsers.read(kubeconfig.get())
+                                : WebhookUsers.none(),
+                            CertificateDefectReporter.ofWebhooks(metrics.kubernetesMeters())))),
+        webhook -> new CompiledMatchConditions(webhook, authorization));
+  }
+
+  @Override
+  public void close() {
+    synchronized (started) {
+      while (!started.isEmpty()) {
+        started.pop().close();
+      }
+    }
+  }
+}

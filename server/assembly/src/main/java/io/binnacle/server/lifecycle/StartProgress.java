@@ -1,0 +1,49 @@
+package io.binnacle.server.lifecycle;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Logs every few seconds what a starting server waits for. Thread-safe.
+public final class StartProgress implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StartProgress.class);
+  private static final long LOG_EVERY_SECONDS = 5;
+
+  private final Supplier<Optional<String>> storeError;
+  private final Thread thread;
+  private volatile String stage;
+
+  /// @param stage the first stage
+  /// @param storeError returns the current error of the store, if any
+  public StartProgress(String stage, Supplier<Optional<String>> storeError) {
+    this.stage = stage;
+    this.storeError = storeError;
+    this.thread = Thread.ofVirtual().name("start-progress").start(this::logUntilReady);
+  }
+
+  /// Sets the current stage.
+  public void enter(String next) {
+    stage = next;
+  }
+
+  private void logUntilReady() {
+    try {
+      while (true) {
+        TimeUnit.SECONDS.sleep(LOG_EVERY_SECONDS);
+        LOG.atWarn()
+            .addKeyValue("stage", stage)
+            .addKeyValue("store", storeError.get().orElse("ok"))
+            .log("the server is not ready yet");
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

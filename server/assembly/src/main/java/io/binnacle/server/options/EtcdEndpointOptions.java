@@ -1,0 +1,10 @@
+package io.binnacle.server.options;
+
+/// The options of the endpoint for etcd's clients.
+///
+/// @param storeOnly whether the node serves no Kubernetes API besides
+/// @param bindAddress the address on which the endpoint listens
+/// @param quotaBytes the limit for the keys and values of its clients; 0 for none
+/// @param starter starts the endpoint
+public record EtcdEndpointOptions(
+    boolean storeOnly, String bindAddress, long quotaBytes, EtcdEndpoint.Starter starter) {}

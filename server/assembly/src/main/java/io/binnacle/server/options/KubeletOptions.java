@@ -1,0 +1,56 @@
+package io.binnacle.server.options;
+
+import io.binnacle.apis.proxy.ProxySettings;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.OutboundTls;
+import io.binnacle.transport.tls.Pki;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The options for connections to kubelets.
+///
+/// @param addressTypes the address types of nodes, the preferred one first
+/// @param authority the CA of kubelets' serving certificates; without it they are not verified
+/// @param client the certificate that this server presents to kubelets; when empty, one issued by
+///   the cluster CA
+public record KubeletOptions(
+    List<String> addressTypes, Optional<Path> authority, Optional<Client> client) {
+
+  /// A certificate and its key, as files.
+  public record Client(Path certificate, Path key) {}
+
+  public KubeletOptions {
+    addressTypes = List.copyOf(addressTypes);
+  }
+
+  /// The defaults of kube-apiserver.
+  public static KubeletOptions defaults() {
+    return new KubeletOptions(
+        ProxySettings.USUAL_ADDRESS_TYPES, Optional.empty(), Optional.empty());
+  }
+
+  /// Checks that the files can be read, without connecting.
+  ///
+  /// @throws SpiException naming the file
+  public void check() throws SpiException {
+    if (client.isPresent()) {
+      OutboundTls.open(
+          new OutboundTls.Settings(authority, client.get().certificate(), client.get().key()));
+    } else if (authority.isPresent()) {
+      OutboundTls.checkAuthority(authority.get());
+    }
+  }
+
+  /// Returns the files with certificates.
+  public List<Path> certificateFiles() {
+    return Stream.concat(authority.stream(), client.stream().map(Client::certificate)).toList();
+  }
+
+  public OutboundTls.Settings tlsSettings(Pki pki) {
+    return client
+        .map(own -> new OutboundTls.Settings(authority, own.certificate(), own.key()))
+        .orElseGet(() -> pki.kubeletClientSettings(authority));
+  }
+}

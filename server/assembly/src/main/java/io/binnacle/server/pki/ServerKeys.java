@@ -1,0 +1,51 @@
+package io.binnacle.server.pki;
+
+import io.binnacle.apis.token.TokenSigner;
+import io.binnacle.files.FileWatcher;
+import io.binnacle.server.options.ServerNames;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.SpiException;
+import io.binnacle.transport.tls.FrontProxyTls;
+import io.binnacle.transport.tls.OutboundTls;
+import io.binnacle.transport.tls.Pki;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Collection;
+
+/// The certificates and keys of a server, except for its connections to other members. A server and
+/// its forks share them. Thread-safe.
+public record ServerKeys(
+    Pki pki,
+    ServerCertificates certificates,
+    TokenSigner tokenSigner,
+    OutboundTls outboundTls,
+    FrontProxyTls frontProxy) {
+
+  /// Loads the certificates and keys and creates missing ones.
+  ///
+  /// @param names the names and addresses for the serving certificate, besides the usual ones
+  /// @throws SpiException naming the file that cannot be read or written
+  public static ServerKeys open(
+      ServerOptions options, Collection<String> names, Clock clock, FileWatcher watcher)
+      throws SpiException {
+    Path directory = options.dataDirectory().resolve("pki");
+    Pki pki = Pki.open(directory, names, clock);
+    ServerCertificates certificates =
+        ServerCertificates.open(options.certificates(), directory, pki, watcher);
+    return new ServerKeys(
+        pki,
+        certificates,
+        new TokenSigner(certificates.tokenKeys()),
+        OutboundTls.open(options.kubelets().tlsSettings(pki)),
+        FrontProxyTls.open(directory, clock));
+  }
+
+  /// Writes `DATA/admin.kubeconfig` for a server that listens at this address.
+  public void writeAdminKubeconfig(ServerOptions options, URI address) throws SpiException {
+    pki.writeAdminKubeconfig(
+        options.dataDirectory().resolve("admin.kubeconfig"),
+        address.toString(),
+        new ServerNames(options).ownCertificateName());
+  }
+}

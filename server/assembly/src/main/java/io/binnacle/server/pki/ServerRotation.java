@@ -1,0 +1,52 @@
+package io.binnacle.server.pki;
+
+import io.binnacle.cluster.rotation.OldAuthorityClients;
+import io.binnacle.cluster.rotation.RotationHandler;
+import io.binnacle.cluster.rotation.RotationParticipant;
+import io.binnacle.cluster.rotation.RotationStore;
+import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.server.lifecycle.BackgroundTasks;
+import io.binnacle.server.options.ServerNames;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.transport.tls.PkiRotation;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// The parts by which a server takes part in the rotation of the authorities. Thread-safe.
+public final class ServerRotation {
+  private final RotationStore store;
+  private final PkiRotation pki;
+  private final OldAuthorityClients oldClients;
+  private final Clock clock;
+
+  /// @param storage need not be started yet
+  public ServerRotation(StorageBackend storage, Path data, Clock clock) {
+    this.store = new RotationStore(storage, ServerNames::hostName);
+    this.pki = new PkiRotation(data, clock);
+    this.oldClients = new OldAuthorityClients(clock);
+    this.clock = clock;
+  }
+
+  /// Notes the verified client certificate of a request.
+  public void noteClient(List<X509Certificate> chain) {
+    oldClients.note(chain);
+  }
+
+  /// Returns the handler of the paths for operators, which needs the started store.
+  public PathHandler requestHandler(RandomGenerator random) {
+    return new RotationHandler(store, pki, oldClients, clock, random);
+  }
+
+  /// Starts to follow the store. The server must have written the admin's kubeconfig by now, since
+  /// a phase changes that file too.
+  public void start(
+      BackgroundTasks background, FileWatcher watcher, RotationParticipant.Publisher publisher) {
+    background.start(
+        "rotation",
+        new RotationParticipant(store, pki, watcher, oldClients, publisher, clock)::run);
+  }
+}

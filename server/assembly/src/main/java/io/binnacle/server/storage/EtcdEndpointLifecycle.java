@@ -1,0 +1,128 @@
+package io.binnacle.server.storage;
+
+import io.binnacle.cluster.maintenance.EtcdQuota;
+import io.binnacle.cluster.rotation.DerivedKey;
+import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.server.options.EtcdEndpoint;
+import io.binnacle.server.options.EtcdEndpointOptions;
+import io.binnacle.server.options.ServerNames;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.transport.tls.EtcdPki;
+import io.binnacle.transport.tls.PeerSettings;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/// Holds the certificates of a server's [EtcdEndpoint], and the endpoint once it runs. Thread-safe.
+public final class EtcdEndpointLifecycle implements AutoCloseable {
+  private final EtcdEndpointOptions options;
+  private final String host;
+  private final String nodeName;
+  private final SSLContext tls;
+  private final Clock clock;
+  private volatile @Nullable EtcdEndpoint endpoint;
+
+  /// Guarded by this.
+  private boolean closed;
+
+  private EtcdEndpointLifecycle(
+      EtcdEndpointOptions options, String host, String nodeName, SSLContext tls, Clock clock) {
+    this.options = options;
+    this.host = host;
+    this.nodeName = nodeName;
+    this.tls = tls;
+    this.clock = clock;
+  }
+
+  /// Loads the certificates and creates missing ones. Those of the API must exist.
+  ///
+  /// @param server options with those of an endpoint
+  /// @throws SpiException naming the file that cannot be read or written
+  public static EtcdEndpointLifecycle open(ServerOptions server, Clock clock, FileWatcher watcher)
+      throws SpiException {
+    EtcdEndpointOptions options = server.etcd().orElseThrow();
+    ServerNames names = new ServerNames(server);
+    Path directory = server.dataDirectory().resolve("pki");
+    DerivedKey.ETCD_AUTHORITY.requireAvailable(directory);
+    EtcdPki pki = EtcdPki.open(directory, names.etcdCertificateNames(options.bindAddress()), clock);
+    return new EtcdEndpointLifecycle(
+        options,
+        names.etcdHost(options.bindAddress()),
+        server.peers().map(PeerSettings::name).orElseGet(ServerNames::hostName),
+        pki.serverContext(watcher.watch(pki.servingFiles(), pki::readServing)),
+        clock);
+  }
+
+  /// Starts the endpoint; see [EtcdEndpoint.Dependencies].
+  public void start(
+      StorageBackend storage,
+      Optional<UnaryOperator<Entry>> objectDecoder,
+      BooleanSupplier memoryIsShort,
+      Metrics metrics,
+      RandomGenerator random)
+      throws SpiException {
+    EtcdEndpoint started =
+        options
+            .starter()
+            .start(
+                new EtcdEndpoint.Dependencies(
+                    storage,
+                    host,
+                    nodeName,
+                    tls,
+                    objectDecoder,
+                    memoryIsShort,
+                    metrics.meters("etcd"),
+                    clock,
+                    random));
+    synchronized (this) {
+      if (!closed) {
+        endpoint = started;
+        return;
+      }
+    }
+    // A server that stops does not wait long for its start.
+    started.close();
+  }
+
+  /// Returns the URLs of the endpoint by the names of their protocols; none before its start.
+  public Map<String, URI> addresses() {
+    Map<String, URI> addresses = new LinkedHashMap<>();
+    EtcdEndpoint running = endpoint;
+    if (running != null) {
+      running.ports().forEach((name, port) -> addresses.put(name, ServerNames.url(host, port)));
+    }
+    return addresses;
+  }
+
+  /// Returns the part of the store that belongs to the endpoint's clients.
+  public EtcdQuota quota() {
+    return new EtcdQuota(options.quotaBytes(), this::bytesInUse);
+  }
+
+  private long bytesInUse() {
+    EtcdEndpoint running = endpoint;
+    return running == null ? 0 : running.bytesInUse();
+  }
+
+  @Override
+  public synchronized void close() {
+    EtcdEndpoint running = endpoint;
+    if (running != null && !closed) {
+      running.close();
+    }
+    closed = true;
+  }
+}

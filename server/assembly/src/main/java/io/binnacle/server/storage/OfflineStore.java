@@ -1,0 +1,259 @@
+package io.binnacle.server.storage;
+
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.files.FileErrors;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.server.extension.UnstartedPeerNetwork;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.PeerNetwork;
+import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.Salvage;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageStatus;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.transport.tls.PeerSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// Opens the store of a data directory while no server runs, for commands such as `restore` and
+/// `verify`. Confined to one thread; the caller holds the directory's lock.
+public final class OfflineStore implements AutoCloseable {
+  private static final String DIRECTORY = "store";
+
+  private final Path dataDirectory;
+  private final Path directory;
+  private final Metrics metrics = new Metrics();
+  private final CachedObjectReader objects =
+      new CachedObjectReader(BuiltInApis::catalog, ServerTime.system());
+  private final AtomicReference<String> fatalError = new AtomicReference<>("");
+  private final Optional<PeerNetwork> peers;
+  private final StorageBackend storage;
+
+  private OfflineStore(
+      Path dataDirectory,
+      ExtensionChoice choice,
+      PluginRegistry plugins,
+      Optional<PeerNetwork> peers)
+      throws SpiException {
+    this.peers = peers;
+    this.dataDirectory = dataDirectory;
+    this.directory = dataDirectory.resolve(DIRECTORY);
+    this.storage = plugins.create(ExtensionPoint.STORAGE, choice, new Context(choice.name()));
+  }
+
+  /// Creates the store without starting it.
+  ///
+  /// @throws SpiException when no plugin provides the store that `choice` names, or its
+  ///   configuration is invalid
+  public static OfflineStore of(Path dataDirectory, ExtensionChoice choice, PluginRegistry plugins)
+      throws SpiException {
+    return new OfflineStore(dataDirectory, choice, plugins, Optional.empty());
+  }
+
+  /// Whether this kind of store is replicated or shared, so that a node can join others. Neither
+  /// starts the store nor writes anything.
+  ///
+  /// @throws SpiException when no plugin provides the store that `choice` names, or its
+  ///   configuration is invalid
+  public static boolean supportsJoining(
+      Path dataDirectory, ExtensionChoice choice, PluginRegistry plugins, PeerSettings self)
+      throws SpiException {
+    try (OfflineStore store =
+        new OfflineStore(
+            dataDirectory, choice, plugins, Optional.of(new UnstartedPeerNetwork(self)))) {
+      return store.storage.capabilities().contains(Capability.REPLICATED)
+          || store.storage.leadership().isPresent();
+    }
+  }
+
+  /// The directory of the store in a data directory.
+  public static Path directory(Path dataDirectory) {
+    return dataDirectory.resolve(DIRECTORY);
+  }
+
+  /// Whether a data directory has a store, of any kind.
+  public static boolean exists(Path dataDirectory) throws StartException {
+    Path directory = directory(dataDirectory);
+    if (!Files.isDirectory(directory)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.findAny().isPresent();
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE, directory + ": cannot be read: " + FileErrors.reason(e), e);
+    }
+  }
+
+  /// Deletes the files that describe the store of a data directory, before it gets another store.
+  public static void deleteMarkers(Path dataDirectory) throws SpiException {
+    NewlyEnforcedObjects.reset(dataDirectory);
+    StoreOnlyData.unmark(dataDirectory);
+  }
+
+  /// Restores the store from a snapshot.
+  ///
+  /// @param revisionBump by how much to advance the revision, so that it is above every revision
+  ///   that the lost store may have acknowledged
+  public void restore(InputStream snapshot, long revisionBump) throws SpiException {
+    storage.maintenance().restore(snapshot, revisionBump);
+  }
+
+  /// As [#restore], for objects that come from kube-apiserver, which has acted on all of them.
+  public void restoreImported(InputStream snapshot, long revisionBump) throws SpiException {
+    storage.maintenance().restore(snapshot, revisionBump);
+    NewlyEnforcedObjects.skip(dataDirectory);
+  }
+
+  /// Verifies all files of the store.
+  ///
+  /// @return the problems found
+  public List<String> verify() throws SpiException {
+    return storage.maintenance().verify();
+  }
+
+  /// Whether the store can be restored, and keeps what it gets.
+  public boolean keepsRestoredData() {
+    return storage.capabilities().containsAll(Set.of(Capability.DURABLE, Capability.SNAPSHOTS));
+  }
+
+  /// Writes the state in the store's files as a snapshot, without changing them.
+  ///
+  /// @return empty when the store cannot do that
+  public Optional<Salvage> salvage(OutputStream snapshot) throws StorageException {
+    try {
+      return Optional.of(storage.maintenance().salvage(snapshot));
+    } catch (StorageException e) {
+      if (e.reason() == StorageException.Code.UNSUPPORTED) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /// As [#salvage]. A store that cannot do that is started as a server would, and closed.
+  public Salvage read(OutputStream snapshot) throws SpiException {
+    Optional<Salvage> salvaged = salvage(snapshot);
+    if (salvaged.isPresent()) {
+      return salvaged.get();
+    }
+    storage.start();
+    try {
+      // All at one revision, since a lease may expire meanwhile.
+      long revision = storage.maintenance().snapshot(snapshot);
+      ListOptions count = new ListOptions(ReadOptions.at(revision), 1, /* keysOnly= */ true);
+      Page page = storage.store().list(KeyRange.all(), count);
+      Bytes digest = storage.maintenance().hash(revision).digest();
+      requireNoFatalError();
+      return new Salvage(
+          revision, page.entries().size() + page.remaining(), digest, Optional.empty());
+    } finally {
+      storage.close();
+    }
+  }
+
+  /// After [#restore], makes the store the only member of a cluster that replaces that of `former`.
+  public void supersede(Salvage.Replica former) throws SpiException {
+    storage.maintenance().supersede(former);
+  }
+
+  /// Starts the store as a server would, reads its status and closes it.
+  public StorageStatus loadStatus() throws SpiException {
+    storage.start();
+    try {
+      StorageStatus status = storage.maintenance().status();
+      requireNoFatalError();
+      return status;
+    } finally {
+      storage.close();
+    }
+  }
+
+  private void requireNoFatalError() throws StartException {
+    if (!fatalError.get().isEmpty()) {
+      throw new StartException(ErrorKind.CORRUPT, fatalError.get());
+    }
+  }
+
+  @Override
+  public void close() {
+    objects.close();
+    metrics.close();
+  }
+
+  /// The context for a store without a server.
+  private final class Context implements PluginContext {
+    private final String name;
+    private final RandomGenerator random = new SecureRandom();
+
+    Context(String name) {
+      this.name = name;
+    }
+
+    @Override
+    public String instanceName() {
+      return name;
+    }
+
+    @Override
+    public Path dataDirectory() {
+      return directory;
+    }
+
+    @Override
+    public Clock clock() {
+      return Clock.systemUTC();
+    }
+
+    @Override
+    public RandomGenerator random() {
+      return random;
+    }
+
+    @Override
+    public Meters meters() {
+      return metrics.meters("storage_" + name);
+    }
+
+    @Override
+    public ObjectReader objects() {
+      return objects;
+    }
+
+    @Override
+    public Optional<PeerNetwork> peers() {
+      return peers;
+    }
+
+    @Override
+    public void fail(String reason, Throwable cause) {
+      fatalError.set(reason);
+    }
+  }
+}

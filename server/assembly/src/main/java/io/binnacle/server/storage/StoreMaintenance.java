@@ -1,0 +1,130 @@
+package io.binnacle.server.storage;
+
+import io.binnacle.cluster.maintenance.BackupIdentity;
+import io.binnacle.cluster.maintenance.BackupSchedule;
+import io.binnacle.cluster.maintenance.ClusterWriteKeys;
+import io.binnacle.cluster.maintenance.EtcdQuota;
+import io.binnacle.cluster.maintenance.HistoryPurge;
+import io.binnacle.cluster.maintenance.LeaderChangeCounter;
+import io.binnacle.cluster.maintenance.MaintenanceOptions;
+import io.binnacle.cluster.maintenance.QuotaStore;
+import io.binnacle.cluster.maintenance.ReencryptionHandler;
+import io.binnacle.cluster.maintenance.ScheduledBackups;
+import io.binnacle.cluster.maintenance.ServerIdentity;
+import io.binnacle.cluster.maintenance.StorageQuota;
+import io.binnacle.cluster.maintenance.StoreBackup;
+import io.binnacle.cluster.maintenance.StoreMaintenanceHandler;
+import io.binnacle.cluster.maintenance.StoreMetrics;
+import io.binnacle.encryption.EncryptedStore;
+import io.binnacle.encryption.Encryption;
+import io.binnacle.encryption.Reencryption;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.registry.WrappedBackend;
+import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.server.lifecycle.BackgroundTasks;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.storage.Leadership;
+import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// Runs the maintenance of the store: its quota, scheduled backups and metrics. Confined to the
+/// thread that starts and stops the server.
+public final class StoreMaintenance {
+  private static final Duration KEY_REPORT_TIMEOUT = Duration.ofSeconds(10);
+
+  private final StorageBackend storage;
+  private final MaintenanceOptions options;
+  private final StorageQuota quota;
+  private final Clock clock;
+  private final Metrics metrics;
+  private final HistoryPurge historyPurge;
+  private final Supplier<Encryption> encryption;
+  private final ClusterWriteKeys writeKeys;
+  private final StoreBackup backup;
+  private final BackupIdentity backupIdentity;
+  private final ServerIdentity identity;
+  private final Optional<LeaderChangeCounter> leaderChanges;
+
+  /// @param encryption returns the current encryption
+  public StoreMaintenance(
+      StorageBackend storage,
+      ServerOptions server,
+      Optional<EtcdQuota> etcd,
+      Supplier<Encryption> encryption,
+      ServerIdentity identity,
+      Clock clock,
+      RandomGenerator random,
+      Metrics metrics) {
+    this.storage = storage;
+    this.options = server.maintenance();
+    this.backupIdentity = new BackupIdentity(server.dataDirectory());
+    this.quota = new StorageQuota(storage, options.quota(), etcd);
+    this.clock = clock;
+    this.metrics = metrics;
+    this.identity = identity;
+    this.historyPurge = new HistoryPurge(storage, identity.node());
+    this.encryption = encryption;
+    this.writeKeys = new ClusterWriteKeys(storage, identity.node(), encryption, KEY_REPORT_TIMEOUT);
+    this.backup = new StoreBackup(storage, identity, clock, random);
+    StoreMetrics.register(
+        storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);
+    this.leaderChanges =
+        storage
+            .leadership()
+            .map(
+                _ ->
+                    new LeaderChangeCounter(
+                        () -> storage.leadership().flatMap(Leadership::leader)));
+    metrics.registerLeaderMetrics(
+        () -> storage.health().leader(),
+        () -> leaderChanges.map(LeaderChangeCounter::count).orElse(0L));
+  }
+
+  /// Returns the store for API objects, which encrypts them and refuses writes beyond the storage
+  /// quota.
+  StorageBackend storageForObjects() {
+    StorageBackend encrypted =
+        new WrappedBackend(storage, new EncryptedStore(storage.store(), encryption));
+    return new WrappedBackend(encrypted, new QuotaStore(encrypted, quota, System::nanoTime));
+  }
+
+  /// Returns the handler of the paths for operators, such as backups.
+  public PathHandler requestHandler() {
+    return new StoreMaintenanceHandler(
+        storage, quota, backup, identity, () -> encryption.get().writeKeys());
+  }
+
+  /// Returns the handler that encrypts stored objects again.
+  PathHandler reencryptionHandler() {
+    return new ReencryptionHandler(
+        new Reencryption(storage.store(), encryption), writeKeys, historyPurge);
+  }
+
+  /// Starts the background tasks; closing the result ends them.
+  ///
+  /// @throws StorageException when the store does not support quotas
+  public AutoCloseable start() throws StorageException {
+    BackgroundTasks tasks = new BackgroundTasks();
+    quota.applyAndCheck();
+    tasks.start("storage-quota", quota::run);
+    tasks.start("history-purge", historyPurge::run);
+    if (storage.leadership().isPresent()) {
+      tasks.start("write-keys", writeKeys::run);
+    }
+    leaderChanges.ifPresent(changes -> tasks.start("leader-changes", changes::run));
+    options
+        .backups()
+        .ifPresent(schedule -> tasks.start("scheduled-backups", backups(schedule)::run));
+    return tasks;
+  }
+
+  private ScheduledBackups backups(BackupSchedule schedule) {
+    return new ScheduledBackups(
+        schedule, storage, backup, backupIdentity, clock, metrics.meters("backup"));
+  }
+}
