@@ -5,6 +5,7 @@ import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
 import io.binnacle.audit.AuditLogFactory;
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.discovery.DiscoveryHandler;
 import io.binnacle.discovery.OpenApiHandler;
 import io.binnacle.kernel.access.AuthenticationChain;
@@ -25,6 +26,21 @@ import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.observability.dashboard.FiguresHandler;
 import io.binnacle.observability.dashboard.PageHandler;
+import io.binnacle.server.authorization.ConfiguredAuthorizers;
+import io.binnacle.server.authorization.NodeAuthorization;
+import io.binnacle.server.authorization.StartupHealthAuthorizer;
+import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.health.HealthAndMetricsHandler;
+import io.binnacle.server.health.ServerHealthChecks;
+import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.request.CachedCollectionSizes;
+import io.binnacle.server.request.MemoryAwareDispatcher;
+import io.binnacle.server.request.PathIndex;
+import io.binnacle.server.request.RequestComponents;
+import io.binnacle.server.request.RequestLimits;
+import io.binnacle.server.request.Tracing;
+import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
 import io.binnacle.transport.tls.ClientCertificates;
@@ -38,8 +54,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -51,21 +67,15 @@ final class RequestComponentsFactory {
   private final ServerKeys keys;
   private final RequestLimits limits;
   private final Supplier<URI> address;
-  private final BooleanSupplier memoryIsShort;
 
   /// @param storage need not be open yet
   /// @param address returns the current URL of the server
   RequestComponentsFactory(
-      ServerContext server,
-      ServerStorage storage,
-      ServerKeys keys,
-      Supplier<URI> address,
-      BooleanSupplier memoryIsShort) {
+      ServerContext server, ServerStorage storage, ServerKeys keys, Supplier<URI> address) {
     this.server = server;
     this.storage = storage;
     this.keys = keys;
     this.address = address;
-    this.memoryIsShort = memoryIsShort;
     this.limits =
         new RequestLimits(
             server.options().flowControl(),
@@ -115,11 +125,15 @@ final class RequestComponentsFactory {
         new AuthorizationChain(
             nodes::authorizers,
             List.of(new StartupHealthAuthorizer(server.lifecycle()::hasStarted)));
+    Predicate<ClusterDefault> isEnabled =
+        clusterDefault ->
+            switch (clusterDefault) {
+              case CONTROLLERS -> storage.runsDefaultControllers();
+              case NODE_AUTHORIZATION -> nodes.isEnabled();
+            };
     AdmissionChain admission =
         new AdmissionChain(
-            server
-                .extensions()
-                .startAdmission(authorization, storage::runsDefaultControllers, nodes::isEnabled),
+            server.extensions().startAdmission(authorization, isEnabled),
             new AdmissionObjectConverter(
                 server.catalog(), server.objects()::get, server.objects()::getCached),
             server.metrics().admission());
@@ -139,7 +153,8 @@ final class RequestComponentsFactory {
         new RequestPipeline(
             authentication,
             authorization,
-            new MemoryAwareDispatcher(storage::dispatch, memoryIsShort, ServerContext.SELF),
+            new MemoryAwareDispatcher(
+                storage::dispatch, server.memoryShortage(), ServerContext.SELF),
             List.of(storage::answerJoinRequest),
             aggregation,
             Stream.concat(ownPaths(aggregation).stream(), otherPaths.stream()).toList(),

@@ -5,7 +5,7 @@ import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.configuration.Setting;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import java.util.ArrayList;
 import java.util.EnumMap;

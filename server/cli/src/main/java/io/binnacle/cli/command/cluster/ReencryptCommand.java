@@ -5,7 +5,7 @@ import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.process.ExitStatus;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;

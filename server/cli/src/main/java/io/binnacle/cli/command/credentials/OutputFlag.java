@@ -5,7 +5,7 @@ import io.binnacle.cli.command.CommandEnvironment;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.files.FileErrors;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.binnacle.cli.datadirectory.StoppedStore;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.cli.settings.PluginFolder;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Salvage;

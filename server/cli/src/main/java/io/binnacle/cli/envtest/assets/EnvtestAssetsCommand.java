@@ -6,7 +6,7 @@ import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.files.FileErrors;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;

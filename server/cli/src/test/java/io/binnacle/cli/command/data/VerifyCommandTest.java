@@ -8,7 +8,7 @@ import io.binnacle.cli.process.ExitStatus;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.server.OfflineStore;
+import io.binnacle.server.storage.OfflineStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
