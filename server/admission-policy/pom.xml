@@ -34,6 +34,10 @@
       <artifactId>kernel</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>controller-manager</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>

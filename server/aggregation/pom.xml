@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>controller-manager</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>transport</artifactId>
     </dependency>
     <dependency>
@@ -48,11 +52,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>controller-manager</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>

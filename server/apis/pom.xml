@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>controller-manager</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>transport</artifactId>
     </dependency>
     <dependency>

@@ -39,11 +39,6 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>apis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
   </dependencies>

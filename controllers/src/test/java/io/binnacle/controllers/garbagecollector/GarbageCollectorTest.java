@@ -393,6 +393,7 @@ class GarbageCollectorTest {
     return body.toString(StandardCharsets.UTF_8)
         .lines()
         .filter(line -> line.startsWith("workqueue_work_duration_seconds_count"))
+        .filter(line -> line.contains("garbage-collector-controller"))
         .collect(Collectors.joining());
   }
 

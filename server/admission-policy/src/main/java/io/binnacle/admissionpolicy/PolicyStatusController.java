@@ -2,6 +2,8 @@ package io.binnacle.admissionpolicy;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.controllermanager.EnqueueAll;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -11,13 +13,14 @@ import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
-import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.ResourceVersions;
-import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -30,7 +33,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -38,12 +40,9 @@ import org.slf4j.LoggerFactory;
 
 /// Writes type errors in the expressions of ValidatingAdmissionPolicies into their status, as
 /// kube-controller-manager's validatingadmissionpolicy-status-controller does. Both can run at the
-/// same time, since they use the same field manager. Confined to the thread that runs it.
-public final class PolicyStatusController {
+/// same time, since they use the same field manager.
+public final class PolicyStatusController implements ServerController {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyStatusController.class);
-
-  /// How often to check whether this server is the leader.
-  private static final long POLL_SECONDS = 1;
 
   private static final GroupVersionResource POLICIES =
       new GroupVersionResource("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies");
@@ -61,6 +60,7 @@ public final class PolicyStatusController {
   private final ResourceDefinition policies;
   private final Supplier<ResourceCatalog> resources;
   private final ObjectStore store;
+  private final ObjectReader objects;
   private final OperationDispatcher operations;
   private final BooleanSupplier isLeader;
   private final boolean reportsSuccess;
@@ -78,39 +78,30 @@ public final class PolicyStatusController {
   public PolicyStatusController(
       Supplier<ResourceCatalog> resources,
       ObjectStore store,
+      ObjectReader objects,
       OperationDispatcher operations,
       BooleanSupplier isLeader,
       boolean reportsSuccess) {
     this.policies = resources.get().find(POLICIES).orElseThrow();
     this.resources = resources;
     this.store = store;
+    this.objects = objects;
     this.operations = operations;
     this.isLeader = isLeader;
     this.reportsSuccess = reportsSuccess;
   }
 
-  /// Runs until interrupted.
-  public void run() throws InterruptedException {
-    while (true) {
-      try (Watcher watcher =
-          store.watch(
-              policies,
-              "",
-              _ -> true,
-              new WatchStart.Now(new ListVersion.Any()),
-              Deadline.usual())) {
-        do {
-          if (isLeader.getAsBoolean()) {
-            checkChanged();
-          }
-        } while (!watcher.poll(POLL_SECONDS, TimeUnit.SECONDS).ended());
-      } catch (ApiException failed) {
-        LOG.atLevel(ShutdownLogging.failureLevel())
-            .addKeyValue("cause", failed.getMessage())
-            .log("cannot write the status of ValidatingAdmissionPolicies; trying again");
-        TimeUnit.SECONDS.sleep(POLL_SECONDS);
-      }
+  @Override
+  public void subscribe(ReconcileQueue queue) throws SpiException {
+    var _ = objects.follow(POLICIES, new EnqueueAll(queue));
+  }
+
+  @Override
+  public Outcome reconcile(ObjectKey key) {
+    if (isLeader.getAsBoolean()) {
+      checkChanged();
     }
+    return Outcome.DONE;
   }
 
   /// Checks the policies whose specification changed since the last check. If the check of a policy

@@ -1,6 +1,7 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.discovery.RemoteApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.request.AggregatedApiFinder;
@@ -19,12 +20,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Aggregates the APIs of other servers, as kube-aggregator does: finds the server for a request,
-/// and runs the controllers of APIServices. Each controller runs on the thread that calls its
-/// method, until interrupted. Thread-safe.
+/// and creates the controllers of APIServices. Thread-safe.
 public final class ApiAggregator implements AggregatedApiFinder {
   private final Supplier<ResourceCatalog> catalog;
   private final ControllerClient client;
-  private final TaskScope threads;
   private final AggregationMetrics metrics;
   private final ServerTime time;
   private final ApiServiceInformer apiServices;
@@ -43,16 +42,14 @@ public final class ApiAggregator implements AggregatedApiFinder {
       FrontProxyTls identity,
       ServiceResolver services,
       CertificateObserver certificates,
-      TaskScope threads,
       AggregationMetrics metrics,
       ServerTime time)
       throws SpiException {
     this.catalog = catalog;
     this.client = client;
-    this.threads = threads;
     this.metrics = metrics;
     this.time = time;
-    this.apiServices = new ApiServiceInformer(time);
+    this.apiServices = new ApiServiceInformer();
     this.remoteApis = new RemoteApiCatalog(apiServices);
     this.connections = new ServerConnections(identity, services, certificates);
     this.proxy =
@@ -87,35 +84,31 @@ public final class ApiAggregator implements AggregatedApiFinder {
     return new NamespaceCleaner(apiServices, remoteApis, connections);
   }
 
-  /// Sets the condition `Available` of APIServices.
+  /// Returns the controller that sets the condition `Available` of APIServices.
   ///
   /// @param isLeader whether this server is the leader, which does the work
-  public void checkAvailability(BooleanSupplier isLeader) throws InterruptedException {
-    new AvailabilityController(
-            new ApiServiceTasks(apiServices, threads),
-            apiServices,
-            new DiscoveryProbe(connections),
-            client,
-            isLeader,
-            metrics,
-            time.clock())
-        .run();
+  /// @param starter starts the requests to other servers
+  public ServerController availabilityController(
+      BooleanSupplier isLeader, TaskScope.TaskStarter starter) {
+    return new AvailabilityController(
+        apiServices,
+        new DiscoveryProbe(connections),
+        starter,
+        client,
+        isLeader,
+        metrics,
+        time.clock());
   }
 
-  /// Fetches the discovery and OpenAPI documents of the aggregated APIs.
-  public void fetchDocuments() throws InterruptedException {
-    new ApiDocumentController(
-            new ApiServiceTasks(apiServices, threads),
-            connections,
-            catalog.get().schemas(),
-            remoteApis)
-        .run();
+  /// Returns the controller that fetches the discovery and OpenAPI documents of aggregated APIs.
+  public ServerController documentController() {
+    return new ApiDocumentController(apiServices, connections, catalog.get().schemas(), remoteApis);
   }
 
-  /// Keeps an APIService for each API that this server serves.
+  /// Returns the controller that keeps an APIService for each API that this server serves.
   ///
   /// @param isLeader whether this server is the leader, which does the work
-  public void registerLocalApis(BooleanSupplier isLeader) throws InterruptedException {
-    new LocalApiServiceController(apiServices, catalog, client, isLeader, time).run();
+  public ServerController localApiController(BooleanSupplier isLeader) {
+    return new LocalApiServiceController(apiServices, catalog, client, isLeader, time.clock());
   }
 }

@@ -1,59 +1,69 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.apimachinery.schema.SchemaSet;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Fetches the discovery and OpenAPI documents of aggregated APIs from their servers, periodically
 /// in the background, so that no client waits for a server that does not answer.
-final class ApiDocumentController {
+final class ApiDocumentController implements ServerController {
   private static final Logger LOG = LoggerFactory.getLogger(ApiDocumentController.class);
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-  /// The first pause after a failure; it doubles with each further one.
-  private static final Duration FIRST_RETRY_PAUSE = Duration.ofMillis(500);
-
-  private final ApiServiceTasks tasks;
+  private final ApiServiceInformer apiServices;
   private final ServerConnections connections;
   private final SchemaSet schemas;
   private final RemoteApiCatalog catalog;
+  private final Map<ObjectKey, Downloads> downloads = new ConcurrentHashMap<>();
 
   ApiDocumentController(
-      ApiServiceTasks tasks,
+      ApiServiceInformer apiServices,
       ServerConnections connections,
       SchemaSet schemas,
       RemoteApiCatalog catalog) {
-    this.tasks = tasks;
+    this.apiServices = apiServices;
     this.connections = connections;
     this.schemas = schemas;
     this.catalog = catalog;
   }
 
-  /// Runs until interrupted.
-  void run() throws InterruptedException {
-    tasks.run(_ -> new Downloads());
+  @Override
+  public void subscribe(ReconcileQueue queue) {
+    apiServices.enqueueRemoteChanges(queue);
   }
 
-  /// The downloads from one server. Confined to one thread.
-  private final class Downloads implements ApiServiceTasks.Task {
+  @Override
+  public Duration resync(ReconcileQueue queue) {
+    apiServices.enqueueRemote(queue);
+    return INTERVAL;
+  }
+
+  @Override
+  public Outcome reconcile(ObjectKey key) {
+    Optional<RemoteApiService> apiService = apiServices.findRemote(key.name());
+    if (apiService.isEmpty()) {
+      downloads.remove(key);
+      return Outcome.DONE;
+    }
+    return downloads.computeIfAbsent(key, _ -> new Downloads()).fetch(apiService.get())
+        ? Outcome.DONE
+        : Outcome.RETRY;
+  }
+
+  /// The downloads from one server.
+  private final class Downloads {
     private final DiscoveryDownload discovery = new DiscoveryDownload(connections, schemas);
     private final OpenApiDownload openApi = new OpenApiDownload(connections);
-    private int failures;
-
-    @Override
-    public Duration run(RemoteApiService apiService) {
-      if (fetch(apiService)) {
-        failures = 0;
-        return INTERVAL;
-      }
-      Duration pause = FIRST_RETRY_PAUSE.multipliedBy(1L << Math.min(failures, 7));
-      failures++;
-      return pause.compareTo(INTERVAL) < 0 ? pause : INTERVAL;
-    }
 
     /// @return whether the server answered all requests
     private boolean fetch(RemoteApiService apiService) {

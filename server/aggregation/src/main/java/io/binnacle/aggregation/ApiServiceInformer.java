@@ -1,20 +1,19 @@
 package io.binnacle.aggregation;
 
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /// Keeps a copy of all APIServices. Thread-safe.
 final class ApiServiceInformer {
@@ -22,11 +21,7 @@ final class ApiServiceInformer {
       new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed;
-
-  /// The number of changes of APIServices so far. Guarded by the lock.
-  private long changes;
+  private final List<ReconcileQueue> remoteQueues = new CopyOnWriteArrayList<>();
 
   private volatile State state = new State(/* isComplete= */ false, Map.of(), Map.of());
 
@@ -38,10 +33,6 @@ final class ApiServiceInformer {
   private record State(
       boolean isComplete, Map<String, ObjectValue> all, Map<String, RemoteApiService> remote) {}
 
-  ApiServiceInformer(ServerTime time) {
-    this.changed = time.idleCondition(lock);
-  }
-
   /// Returns the observer that updates the copy. It must be registered for APIServices.
   ObjectReader.Observer observer() {
     return new Collector();
@@ -50,6 +41,16 @@ final class ApiServiceInformer {
   /// Adds a listener that is called after each change.
   void onChange(Runnable listener) {
     listeners.add(listener);
+  }
+
+  /// Adds the key of a remote APIService to a queue whenever it is created, changed or deleted.
+  void enqueueRemoteChanges(ReconcileQueue queue) {
+    remoteQueues.add(queue);
+  }
+
+  /// Adds the keys of all remote APIServices to a queue.
+  void enqueueRemote(ReconcileQueue queue) {
+    remote().values().forEach(apiService -> queue.add(new ObjectKey("", apiService.name())));
   }
 
   /// Returns whether the APIServices that existed at the start are known.
@@ -72,23 +73,6 @@ final class ApiServiceInformer {
     return Optional.ofNullable(state.all().get(name)).flatMap(RemoteApiService::of);
   }
 
-  /// Waits until an APIService changes, or until the time has passed.
-  ///
-  /// @param seen the result of the last call; -1 in the first call, which returns at once
-  /// @return the number of changes so far
-  long awaitChange(long seen, Duration longest) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      long remaining = longest.toNanos();
-      while (changes == seen && remaining > 0) {
-        remaining = changed.awaitNanos(remaining);
-      }
-      return changes;
-    } finally {
-      lock.unlock();
-    }
-  }
-
   private void publish(Map<String, ObjectValue> objects) {
     Map<String, RemoteApiService> remote = new HashMap<>();
     objects
@@ -96,15 +80,14 @@ final class ApiServiceInformer {
         .forEach(
             apiService ->
                 RemoteApiService.of(apiService).ifPresent(one -> remote.put(one.path(), one)));
+    Map<String, RemoteApiService> before = remote();
     state = new State(/* isComplete= */ true, Map.copyOf(objects), Map.copyOf(remote));
     listeners.forEach(Runnable::run);
-    lock.lock();
-    try {
-      changes++;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    Stream.concat(before.values().stream(), remote.values().stream())
+        .filter(one -> !Objects.equals(before.get(one.path()), remote.get(one.path())))
+        .map(one -> new ObjectKey("", one.name()))
+        .distinct()
+        .forEach(key -> remoteQueues.forEach(queue -> queue.add(key)));
   }
 
   /// Collects the reported APIServices. Called by one thread at a time.

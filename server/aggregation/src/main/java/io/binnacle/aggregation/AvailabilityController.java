@@ -1,15 +1,20 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,50 +22,65 @@ import org.slf4j.LoggerFactory;
 /// Sets the condition `Available` of APIServices whose API another server serves. Only the leader
 /// does this, since servers that reach different endpoints would keep overwriting each other's
 /// results.
-final class AvailabilityController {
+final class AvailabilityController implements ServerController {
   private static final Logger LOG = LoggerFactory.getLogger(AvailabilityController.class);
-
-  /// How often to look for changes of Services and of the leader.
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// How often to send a request to a server while nothing changes.
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(30);
 
-  private final ApiServiceTasks tasks;
   private final ApiServiceInformer apiServices;
   private final AvailabilityCheck check;
   private final DiscoveryProbe probe;
+  private final TaskScope.TaskStarter starter;
   private final ControllerClient client;
   private final BooleanSupplier isLeader;
   private final AggregationMetrics metrics;
   private final Clock clock;
+  private final Map<ObjectKey, Checks> checks = new ConcurrentHashMap<>();
 
+  /// @param starter starts the requests of probes, which may outlast a reconciliation
   AvailabilityController(
-      ApiServiceTasks tasks,
       ApiServiceInformer apiServices,
       DiscoveryProbe probe,
+      TaskScope.TaskStarter starter,
       ControllerClient client,
       BooleanSupplier isLeader,
       AggregationMetrics metrics,
       Clock clock) {
-    this.tasks = tasks;
     this.apiServices = apiServices;
     this.check = new AvailabilityCheck(client);
     this.probe = probe;
+    this.starter = starter;
     this.client = client;
     this.isLeader = isLeader;
     this.metrics = metrics;
     this.clock = clock;
   }
 
-  /// Runs until interrupted.
-  void run() throws InterruptedException {
-    tasks.run(Checks::new);
+  @Override
+  public void subscribe(ReconcileQueue queue) {
+    apiServices.enqueueRemoteChanges(queue);
   }
 
-  /// The checks of one server. Confined to one thread.
-  private final class Checks implements ApiServiceTasks.Task {
-    private final TaskScope.TaskStarter starter;
+  @Override
+  public Duration resync(ReconcileQueue queue) {
+    apiServices.enqueueRemote(queue);
+    return RESYNC_INTERVAL;
+  }
+
+  @Override
+  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+    Optional<RemoteApiService> apiService = apiServices.findRemote(key.name());
+    if (apiService.isPresent() && isLeader.getAsBoolean()) {
+      checks.computeIfAbsent(key, _ -> new Checks()).run(apiService.get());
+    } else {
+      checks.remove(key);
+    }
+    return Outcome.DONE;
+  }
+
+  /// The checks of one server.
+  private final class Checks {
     private Optional<PastCheck> last = Optional.empty();
     private int failures;
 
@@ -74,19 +94,10 @@ final class AvailabilityController {
       }
     }
 
-    Checks(TaskScope.TaskStarter starter) {
-      this.starter = starter;
-    }
-
-    @Override
-    public Duration run(RemoteApiService apiService) throws InterruptedException {
-      if (!isLeader.getAsBoolean()) {
-        last = Optional.empty();
-        return POLL_INTERVAL;
-      }
+    void run(RemoteApiService apiService) throws InterruptedException {
       AvailabilityCheck.Outcome outcome = check.check(apiService.service());
       if (last.filter(known -> known.isCurrent(apiService, outcome)).isPresent()) {
-        return POLL_INTERVAL;
+        return;
       }
       AvailableCondition condition =
           outcome.problem().isPresent() ? outcome.problem().get() : askServer(apiService);
@@ -96,7 +107,6 @@ final class AvailabilityController {
           isWritten
               ? Optional.of(new PastCheck(apiService, outcome, Deadline.after(nextPause())))
               : Optional.empty();
-      return POLL_INTERVAL;
     }
 
     private AvailableCondition askServer(RemoteApiService apiService) throws InterruptedException {

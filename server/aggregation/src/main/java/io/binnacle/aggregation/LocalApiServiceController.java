@@ -1,13 +1,15 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -22,22 +24,25 @@ import org.slf4j.LoggerFactory;
 /// Those of built-in resources are created and corrected once, when this server becomes the leader;
 /// those of custom resources follow the CustomResourceDefinitions. APIServices without the label
 /// `kube-aggregator.kubernetes.io/automanaged` are left alone, except that all without a Service
-/// are marked as available. Confined to the thread that runs it.
-final class LocalApiServiceController {
+/// are marked as available.
+final class LocalApiServiceController implements ServerController {
   private static final Logger LOG = LoggerFactory.getLogger(LocalApiServiceController.class);
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
+  private static final long NOT_LEADING = -1;
 
   private final ApiServiceInformer apiServices;
   private final Supplier<ResourceCatalog> catalog;
   private final ControllerClient client;
   private final BooleanSupplier isLeader;
-  private final ServerTime time;
+  private final Clock clock;
 
   /// Whether the APIServices of built-in resources have been reconciled since this server became
   /// the leader.
   private boolean areBuiltInsReconciled;
+
+  /// The generation of the catalog at the last resync.
+  private volatile long seenGeneration = NOT_LEADING;
 
   /// The failures that were logged last, so that the same ones are not logged again.
   private Set<String> loggedFailures = Set.of();
@@ -53,47 +58,47 @@ final class LocalApiServiceController {
       Supplier<ResourceCatalog> catalog,
       ControllerClient client,
       BooleanSupplier isLeader,
-      ServerTime time) {
+      Clock clock) {
     this.apiServices = apiServices;
     this.catalog = catalog;
     this.client = client;
     this.isLeader = isLeader;
-    this.time = time;
+    this.clock = clock;
   }
 
-  /// Runs until interrupted.
-  void run() throws InterruptedException {
-    long settledGeneration = -1;
-    long settledChanges = -1;
-    while (true) {
-      long generation = catalog.get().generation();
-      long changes = apiServices.awaitChange(settledChanges, POLL_INTERVAL);
-      if (!isLeader.getAsBoolean()) {
-        areBuiltInsReconciled = false;
-        settledGeneration = -1;
-      } else if (apiServices.isComplete()
-          && (generation != settledGeneration || changes != settledChanges)) {
-        if (reconcile()) {
-          settledGeneration = generation;
-        } else {
-          settledGeneration = -1;
-          time.pause(POLL_INTERVAL);
-        }
-      }
-      settledChanges = changes;
+  @Override
+  public void subscribe(ReconcileQueue queue) {
+    apiServices.onChange(() -> queue.add(ALL));
+  }
+
+  @Override
+  public Duration resync(ReconcileQueue queue) {
+    long generation = isLeader.getAsBoolean() ? catalog.get().generation() : NOT_LEADING;
+    if (generation != seenGeneration) {
+      seenGeneration = generation;
+      queue.add(ALL);
     }
+    return RESYNC_INTERVAL;
   }
 
   /// Creates, corrects and deletes APIServices.
-  ///
-  /// @return whether no change failed
-  private boolean reconcile() throws InterruptedException {
+  @Override
+  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+    if (!isLeader.getAsBoolean()) {
+      areBuiltInsReconciled = false;
+      // Leadership may return before a resync notices that it was lost.
+      seenGeneration = NOT_LEADING;
+      return Outcome.DONE;
+    }
+    if (!apiServices.isComplete()) {
+      return Outcome.DONE;
+    }
     Map<String, LocalApi> wanted = LocalApi.of(catalog.get());
     Map<String, ObjectValue> existing = apiServices.all();
     Set<String> failures = new TreeSet<>();
     for (LocalApi api : wanted.values()) {
       if (!areBuiltInsReconciled || api.management().equals(LocalApi.ALWAYS)) {
-        attempt(() -> reconcile(api, existing), failures);
+        attempt(() -> register(api, existing), failures);
       }
     }
     for (ObjectValue apiService : existing.values()) {
@@ -113,7 +118,7 @@ final class LocalApiServiceController {
     }
     loggedFailures = failures;
     areBuiltInsReconciled |= failures.isEmpty();
-    return failures.isEmpty();
+    return failures.isEmpty() ? Outcome.DONE : Outcome.RETRY;
   }
 
   /// Makes a change. If it fails, for example because a webhook refuses it, the other changes are
@@ -133,7 +138,7 @@ final class LocalApiServiceController {
     }
   }
 
-  private void reconcile(LocalApi api, Map<String, ObjectValue> existing) throws ApiFailure {
+  private void register(LocalApi api, Map<String, ObjectValue> existing) throws ApiFailure {
     ObjectValue apiService = existing.get(api.name());
     if (apiService == null) {
       client.create(ApiServiceInformer.RESOURCE, "", api.apiService());
@@ -153,7 +158,7 @@ final class LocalApiServiceController {
     client.update(
         ApiServiceInformer.RESOURCE,
         "status",
-        AvailableCondition.LOCAL.setOn(apiService, time.clock().instant()));
+        AvailableCondition.LOCAL.setOn(apiService, clock.instant()));
   }
 
   private void delete(ObjectValue apiService) throws ApiFailure {

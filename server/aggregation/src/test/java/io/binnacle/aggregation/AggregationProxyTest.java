@@ -13,7 +13,6 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.spi.ObjectReader;
@@ -54,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AggregationProxyTest {
   private static final String API = "/apis/toys.example.com/v1";
 
-  private final ApiServiceInformer apiServices = new ApiServiceInformer(ServerTime.system());
+  private final ApiServiceInformer apiServices = new ApiServiceInformer();
   private final ObjectReader.Observer observer = apiServices.observer();
   private final Metrics metrics = new Metrics();
   @TempDir private Path directory;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.controllermanager.ServerControllerRunner;
+import io.binnacle.controllermanager.WorkQueueMetrics;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 class LocalApiServiceControllerTest {
   private static final String REFUSED = "v1.apps";
 
-  private final ApiServiceInformer apiServices = new ApiServiceInformer(ServerTime.system());
+  private final ApiServiceInformer apiServices = new ApiServiceInformer();
   private final ObjectReader.Observer observer = apiServices.observer();
   private final BlockingQueue<String> created = new LinkedBlockingQueue<>();
   private final BlockingQueue<ObjectValue> statuses = new LinkedBlockingQueue<>();
@@ -56,13 +59,15 @@ class LocalApiServiceControllerTest {
     client.setPipeline(this::answer);
     LocalApiServiceController services =
         new LocalApiServiceController(
-            apiServices, BuiltInApis::catalog, client, () -> true, ServerTime.system());
+            apiServices, BuiltInApis::catalog, client, () -> true, Clock.systemUTC());
     controller =
         Thread.ofVirtual()
             .start(
                 () -> {
                   try {
-                    services.run();
+                    new ServerControllerRunner(
+                            new WorkQueueMetrics(new MetricRegistry()), ServerTime.system())
+                        .run("local", services);
                   } catch (InterruptedException ended) {
                     Thread.currentThread().interrupt();
                   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter.Remaining;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -40,7 +39,7 @@ class NamespaceCleanerTest {
   private static final String TOYS = "/apis/toys.example.com/v1/namespaces/ns/toys";
   private static final UserInfo USER = UserInfo.of("controller");
 
-  private final ApiServiceInformer apiServices = new ApiServiceInformer(ServerTime.system());
+  private final ApiServiceInformer apiServices = new ApiServiceInformer();
   private final ObjectReader.Observer observer = apiServices.observer();
   private final RemoteApiCatalog catalog = new RemoteApiCatalog(apiServices);
   private final Set<String> toys = new ConcurrentSkipListSet<>(List.of("a", "b"));

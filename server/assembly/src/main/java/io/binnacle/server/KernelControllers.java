@@ -64,40 +64,38 @@ final class KernelControllers {
         "custom-resources",
         storage.servedDefinitions()::run,
         PostStartHook.CUSTOM_RESOURCE_INFORMERS);
-    tasks.start(
+    tasks.startController(
         "definition-status",
         new DefinitionStatusController(
-                catalog,
-                storage.objects(),
-                storage::dispatch,
-                storage.servedDefinitions(),
-                storage::isLeader,
-                time.clock())
-            ::run,
+            catalog,
+            storage.objects(),
+            storage::dispatch,
+            storage.servedDefinitions(),
+            storage::isLeader,
+            time.clock()),
         PostStartHook.CUSTOM_RESOURCE_CONTROLLERS);
-    tasks.start(
+    tasks.startController(
         "definition-deletion",
         new InstanceDeletionController(
-                storage.servedDefinitions(),
-                catalog,
-                storage.objects(),
-                storage::dispatch,
-                storage::isLeader,
-                new VirtualThreadScope(time),
-                time)
-            ::run);
+            storage.servedDefinitions(),
+            catalog,
+            storage.objects(),
+            storage::dispatch,
+            storage::isLeader,
+            new VirtualThreadScope(time),
+            time));
     if (runsNamespaceController) {
-      tasks.start(
+      tasks.startController(
           "namespace-controller",
           new NamespaceController(
-                  catalog,
-                  storage.objects(),
-                  storage::dispatch,
-                  aggregation.remoteObjectDeleter(),
-                  storage::isLeader,
-                  new VirtualThreadScope(time),
-                  time)
-              ::run);
+              catalog,
+              storage.objects(),
+              objects,
+              storage::dispatch,
+              aggregation.remoteObjectDeleter(),
+              storage::isLeader,
+              new VirtualThreadScope(time),
+              time));
     }
     tasks.start(
         "service-allocation-repair",
@@ -105,23 +103,27 @@ final class KernelControllers {
                 builtIn, storage.objects(), storage::isLeader, time.clock(), random)
             ::run,
         PostStartHook.SERVICE_REPAIR);
-    tasks.start(
+    tasks.startController(
         "service-cidrs",
         new ServiceCidrController(
-                builtIn,
-                storage.objects(),
-                storage::dispatch,
-                addresses,
-                reconciler,
-                storage::isLeader,
-                time.clock())
-            ::run,
+            builtIn,
+            storage.objects(),
+            objects,
+            storage::dispatch,
+            addresses,
+            reconciler,
+            storage::isLeader,
+            time.clock()),
         PostStartHook.SERVICE_CIDR);
-    tasks.start(
+    tasks.startController(
         "policy-status",
         new PolicyStatusController(
-                catalog, storage.objects(), storage::dispatch, storage::isLeader, hasControllers)
-            ::run);
+            catalog,
+            storage.objects(),
+            objects,
+            storage::dispatch,
+            storage::isLeader,
+            hasControllers));
     tasks.start(
         "kubernetes-endpoints",
         new LeaseEndpointReconciler(storage.masterLeases(self), reconciler, objects, time)::run,
@@ -142,20 +144,28 @@ final class KernelControllers {
   private void startAggregation(ApiAggregator aggregation) {
     tasks.start(
         "apiservice-availability",
-        () -> aggregation.checkAvailability(storage::isLeader),
+        () ->
+            new VirtualThreadScope(time)
+                .run(
+                    probes ->
+                        tasks
+                            .controllers()
+                            .run(
+                                "apiservice-availability",
+                                aggregation.availabilityController(storage::isLeader, probes))),
         PostStartHook.LOCAL_AVAILABILITY,
         PostStartHook.REMOTE_AVAILABILITY);
-    tasks.start(
+    tasks.startController(
         "aggregated-documents",
-        aggregation::fetchDocuments,
+        aggregation.documentController(),
         PostStartHook.AGGREGATION_INFORMERS,
         PostStartHook.API_REGISTRATION,
         PostStartHook.AGGREGATED_DISCOVERY,
         PostStartHook.AGGREGATED_OPENAPI_V2,
         PostStartHook.AGGREGATED_OPENAPI_V3);
-    tasks.start(
+    tasks.startController(
         "local-apiservices",
-        () -> aggregation.registerLocalApis(storage::isLeader),
+        aggregation.localApiController(storage::isLeader),
         PostStartHook.LOCAL_REGISTRATION);
   }
 }

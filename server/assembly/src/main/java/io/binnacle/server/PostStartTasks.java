@@ -1,5 +1,7 @@
 package io.binnacle.server;
 
+import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.ServerControllerRunner;
 import io.binnacle.kernel.time.ServerTime;
 import java.util.function.BooleanSupplier;
 
@@ -9,10 +11,15 @@ record PostStartTasks(
     BackgroundTasks background,
     PostStartHooks hooks,
     BooleanSupplier stopRequested,
+    ServerControllerRunner controllers,
     ServerTime time) {
 
   void start(String name, BackgroundTasks.Task task, PostStartHook... taskHooks) {
     Thread thread = background.start(name, task, time);
     hooks.markFinished(() -> stopRequested.getAsBoolean() || thread.isAlive(), taskHooks);
+  }
+
+  void startController(String name, ServerController controller, PostStartHook... taskHooks) {
+    start(name, () -> controllers.run(name, controller), taskHooks);
   }
 }

@@ -22,7 +22,6 @@ import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.AuditIds;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.request.RequestPipeline;
-import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.observability.dashboard.FiguresHandler;
 import io.binnacle.observability.dashboard.PageHandler;
 import io.binnacle.spi.SpiException;
@@ -132,7 +131,6 @@ final class RequestComponentsFactory {
             keys.frontProxy(),
             new EndpointServiceResolver(server.client(), server.random()),
             CertificateDefectReporter.ofAggregatedApis(server.metrics().kubernetesMeters()),
-            new VirtualThreadScope(server.time()),
             server.featureMetrics().aggregation(),
             server.time());
     RequestPipeline pipeline =

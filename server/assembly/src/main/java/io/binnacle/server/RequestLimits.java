@@ -73,9 +73,9 @@ final class RequestLimits {
     if (flowControl.isPresent()) {
       LoopbackClient client = new LoopbackClient(objects, FlowControlController.FIELD_MANAGER);
       client.setPipeline(requests);
-      tasks.start(
+      tasks.startController(
           "flow-control",
-          new FlowControlController(flowControl.get(), client, isLeader, time)::run,
+          new FlowControlController(flowControl.get(), client, isLeader, time),
           PostStartHook.FLOW_CONTROL_CONSUMER,
           PostStartHook.FLOW_CONTROL_FILTER);
     }

@@ -9,6 +9,7 @@ import io.binnacle.apis.networking.DefaultServiceCidr;
 import io.binnacle.cluster.presence.MasterLeases.Server;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
+import io.binnacle.controllermanager.ServerControllerRunner;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.spi.BootstrapObjects;
@@ -102,6 +103,7 @@ final class ServerBootstrap {
             server.background(),
             server.hooks(),
             server.lifecycle()::isStopRequested,
+            new ServerControllerRunner(server.featureMetrics().workQueues(), server.time()),
             server.time());
     new KernelControllers(
             server.catalog(),

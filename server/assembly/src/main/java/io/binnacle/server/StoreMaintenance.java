@@ -2,7 +2,7 @@ package io.binnacle.server;
 
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
-import io.binnacle.cluster.maintenance.ClusterWriteKeys;
+import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
 import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.maintenance.HistoryPurge;
 import io.binnacle.cluster.maintenance.LeaderChangeCounter;
@@ -42,7 +42,7 @@ final class StoreMaintenance {
   private final Metrics metrics;
   private final HistoryPurge historyPurge;
   private final Supplier<Encryption> encryption;
-  private final ClusterWriteKeys writeKeys;
+  private final EncryptionKeyConsistencyCheck writeKeys;
   private final StoreBackup backup;
   private final BackupIdentity backupIdentity;
   private final ServerIdentity identity;
@@ -67,7 +67,8 @@ final class StoreMaintenance {
     this.identity = identity;
     this.historyPurge = new HistoryPurge(storage, identity.node());
     this.encryption = encryption;
-    this.writeKeys = new ClusterWriteKeys(storage, identity.node(), encryption, KEY_REPORT_TIMEOUT);
+    this.writeKeys =
+        new EncryptionKeyConsistencyCheck(storage, identity.node(), encryption, KEY_REPORT_TIMEOUT);
     this.backup = new StoreBackup(storage, identity, clock, random);
     StoreMetrics.register(
         storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);

@@ -263,10 +263,8 @@ final class ControllerRunner {
         ObjectKey key = queue.take();
         try {
           reconcile(controller, key, queue, expectations, client);
-        } catch (SpiException | RuntimeException e) {
-          logFailure(key, e, queue.retry(key));
-        } catch (LinkageError | StackOverflowError defect) {
-          logFailure(key, defect, queue.retry(key));
+        } catch (SpiException | RuntimeException | LinkageError | StackOverflowError e) {
+          logFailure(enabled.name(), key, e, queue.retry(key));
         }
       }
     } catch (InterruptedException ended) {
@@ -299,7 +297,8 @@ final class ControllerRunner {
     }
   }
 
-  private void logFailure(ObjectKey key, Throwable failure, int count) {
+  /// @param count how often the key has failed in a row
+  static void logFailure(String controller, ObjectKey key, Throwable failure, int count) {
     // The API also responds with status 500 to errors of other servers, such as admission webhooks.
     boolean isExpected =
         failure instanceof ControllerClient.ApiFailure
@@ -307,12 +306,12 @@ final class ControllerRunner {
     if (!isExpected) {
       LOG.atLevel(ShutdownLogging.failureLevel())
           .setCause(failure)
-          .addKeyValue("controller", enabled.name())
+          .addKeyValue("controller", controller)
           .addKeyValue("key", key)
           .log("a controller failed to reconcile an object; trying again");
     } else if (count >= FAILURES_TO_LOG && Integer.bitCount(count) == 1) {
       LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("controller", enabled.name())
+          .addKeyValue("controller", controller)
           .addKeyValue("key", key)
           .addKeyValue("attempts", count)
           .addKeyValue("cause", failure.getMessage())

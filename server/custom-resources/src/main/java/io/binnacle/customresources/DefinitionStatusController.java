@@ -3,6 +3,7 @@ package io.binnacle.customresources;
 import io.binnacle.apimachinery.crypto.CaBundleCheck;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.apiextensions.DefinitionAssessment;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.customresources.DefinitionConditions.Condition;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.operation.OperationDispatcher;
@@ -11,6 +12,8 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
@@ -32,13 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sets the accepted names and the conditions of CustomResourceDefinitions, as upstream's naming,
-/// establishing, non-structural schema and API approval controllers do. Confined to the thread that
-/// runs it.
-public final class DefinitionStatusController {
+/// establishing, non-structural schema and API approval controllers do.
+public final class DefinitionStatusController implements ServerController {
   private static final Logger LOG = LoggerFactory.getLogger(DefinitionStatusController.class);
-
-  /// How often to check whether this server is the leader, and to repeat failed updates.
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// The time between the assessments of two established definitions.
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -103,43 +102,35 @@ public final class DefinitionStatusController {
     this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
   }
 
-  /// Runs until interrupted.
-  public void run() throws InterruptedException {
-    long seen = ServedDefinitions.NO_CHANGE_SEEN;
-    while (true) {
-      // A definition may become established only once this server serves it.
-      seen = served.awaitChange(seen, POLL_INTERVAL);
-      if (isLeader.getAsBoolean()) {
-        try {
-          reconcile(seen);
-        } catch (RuntimeException failed) {
-          LOG.atLevel(ShutdownLogging.failureLevel())
-              .addKeyValue("cause", failed.getMessage())
-              .log("cannot set the conditions of CustomResourceDefinitions; trying again");
-        }
-      }
-    }
+  @Override
+  public void subscribe(ReconcileQueue queue) {
+    // A definition may become established only once this server serves it.
+    served.onChange(() -> queue.add(ALL));
   }
 
   /// Updates the definitions whose status is outdated. Those that are not established come first.
-  ///
-  /// @param seen the last change that [ServedDefinitions#awaitChange] returned
-  private void reconcile(long seen) throws InterruptedException {
+  @Override
+  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+    if (!isLeader.getAsBoolean()) {
+      return Outcome.DONE;
+    }
+    long seen = served.changeCount();
     for (Unsettled definition : findUnsettled()) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       if (!definition.known().isEstablished()) {
-        catalog.establish(() -> reconcile(definition.version(), definition.known()));
+        catalog.establish(() -> updateStatus(definition.version(), definition.known()));
         continue;
       }
-      reconcile(definition.version(), definition.known());
+      updateStatus(definition.version(), definition.known());
       // After a start, all established definitions are assessed again, slowly: neither new ones nor
       // the server wait for that.
       if (served.awaitChange(seen, PAUSE) != seen) {
-        return;
+        break;
       }
     }
+    return Outcome.DONE;
   }
 
   /// Reads the definitions that have changed.
@@ -181,9 +172,9 @@ public final class DefinitionStatusController {
         && DefinitionConditions.isTrue(definition, DefinitionConditions.ESTABLISHED);
   }
 
-  private void reconcile(ObjectVersion version, KnownDefinition before) {
+  private void updateStatus(ObjectVersion version, KnownDefinition before) {
     if (before.revision() > version.revision()) {
-      // This thread has written a newer one, which the cache will have soon.
+      // This controller has written a newer one, which the cache will have soon.
       return;
     }
     ObjectValue definition = version.value();

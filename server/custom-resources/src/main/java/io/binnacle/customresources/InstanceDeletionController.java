@@ -2,6 +2,7 @@ package io.binnacle.customresources;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.core.namespace.ParallelDeleter;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.customresources.DefinitionConditions.Condition;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.operation.OperationDispatcher;
@@ -12,8 +13,8 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
@@ -26,24 +27,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Deletes the objects of CustomResourceDefinitions that are being deleted, and then removes the
 /// definitions' finalizer, as upstream's `CRDFinalizer`. All state is in the store, so that another
 /// server, or this one after a restart, can continue.
-public final class InstanceDeletionController {
+public final class InstanceDeletionController implements ServerController {
   /// The finalizer that a definition gets when it is deleted.
   public static final String FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
-  private static final Logger LOG = LoggerFactory.getLogger(InstanceDeletionController.class);
-
-  /// How often to check whether this server is the leader, and to retry after failures.
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  /// How long to wait after the objects could not be listed.
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
   /// How long to wait before the first deletion. Meanwhile the other servers learn that the
   /// definition is being deleted, and begin to refuse new objects.
@@ -73,12 +69,8 @@ public final class InstanceDeletionController {
   private final ParallelDeleter deleter;
   private final DefinitionStatusWriter writer;
   private final BooleanSupplier isLeader;
-  private final TaskScope threads;
   private final ServerTime time;
   private final ResourceDefinition definitions;
-
-  /// The uids of the definitions for which a thread is running.
-  private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
 
   /// @param served the definitions that this server serves
   /// @param isLeader whether this server is the leader, which does the work
@@ -96,53 +88,38 @@ public final class InstanceDeletionController {
     this.deleter = new ParallelDeleter(operations, threads, SELF);
     this.writer = new DefinitionStatusWriter(operations);
     this.isLeader = isLeader;
-    this.threads = threads;
     this.time = time;
     this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
   }
 
-  /// Runs until interrupted.
-  public void run() throws InterruptedException {
-    threads.run(
-        starter -> {
-          long seen = ServedDefinitions.NO_CHANGE_SEEN;
-          while (true) {
-            seen = served.awaitChange(seen, POLL_INTERVAL);
-            if (isLeader.getAsBoolean()) {
-              served.terminating().forEach(definition -> startIfTerminating(definition, starter));
-            }
-          }
-        });
+  @Override
+  public void subscribe(ReconcileQueue queue) {
+    served.onChange(() -> addTerminating(queue));
+  }
+
+  @Override
+  public Duration resync(ReconcileQueue queue) {
+    addTerminating(queue);
+    return RESYNC_INTERVAL;
+  }
+
+  private void addTerminating(ReconcileQueue queue) {
+    served.terminatingNames().forEach(name -> queue.add(new ObjectKey("", name)));
+  }
+
+  @Override
+  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+    Optional<ObjectValue> definition =
+        served.find(key.name()).filter(InstanceDeletionController::isTerminating);
+    if (definition.isPresent() && isLeader.getAsBoolean()) {
+      new Deletion(key.name(), DefinitionStatusWriter.uid(definition.get())).run();
+    }
+    return Outcome.DONE;
   }
 
   private static boolean isTerminating(ObjectValue definition) {
     return definition.text("metadata", "deletionTimestamp").isPresent()
         && definition.items("metadata", "finalizers").contains(Value.of(FINALIZER));
-  }
-
-  private void startIfTerminating(ObjectValue definition, TaskScope.TaskStarter starter) {
-    if (!isTerminating(definition)) {
-      return;
-    }
-    String uid = DefinitionStatusWriter.uid(definition);
-    if (inProgress.add(uid)) {
-      starter.start(() -> runDeletion(definition.text("metadata", "name").orElse(""), uid));
-    }
-  }
-
-  private void runDeletion(String name, String uid) {
-    try {
-      new Deletion(name, uid).run();
-    } catch (ApiException failed) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("definition", name)
-          .addKeyValue("cause", failed.getMessage())
-          .log("cannot delete a CustomResourceDefinition yet; trying again");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      inProgress.remove(uid);
-    }
   }
 
   /// The deletion of one definition. Confined to one thread.
@@ -212,7 +189,7 @@ public final class InstanceDeletionController {
             DefinitionConditions.TRUE,
             "InstanceDeletionFailed",
             "could not list instances: " + unreadable.status().message());
-        time.pause(POLL_INTERVAL);
+        time.pause(PAUSE_AFTER_FAILURE);
       }
       return false;
     }

@@ -1,6 +1,5 @@
 package io.binnacle.customresources;
 
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.catalog.LiveCatalog;
@@ -35,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,9 +47,6 @@ import org.slf4j.LoggerFactory;
 public final class ServedDefinitions {
   static final GroupVersionResource DEFINITIONS =
       new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
-
-  /// The argument of [#awaitChange] for a caller that has seen no change yet.
-  static final long NO_CHANGE_SEEN = -1;
 
   private static final Logger LOG = LoggerFactory.getLogger(ServedDefinitions.class);
   private static final long POLL_SECONDS = 60;
@@ -68,6 +65,7 @@ public final class ServedDefinitions {
   private final ObjectStore store;
   private final CustomResourceConverterFactory converters;
   private final ResourceDefinition definitions;
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /// The groups of the built-in resources with their versions. No request reaches a custom resource
   /// in these versions.
@@ -451,6 +449,22 @@ public final class ServedDefinitions {
     } finally {
       changeLock.unlock();
     }
+    listeners.forEach(Runnable::run);
+  }
+
+  /// Adds a listener that is called when this server serves a change of any definition.
+  void onChange(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  /// Returns the number of changes so far.
+  long changeCount() {
+    changeLock.lock();
+    try {
+      return changes;
+    } finally {
+      changeLock.unlock();
+    }
   }
 
   /// Returns whether this server serves a definition in the given form.
@@ -459,12 +473,14 @@ public final class ServedDefinitions {
     return current != null && current.resourcesMatch(definition) && hasAcceptedNames(definition);
   }
 
-  /// Returns the definitions that are being deleted, without their schemas.
-  List<ObjectValue> terminating() {
-    return terminating.stream()
-        .flatMap(name -> Optional.ofNullable(served.get(name)).stream())
-        .map(ServedDefinition::withoutSchemas)
-        .toList();
+  /// Returns the names of the definitions that are being deleted.
+  Set<String> terminatingNames() {
+    return Set.copyOf(terminating);
+  }
+
+  /// Returns a definition without its schemas.
+  Optional<ObjectValue> find(String name) {
+    return Optional.ofNullable(served.get(name)).map(ServedDefinition::withoutSchemas);
   }
 
   /// Returns a definition without its schemas, if this server has it at a revision.
@@ -493,8 +509,7 @@ public final class ServedDefinitions {
 
   /// Waits until this server serves a change of any definition, or until the time has passed.
   ///
-  /// @param seen the result of the last call; [#NO_CHANGE_SEEN] in the first call, which returns at
-  ///   once
+  /// @param seen an earlier result of [#changeCount]
   /// @return the number of changes so far
   long awaitChange(long seen, Duration longest) throws InterruptedException {
     changeLock.lock();

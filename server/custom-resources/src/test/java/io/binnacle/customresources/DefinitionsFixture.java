@@ -3,8 +3,12 @@ package io.binnacle.customresources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apis.engine.EngineFixture;
+import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.ServerControllerRunner;
+import io.binnacle.controllermanager.WorkQueueMetrics;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.engine.EngineClient;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.time.ServerTime;
@@ -54,21 +58,29 @@ final class DefinitionsFixture implements AutoCloseable {
     served.start();
     engine.catalog.setUpdater(served::newestCatalog);
     run(served::run);
-    run(
+    runController(
+        "status",
         new DefinitionStatusController(
-                engine.catalog, store, engine.operations, served, () -> leads, Clock.systemUTC())
-            ::run);
-    run(
+            engine.catalog, store, engine.operations, served, () -> leads, Clock.systemUTC()));
+    runController(
+        "deletion",
         new InstanceDeletionController(
-                served,
-                engine.catalog,
-                store,
-                engine.operations,
-                () -> leads,
-                new VirtualThreadScope(ServerTime.system()),
-                ServerTime.system())
-            ::run);
+            served,
+            engine.catalog,
+            store,
+            engine.operations,
+            () -> leads,
+            new VirtualThreadScope(ServerTime.system()),
+            ServerTime.system()));
     return this;
+  }
+
+  private void runController(String name, ServerController controller) {
+    run(
+        () ->
+            new ServerControllerRunner(
+                    new WorkQueueMetrics(new MetricRegistry()), ServerTime.system())
+                .run(name, controller));
   }
 
   private void run(Task task) {

@@ -1,10 +1,11 @@
 package io.binnacle.flowcontrol;
 
+import io.binnacle.controllermanager.EnqueueAll;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.ObjectReader.Following;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
@@ -14,21 +15,15 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Puts FlowSchemas and PriorityLevelConfigurations into force when they change, and adjusts the
 /// seats of the levels every ten seconds. The leader tells in the status of a FlowSchema whether
-/// its priority level exists. Confined to the thread that runs it.
-public final class FlowControlController {
+/// its priority level exists.
+public final class FlowControlController implements ServerController {
   /// The field manager of kube-apiserver's component that reports the status.
   public static final String FIELD_MANAGER = "api-priority-and-fairness-config-consumer-v1";
 
-  private static final Logger LOG = LoggerFactory.getLogger(FlowControlController.class);
   private static final String GROUP = "flowcontrol.apiserver.k8s.io";
   private static final GroupVersionResource LEVELS =
       new GroupVersionResource(GROUP, "v1", "prioritylevelconfigurations");
@@ -40,9 +35,9 @@ public final class FlowControlController {
   private final ControllerClient client;
   private final BooleanSupplier isLeader;
   private final ServerTime time;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changedCondition;
-  private boolean changed = true;
+
+  /// When the seats were last adjusted. Only [#resync] uses it.
+  private long adjustedNanos;
 
   /// @param client writes the status under [#FIELD_MANAGER]
   /// @param isLeader whether this server is the leader, which writes the status
@@ -52,86 +47,37 @@ public final class FlowControlController {
     this.client = client;
     this.isLeader = isLeader;
     this.time = time;
-    this.changedCondition = time.idleCondition(lock);
+    this.adjustedNanos = time.nanoTime();
   }
 
-  /// Runs until interrupted.
-  public void run() throws InterruptedException {
-    try (Following _ = client.follow(LEVELS, new ChangeObserver());
-        Following _ = client.follow(SCHEMAS, new ChangeObserver())) {
-      boolean isComplete = true;
-      while (true) {
-        if (awaitChange() || !isComplete) {
-          isComplete = configure();
-        } else {
-          flowControl.adjust();
-        }
-      }
-    } catch (SpiException notServed) {
-      throw new IllegalStateException(notServed);
-    }
+  @Override
+  public void subscribe(ReconcileQueue queue) throws SpiException {
+    var _ = client.follow(LEVELS, new EnqueueAll(queue));
+    var _ = client.follow(SCHEMAS, new EnqueueAll(queue));
+    queue.add(ALL);
   }
 
-  private final class ChangeObserver implements ObjectReader.Observer {
-    @Override
-    public void changed(ObjectKey key, ObjectValue object) {
-      signal();
+  @Override
+  public Duration resync(ReconcileQueue queue) {
+    long now = time.nanoTime();
+    if (now - adjustedNanos >= ADJUSTMENT_NANOS) {
+      flowControl.adjust();
+      adjustedNanos = now;
     }
-
-    @Override
-    public void removed(ObjectKey key) {
-      signal();
-    }
-
-    private void signal() {
-      lock.lock();
-      try {
-        changed = true;
-        changedCondition.signalAll();
-      } finally {
-        lock.unlock();
-      }
-    }
+    return Duration.ofNanos(adjustedNanos + ADJUSTMENT_NANOS - now);
   }
 
-  /// Waits until an object changes.
-  ///
-  /// @return false when none has changed until the next adjustment
-  private boolean awaitChange() throws InterruptedException {
-    lock.lock();
-    try {
-      long start = time.nanoTime();
-      long left = ADJUSTMENT_NANOS;
-      while (!changed && left > 0) {
-        var _ = changedCondition.await(left, TimeUnit.NANOSECONDS);
-        left = ADJUSTMENT_NANOS - (time.nanoTime() - start);
+  @Override
+  public Outcome reconcile(ObjectKey key) throws SpiException {
+    List<ObjectValue> levels = client.list(LEVELS, "");
+    List<ObjectValue> schemas = client.list(SCHEMAS, "");
+    flowControl.configure(levels, schemas);
+    if (isLeader.getAsBoolean()) {
+      for (ObjectValue schema : schemas) {
+        reportLevel(schema, levels);
       }
-      boolean hasChanged = changed;
-      changed = false;
-      return hasChanged;
-    } finally {
-      lock.unlock();
     }
-  }
-
-  /// @return whether all succeeded; if not, it is tried again at the next adjustment
-  private boolean configure() {
-    try {
-      List<ObjectValue> levels = client.list(LEVELS, "");
-      List<ObjectValue> schemas = client.list(SCHEMAS, "");
-      flowControl.configure(levels, schemas);
-      if (isLeader.getAsBoolean()) {
-        for (ObjectValue schema : schemas) {
-          reportLevel(schema, levels);
-        }
-      }
-      return true;
-    } catch (SpiException failed) {
-      LOG.atWarn()
-          .addKeyValue("cause", failed.getMessage())
-          .log("cannot apply a change of FlowSchemas or PriorityLevelConfigurations completely");
-      return false;
-    }
+    return Outcome.DONE;
   }
 
   /// Writes into the status whether the priority level of a schema exists, unless it says so.

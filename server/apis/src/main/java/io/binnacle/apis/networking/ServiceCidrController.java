@@ -4,6 +4,8 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.allocation.ServiceCidrs;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
+import io.binnacle.controllermanager.EnqueueAll;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -13,12 +15,13 @@ import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.operation.Warnings;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
-import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.registry.ObjectVersion;
-import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
@@ -32,16 +35,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sets the condition `Ready` of ServiceCIDRs, and delays the deletion of one while Services have
 /// addresses from it, as kube-controller-manager's service-cidr-controller does. The two can run at
-/// the same time: they write the same values under the same field managers. Confined to the thread
-/// that runs it.
-public final class ServiceCidrController {
+/// the same time: they write the same values under the same field managers.
+public final class ServiceCidrController implements ServerController {
   static final String FINALIZER = "networking.k8s.io/service-cidr-finalizer";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServiceCidrController.class);
@@ -49,9 +50,6 @@ public final class ServiceCidrController {
   /// The shortest time from the request to delete a ServiceCIDR to its deletion. By then every
   /// server has stopped allocating addresses from it.
   private static final Duration GRACE = Duration.ofSeconds(10);
-
-  /// How often to check whether deletions can finish, and whether this server is the leader.
-  private static final long POLL_SECONDS = 1;
 
   /// The names under which a strategic merge patch adds to `finalizers` and removes from it.
   private static final String ADDED_FINALIZERS = "finalizers";
@@ -77,6 +75,7 @@ public final class ServiceCidrController {
   private final ResourceDefinition serviceCidrs;
   private final ResourceDefinition addresses;
   private final ObjectStore store;
+  private final ObjectReader objects;
   private final OperationDispatcher operations;
   private final DefaultServiceCidr defaultServiceCidr;
   private final ObjectReconciler reconciler;
@@ -88,6 +87,7 @@ public final class ServiceCidrController {
   public ServiceCidrController(
       ResourceCatalog catalog,
       ObjectStore store,
+      ObjectReader objects,
       OperationDispatcher operations,
       DefaultServiceCidr defaultServiceCidr,
       ObjectReconciler reconciler,
@@ -97,6 +97,7 @@ public final class ServiceCidrController {
     this.addresses =
         catalog.find(new GroupVersionResource(GROUP, "v1", "ipaddresses")).orElseThrow();
     this.store = store;
+    this.objects = objects;
     this.operations = operations;
     this.defaultServiceCidr = defaultServiceCidr;
     this.reconciler = reconciler;
@@ -104,30 +105,20 @@ public final class ServiceCidrController {
     this.clock = clock;
   }
 
-  /// Runs until interrupted.
-  public void run() throws InterruptedException {
-    while (true) {
-      try (Watcher watcher =
-          store.watch(
-              serviceCidrs,
-              NO_NAMESPACE,
-              _ -> true,
-              new WatchStart.Now(new ListVersion.Any()),
-              Deadline.usual())) {
-        do {
-          if (isLeader.getAsBoolean()) {
-            reconcile();
-          }
-        } while (!watcher.poll(POLL_SECONDS, TimeUnit.SECONDS).ended());
-      } catch (ApiException | SpiException failed) {
-        LOG.atWarn().addKeyValue("cause", failed.getMessage()).log("cannot reconcile ServiceCIDRs");
-        TimeUnit.SECONDS.sleep(POLL_SECONDS);
-      }
-    }
+  @Override
+  public void subscribe(ReconcileQueue queue) throws SpiException {
+    var _ = objects.follow(SERVICE_CIDRS, new EnqueueAll(queue));
   }
 
-  /// Reconciles all ServiceCIDRs.
-  void reconcile() throws SpiException {
+  @Override
+  public Outcome reconcile(ObjectKey key) throws SpiException {
+    if (isLeader.getAsBoolean()) {
+      reconcileAll();
+    }
+    return Outcome.DONE;
+  }
+
+  private void reconcileAll() throws SpiException {
     List<ObjectValue> all = readAll(serviceCidrs, new ListVersion.Any());
     if (all.stream().noneMatch(cidr -> name(cidr).equals(ServiceCidrs.DEFAULT_NAME))) {
       Optional<String> refusal = reconciler.tryReconcile(defaultServiceCidr);
@@ -183,12 +174,12 @@ public final class ServiceCidrController {
   }
 
   private List<ObjectValue> readAll(ResourceDefinition resource, ListVersion version) {
-    List<ObjectValue> objects = new ArrayList<>();
+    List<ObjectValue> values = new ArrayList<>();
     for (ObjectVersion object :
         store.snapshot(resource, version, Deadline.usual()).in(NO_NAMESPACE)) {
-      objects.add(object.value());
+      values.add(object.value());
     }
-    return objects;
+    return values;
   }
 
   private static String name(ObjectValue cidr) {

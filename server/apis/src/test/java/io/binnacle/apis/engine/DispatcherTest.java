@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apis.core.namespace.NamespaceController;
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter;
+import io.binnacle.controllermanager.ServerControllerRunner;
+import io.binnacle.controllermanager.WorkQueueMetrics;
 import io.binnacle.kernel.engine.EngineClient.Answer;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.spi.value.ObjectValue;
@@ -513,10 +517,13 @@ class DispatcherTest {
 
   /// Runs the finalizer until the namespace is gone, for at most a minute.
   private void finalizeNamespace(String name) throws Exception {
+    CachedObjectReader objects = new CachedObjectReader(engine.catalog, ServerTime.system());
+    objects.readFrom(engine.store);
     NamespaceController finalizer =
         new NamespaceController(
             () -> EngineFixture.CATALOG,
             engine.store,
+            objects,
             engine.operations,
             RemoteObjectDeleter.NONE,
             () -> true,
@@ -527,7 +534,9 @@ class DispatcherTest {
             .start(
                 () -> {
                   try {
-                    finalizer.run();
+                    new ServerControllerRunner(
+                            new WorkQueueMetrics(new MetricRegistry()), ServerTime.system())
+                        .run("namespaces", finalizer);
                   } catch (InterruptedException stopped) {
                     Thread.currentThread().interrupt();
                   }
@@ -537,6 +546,7 @@ class DispatcherTest {
         && System.nanoTime() - end < 0) {
       Thread.onSpinWait();
     }
+    objects.close();
     worker.interrupt();
     worker.join();
   }

@@ -6,7 +6,10 @@ import io.binnacle.apis.allocation.ServiceCidrs;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
 import io.binnacle.apis.engine.EngineFixture;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.engine.EngineClient;
+import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
@@ -39,6 +42,7 @@ class ServiceCidrControllerTest {
     return new ServiceCidrController(
         EngineFixture.CATALOG,
         engine.store,
+        new CachedObjectReader(engine.catalog, ServerTime.system()),
         engine.operations,
         new DefaultServiceCidr(List.of(ServiceIpRange.parse("10.96.0.0/16"))),
         new ObjectReconciler(
@@ -54,7 +58,7 @@ class ServiceCidrControllerTest {
   private void round(ServiceCidrController controller) throws Exception {
     // A read of the newest state brings what is at hand up to date.
     assertThat(exists("kubernetes")).isTrue();
-    controller.reconcile();
+    controller.reconcile(ServerController.ALL);
   }
 
   private void create(String name, String... cidrs) {

@@ -21,10 +21,11 @@ public final class ReencryptionHandler implements PathHandler {
   private static final String PATH = "/binnacle/reencrypt";
 
   private final Reencryption reencryption;
-  private final ClusterWriteKeys keys;
+  private final EncryptionKeyConsistencyCheck keys;
   private final HistoryPurge purge;
 
-  public ReencryptionHandler(Reencryption reencryption, ClusterWriteKeys keys, HistoryPurge purge) {
+  public ReencryptionHandler(
+      Reencryption reencryption, EncryptionKeyConsistencyCheck keys, HistoryPurge purge) {
     this.reencryption = reencryption;
     this.keys = keys;
     this.purge = purge;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -37,7 +36,12 @@ class LoopbackClientTest {
 
   private final List<RawRequest> sent = new ArrayList<>();
   private final LoopbackClient client =
-      new LoopbackClient(new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()));
+      new LoopbackClient(
+          new CachedObjectReader(
+              () -> {
+                throw new AssertionError("these tests read nothing from the cache");
+              },
+              ServerTime.system()));
   private Response response = new Response.Content(200, "", "{}".getBytes(UTF_8));
 
   LoopbackClientTest() {

@@ -96,7 +96,7 @@ class MonitoringTest {
   /// Controllers begin to work a while after the server is ready, also the one that creates the
   /// APIServices. Of the metrics of a queue, the depth is the last to appear.
   private static boolean hasLateMetrics(String text) {
-    return text.contains("\nworkqueue_depth{")
+    return text.contains("\nworkqueue_depth{name=\"deployment-controller\"}")
         && text.contains("\naggregator_unavailable_apiservice{");
   }
 

@@ -1,39 +1,31 @@
 package io.binnacle.apis.core.namespace;
 
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.operation.OperationDispatcher;
-import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
-import io.binnacle.kernel.registry.ObjectStore.WatchStart;
-import io.binnacle.kernel.registry.WatchEvent;
-import io.binnacle.kernel.registry.Watcher;
-import io.binnacle.kernel.registry.Watcher.Batch;
-import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Watches for terminating namespaces and deletes their objects, as kube-controller-manager's
 /// namespace controller does.
 ///
 /// Every server watches the namespaces, but only the leader deletes objects: a new leader can take
 /// over at once. All state is in the store.
-public final class NamespaceController {
-  private static final Logger LOG = LoggerFactory.getLogger(NamespaceController.class);
+public final class NamespaceController implements ServerController {
 
   /// The delay before the first attempt, in which writes that were admitted before the deletion can
   /// complete.
@@ -42,164 +34,133 @@ public final class NamespaceController {
   /// How often to check whether objects are gone, and whether this server is the leader.
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
-
-  /// The first delay after a failure; it doubles with each further one.
-  private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(100);
-
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(10);
 
   /// How many namespaces are handled in parallel: as many as in kube-controller-manager.
   private static final int MAX_CONCURRENT = 10;
 
-  private final Supplier<ResourceCatalog> catalog;
-  private final ObjectStore store;
+  private final ObjectReader objects;
   private final NamespacedResourcesDeleter deleter;
   private final BooleanSupplier isLeader;
-  private final TaskScope threads;
   private final ServerTime time;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
-  /// The uids of the namespaces for which a thread is running.
-  private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
+  /// The terminating namespaces.
+  private final Map<ObjectKey, Deletion> deletions = new ConcurrentHashMap<>();
+
+  /// The namespaces that [#resync] adds to the queue when their wait is over.
+  private final Map<ObjectKey, Wait> waits = new ConcurrentHashMap<>();
+
+  /// The progress of one namespace's deletion. Only the reconciliations of its key change it.
+  private static final class Deletion {
+    private final String uid;
+    private boolean hasStarted;
+
+    /// The content that this server last reported in the namespace's conditions.
+    private Optional<NamespaceContent> reported = Optional.empty();
+
+    Deletion(String uid) {
+      this.uid = uid;
+    }
+  }
+
+  /// A wait until the remaining objects are gone or a deadline has passed.
+  private record Wait(NamespaceContent remaining, Deadline end) {}
 
   /// @param remoteDeleter deletes the objects that other servers have
   /// @param isLeader whether this server is the leader: only the leader deletes objects
-  /// @param threads runs tasks for namespaces and for the objects in them
+  /// @param threads runs the deletions of the objects in a namespace
   public NamespaceController(
       Supplier<ResourceCatalog> catalog,
       ObjectStore store,
+      ObjectReader objects,
       OperationDispatcher operations,
       RemoteObjectDeleter remoteDeleter,
       BooleanSupplier isLeader,
       TaskScope threads,
       ServerTime time) {
-    this.catalog = catalog;
-    this.store = store;
+    this.objects = objects;
     this.deleter =
         new NamespacedResourcesDeleter(
             catalog, store, operations, remoteDeleter, threads, time.clock());
     this.isLeader = isLeader;
-    this.threads = threads;
     this.time = time;
   }
 
-  /// Runs until interrupted.
-  public void run() throws InterruptedException {
-    threads.run(
-        starter -> {
-          while (true) {
-            watchNamespaces(starter);
+  @Override
+  public void subscribe(ReconcileQueue queue) throws SpiException {
+    var _ =
+        objects.follow(
+            NamespacedResourcesDeleter.NAMESPACES,
+            new ObjectReader.Observer() {
+              @Override
+              public void changed(ObjectKey key, ObjectValue namespace) {
+                String uid = NamespacedResourcesDeleter.uid(namespace);
+                Deletion known = deletions.get(key);
+                if (NamespacedResourcesDeleter.isTerminating(namespace)
+                    && (known == null || !known.uid.equals(uid))) {
+                  deletions.put(key, new Deletion(uid));
+                  queue.add(key);
+                }
+              }
+
+              @Override
+              public void removed(ObjectKey key) {
+                queue.add(key);
+              }
+            });
+  }
+
+  @Override
+  public Duration resync(ReconcileQueue queue) {
+    waits.forEach(
+        (key, wait) -> {
+          if ((wait.end().passed() || !deleter.hasRemaining(key.name(), wait.remaining()))
+              && waits.remove(key, wait)) {
+            queue.add(key);
           }
         });
+    return deletions.isEmpty() ? RESYNC_INTERVAL : POLL_INTERVAL;
   }
 
-  private void watchNamespaces(TaskScope.TaskStarter starter) throws InterruptedException {
-    try (Watcher watcher = watch()) {
-      Batch batch;
-      do {
-        batch = watcher.poll(1, TimeUnit.SECONDS);
-        batch.events().forEach(event -> startIfTerminating(event, starter));
-      } while (!batch.ended());
-    } catch (ApiException failed) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("cause", failed.getMessage())
-          .log("cannot watch namespaces");
-      time.pause(PAUSE_AFTER_FAILURE);
+  @Override
+  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+    waits.remove(key);
+    Deletion deletion = deletions.get(key);
+    if (deletion == null) {
+      return Outcome.DONE;
     }
-  }
-
-  private Watcher watch() {
-    ResourceDefinition namespaces =
-        catalog
-            .get()
-            .find(NamespacedResourcesDeleter.NAMESPACES)
-            .orElseThrow(ApiErrors::resourceNotServed);
-    return store.watch(
-        namespaces,
-        ObjectStore.ALL_NAMESPACES,
-        _ -> true,
-        new WatchStart.Everything(new ListVersion.Latest()),
-        Deadline.usual());
-  }
-
-  private void startIfTerminating(WatchEvent event, TaskScope.TaskStarter starter) {
-    ObjectValue namespace = event.object().value();
-    String uid = NamespacedResourcesDeleter.uid(namespace);
-    if (event.type() != WatchEvent.Type.DELETED
-        && NamespacedResourcesDeleter.isTerminating(namespace)
-        && inProgress.add(uid)) {
-      starter.start(() -> process(event.object().key().name(), uid));
-    }
-  }
-
-  private void process(String name, String uid) {
-    try {
+    if (!deletion.hasStarted) {
       time.pause(START_DELAY);
-      deleteUntilGone(name, uid);
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
-    } finally {
-      inProgress.remove(uid);
+      deletion.hasStarted = true;
     }
+    if (!deleter.isTerminating(key.name(), deletion.uid)) {
+      deletions.remove(key, deletion);
+      return Outcome.DONE;
+    }
+    if (!isLeader.getAsBoolean()) {
+      // Another leader may overwrite the namespace's conditions in the meantime: report them again.
+      deletion.reported = Optional.empty();
+      waits.put(key, new Wait(NamespaceContent.NONE, Deadline.after(POLL_INTERVAL)));
+      return Outcome.DONE;
+    }
+    NamespaceContent content = delete(key.name(), deletion);
+    deletion.reported = Optional.of(content);
+    Duration longest =
+        content.hasFailures()
+            ? MAX_RETRY_DELAY
+            : Duration.ofSeconds(content.estimateSeconds() / 2 + 1);
+    waits.put(key, new Wait(content, Deadline.after(longest)));
+    return content.hasFailures() ? Outcome.RETRY : Outcome.DONE;
   }
 
-  /// Deletes the objects until the namespace is finalized or gone.
-  private void deleteUntilGone(String name, String uid) throws InterruptedException {
-    Optional<NamespaceContent> reported = Optional.empty();
-    int failures = 0;
-    while (deleter.isTerminating(name, uid)) {
-      if (!isLeader.getAsBoolean()) {
-        // Another leader may overwrite the namespace's conditions in the meantime: report them
-        // again.
-        reported = Optional.empty();
-        time.pause(POLL_INTERVAL);
-        continue;
-      }
-      Optional<NamespaceContent> content = tryDelete(name, uid, reported);
-      if (content.isEmpty()) {
-        time.pause(PAUSE_AFTER_FAILURE);
-        continue;
-      }
-      failures = content.get().hasFailures() ? failures + 1 : 0;
-      reported = content;
-      await(name, content.get(), nextPause(content.get(), failures));
-    }
-  }
-
-  /// @return what remains; empty when the attempt failed
-  private Optional<NamespaceContent> tryDelete(
-      String name, String uid, Optional<NamespaceContent> reported) throws InterruptedException {
+  /// Returns what remains after one attempt to delete the objects.
+  private NamespaceContent delete(String name, Deletion deletion) throws InterruptedException {
     permits.acquire();
     try {
-      return Optional.of(deleter.delete(name, uid, reported));
-    } catch (ApiException failed) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("namespace", name)
-          .addKeyValue("cause", failed.getMessage())
-          .log("cannot delete the objects of a namespace yet");
-      return Optional.empty();
+      return deleter.delete(name, deletion.uid, deletion.reported);
     } finally {
       permits.release();
-    }
-  }
-
-  private static Duration nextPause(NamespaceContent content, int failures) {
-    if (failures == 0) {
-      return Duration.ofSeconds(content.estimateSeconds() / 2 + 1);
-    }
-    Duration doubled = FIRST_RETRY_DELAY.multipliedBy(1L << Math.min(failures - 1, 10));
-    return doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
-  }
-
-  /// Waits until the remaining objects are gone, but no longer than `longest`.
-  private void await(String name, NamespaceContent content, Duration longest)
-      throws InterruptedException {
-    long end = System.nanoTime() + longest.toNanos();
-    long remaining = longest.toNanos();
-    while (remaining > 0 && deleter.hasRemaining(name, content)) {
-      time.pause(Duration.ofNanos(Math.min(remaining, POLL_INTERVAL.toNanos())));
-      remaining = end - System.nanoTime();
     }
   }
 }

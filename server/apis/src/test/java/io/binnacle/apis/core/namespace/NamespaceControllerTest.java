@@ -3,6 +3,10 @@ package io.binnacle.apis.core.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apis.engine.EngineFixture;
+import io.binnacle.controllermanager.ServerControllerRunner;
+import io.binnacle.controllermanager.WorkQueueMetrics;
+import io.binnacle.kernel.metrics.MetricRegistry;
+import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.VirtualThreadScope;
 import java.time.Duration;
@@ -29,11 +33,14 @@ class NamespaceControllerTest {
   private final AtomicReference<String> leader = new AtomicReference<>("one");
   private final Queue<String> finalized = new ConcurrentLinkedQueue<>();
   private final List<Thread> servers = new ArrayList<>();
+  private final CachedObjectReader objects =
+      new CachedObjectReader(() -> EngineFixture.CATALOG, ServerTime.system());
   private EngineFixture engine;
 
   @BeforeEach
   void startEngine() throws Exception {
     engine = new EngineFixture();
+    objects.readFrom(engine.store);
   }
 
   @AfterEach
@@ -41,6 +48,7 @@ class NamespaceControllerTest {
     for (Thread server : servers) {
       stop(server);
     }
+    objects.close();
     engine.close();
   }
 
@@ -87,6 +95,7 @@ class NamespaceControllerTest {
         new NamespaceController(
             () -> EngineFixture.CATALOG,
             engine.store,
+            objects,
             request -> {
               if (request.subresource().equals("finalize")) {
                 finalized.add(server);
@@ -102,7 +111,9 @@ class NamespaceControllerTest {
             .start(
                 () -> {
                   try {
-                    finalizer.run();
+                    new ServerControllerRunner(
+                            new WorkQueueMetrics(new MetricRegistry()), ServerTime.system())
+                        .run(server, finalizer);
                   } catch (InterruptedException stopped) {
                     Thread.currentThread().interrupt();
                   }

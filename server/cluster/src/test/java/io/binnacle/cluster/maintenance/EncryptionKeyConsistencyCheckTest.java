@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Node `a` of three compares the keys; the others respond, or do not.
 @Timeout(60)
-class ClusterWriteKeysTest {
+class EncryptionKeyConsistencyCheckTest {
   private static final String KEY = "{name: one, secret: MDEyMzQ1Njc4OWFiY2RlZg==}";
   private static final String SAME_NAME = "{name: one, secret: ZmVkY2JhOTg3NjU0MzIxMA==}";
   private static final String OTHER_NAME = "{name: two, secret: MDEyMzQ1Njc4OWFiY2RlZg==}";
@@ -43,7 +43,8 @@ class ClusterWriteKeysTest {
     storage.membership = Optional.of(new FakeMembership());
   }
 
-  private ClusterWriteKeys node(String name, String keys, Duration timeout) throws Exception {
+  private EncryptionKeyConsistencyCheck node(String name, String keys, Duration timeout)
+      throws Exception {
     String yaml =
         """
         apiVersion: apiserver.config.k8s.io/v1
@@ -64,16 +65,17 @@ class ClusterWriteKeysTest {
             .create(
                 EncryptionConfiguration.of(
                     (ObjectValue) YamlReader.parse(yaml).value(), Optional.empty()));
-    return new ClusterWriteKeys(storage, name, () -> encryption, timeout);
+    return new EncryptionKeyConsistencyCheck(storage, name, () -> encryption, timeout);
   }
 
   private ObjectValue compareWith(String keysOfC) throws Exception {
-    List<ClusterWriteKeys> others = List.of(node("b", KEY, LONG), node("c", keysOfC, LONG));
+    List<EncryptionKeyConsistencyCheck> others =
+        List.of(node("b", KEY, LONG), node("c", keysOfC, LONG));
     FutureTask<ObjectValue> comparison = new FutureTask<>(node("a", KEY, LONG)::requireSame);
     Thread.startVirtualThread(comparison);
     Polling.eventually(
         () -> {
-          for (ClusterWriteKeys other : others) {
+          for (EncryptionKeyConsistencyCheck other : others) {
             other.respondIfRequested();
           }
           return comparison.isDone();
@@ -115,7 +117,7 @@ class ClusterWriteKeysTest {
   @Test
   void theServersOfASharedStoreMustReportToo() throws Exception {
     storage.membership = Optional.empty();
-    ClusterWriteKeys a = node("a", KEY, Duration.ZERO);
+    EncryptionKeyConsistencyCheck a = node("a", KEY, Duration.ZERO);
     assertThat(a.requireSame().names()).containsExactly("secrets");
 
     storage.shared = Optional.of(new Leadership("db", "a", Optional.of("a"), List.of("a", "b")));

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /// Checks that all servers encrypt with the same keys. A server requests their keys by writing to
 /// the store, and each responds by writing a key of its own. So a response is never older than the
 /// request, and shared stores need no connections between their servers. Thread-safe.
-public final class ClusterWriteKeys {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterWriteKeys.class);
+public final class EncryptionKeyConsistencyCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeyConsistencyCheck.class);
   private static final Bytes REQUEST = Bytes.utf8("/binnacle/write-keys");
   private static final Duration REQUEST_POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration RESPONSE_POLL_INTERVAL = Duration.ofMillis(100);
@@ -39,7 +39,7 @@ public final class ClusterWriteKeys {
 
   /// @param node the name of this server
   /// @param timeout how long to wait for the other servers
-  public ClusterWriteKeys(
+  public EncryptionKeyConsistencyCheck(
       StorageBackend storage, String node, Supplier<Encryption> encryption, Duration timeout) {
     this.storage = storage;
     this.node = node;

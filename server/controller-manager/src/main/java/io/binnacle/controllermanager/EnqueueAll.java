@@ -1,0 +1,19 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+
+/// Adds [ServerController#ALL] to a queue whenever an object changes.
+public record EnqueueAll(ReconcileQueue queue) implements ObjectReader.Observer {
+  @Override
+  public void changed(ObjectKey key, ObjectValue object) {
+    queue.add(ServerController.ALL);
+  }
+
+  @Override
+  public void removed(ObjectKey key) {
+    queue.add(ServerController.ALL);
+  }
+}

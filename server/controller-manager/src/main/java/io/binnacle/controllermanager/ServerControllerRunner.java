@@ -1,0 +1,71 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.kernel.time.VirtualThreadScope;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.ObjectKey;
+import java.util.concurrent.RejectedExecutionException;
+
+/// Runs the API server's own controllers, each on a [WorkQueue]. Thread-safe.
+public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) {
+  /// Runs a controller until interrupted.
+  ///
+  /// @param name the name of the controller in logs and in the `workqueue_*` metrics
+  public void run(String name, ServerController controller) throws InterruptedException {
+    new VirtualThreadScope(time)
+        .run(
+            threads -> {
+              WorkQueue queue = new WorkQueue(metrics.recorder(name), time);
+              metrics.register(name, queue::state);
+              try {
+                controller.subscribe(queue);
+                threads.start(() -> dispatch(name, controller, queue, threads));
+                while (true) {
+                  // Not a delayed key: advancing a test's clock by a day would stop at every
+                  // resync.
+                  time.pause(controller.resync(queue));
+                }
+              } catch (SpiException e) {
+                throw new IllegalStateException("cannot start the controller " + name, e);
+              } finally {
+                queue.close();
+                metrics.unregister(name);
+              }
+            });
+  }
+
+  /// Gives each key a thread, so that a server or webhook that hangs delays no other key.
+  private static void dispatch(
+      String name, ServerController controller, WorkQueue queue, TaskScope.TaskStarter threads) {
+    try {
+      while (true) {
+        ObjectKey key = queue.take();
+        threads.start(() -> reconcile(name, controller, queue, key));
+      }
+    } catch (InterruptedException | RejectedExecutionException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void reconcile(
+      String name, ServerController controller, WorkQueue queue, ObjectKey key) {
+    try {
+      switch (controller.reconcile(key)) {
+        case DONE -> queue.finish(key);
+        case RETRY -> queue.retry(key);
+      }
+    } catch (ApiException rejected) {
+      // Not a bug, so it is logged only if it persists.
+      SpiException failure =
+          new SpiException(ErrorKind.UNAVAILABLE, "API", rejected.status().message(), rejected);
+      ControllerRunner.logFailure(name, key, failure, queue.retry(key));
+    } catch (SpiException | RuntimeException | LinkageError | StackOverflowError e) {
+      ControllerRunner.logFailure(name, key, e, queue.retry(key));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
