@@ -56,7 +56,8 @@ public final class HealthReporter {
     return paths;
   }
 
-  private List<HealthCheck> checks(HealthEndpoint endpoint) {
+  /// The checks of an endpoint.
+  public List<HealthCheck> checks(HealthEndpoint endpoint) {
     return checks.stream().filter(check -> check.endpoints().contains(endpoint)).toList();
   }
 

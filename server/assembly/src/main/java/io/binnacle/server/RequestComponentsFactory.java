@@ -187,13 +187,13 @@ final class RequestComponentsFactory {
     HealthReporter health = new HealthReporter(healthChecks(), sliMetrics);
     Supplier<String> authority = () -> address.get().getAuthority();
     return List.of(
-        new HealthAndMetricsHandler(health, server.metrics(), sliMetrics),
+        HealthAndMetricsHandler.routes(health, server.metrics(), sliMetrics),
         new PathIndex(server.catalog(), aggregation::remoteApis, health),
         new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
         openApi,
         new IssuerDiscovery(server.options().tokens(), keys.tokenSigner(), authority),
-        new PageHandler(),
-        new FiguresHandler(server.metrics().requests(), storage::objectCounts),
+        PageHandler.routes(),
+        new FiguresHandler(server.metrics().requests(), storage::objectCounts).routes(),
         request -> limits.answer(request, server.clock()));
   }
 

@@ -36,7 +36,7 @@ final class ServerRotation {
 
   /// Returns the handler of the paths for operators, which needs the started store.
   PathHandler requestHandler(RandomGenerator random) {
-    return new RotationHandler(store, pki, oldClients, clock, random);
+    return new RotationHandler(store, pki, oldClients, clock, random).routes();
   }
 
   /// Starts to follow the store. The server must have written the admin's kubeconfig by now, since

@@ -137,7 +137,7 @@ final class ServerStorage implements AutoCloseable {
         List.of(
             current.requestHandler(),
             current.reencryptionHandler(),
-            new MembershipHandler(storage));
+            new MembershipHandler(storage).routes());
     // From here on a quorum is needed. Operators and metrics can tell by now that there is none.
     if (hadStore) {
       StoreOnlyData.requireNotStoreOnly(storage.store(), dependencies.options().dataDirectory());

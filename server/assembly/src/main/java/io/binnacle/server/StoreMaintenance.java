@@ -95,13 +95,15 @@ final class StoreMaintenance {
   /// Returns the handler of the paths for operators, such as backups.
   PathHandler requestHandler() {
     return new StoreMaintenanceHandler(
-        storage, quota, backup, identity, () -> encryption.get().writeKeys());
+            storage, quota, backup, identity, () -> encryption.get().writeKeys())
+        .routes();
   }
 
   /// Returns the handler that encrypts stored objects again.
   PathHandler reencryptionHandler() {
     return new ReencryptionHandler(
-        new Reencryption(storage.store(), encryption), writeKeys, historyPurge);
+            new Reencryption(storage.store(), encryption), writeKeys, historyPurge)
+        .routes();
   }
 
   /// Starts the background tasks; closing the result ends them.

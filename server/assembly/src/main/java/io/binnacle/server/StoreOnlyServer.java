@@ -116,7 +116,7 @@ final class StoreOnlyServer implements NodeServer {
                 clock,
                 metrics::recordClientCertificate,
                 rotation::noteClient),
-            new HealthAndMetricsHandler(
+            HealthAndMetricsHandler.routes(
                 new HealthReporter(healthChecks(backend), sliMetrics), metrics, sliMetrics),
             processPaths,
             new StartupErrors(backend, System::nanoTime));
@@ -196,10 +196,10 @@ final class StoreOnlyServer implements NodeServer {
                   tokens,
                   data.resolve("pki"),
                   clock),
-              tokens,
+              tokens.routes(),
               maintenance.requestHandler(),
               rotation.requestHandler(random),
-              new MembershipHandler(backend)));
+              new MembershipHandler(backend).routes()));
       // Before the quorum, so that the command `status` can tell what the node waits for.
       keys.writeAdminKubeconfig(options, address);
       progress.enter("waiting for a quorum");

@@ -14,20 +14,21 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Shows and changes the log levels of the process: `/binnacle/log-levels`, and kube-apiserver's
 /// `/debug/flags/v`. Thread-safe.
-public final class LogLevelHandler implements PathHandler {
+public final class LogLevelHandler {
   public static final String PATH = "/binnacle/log-levels";
 
   private static final Logger LOG = LoggerFactory.getLogger(LogLevelHandler.class);
-  private static final String VERBOSITY_PATH = "/debug/flags/v";
   private static final List<Level> LEVELS =
       List.of(Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG, Level.TRACE);
 
@@ -41,44 +42,35 @@ public final class LogLevelHandler implements PathHandler {
   /// answers nothing if the process does not log by Logback.
   public static PathHandler ofProcess() {
     return LoggerFactory.getILoggerFactory() instanceof LoggerContext context
-        ? new LogLevelHandler(context)
+        ? new LogLevelHandler(context).routes()
         : PathHandler.NONE;
   }
 
-  @Override
-  public Optional<Response> answer(RawRequest request) {
-    String path = request.path();
-    if (path.equals(VERBOSITY_PATH)) {
-      return Optional.of(setVerbosity(request));
-    }
-    if (path.equals(PATH)) {
-      answerForAll(request);
-    } else if (path.startsWith(PATH + "/")) {
-      answerForLogger(request, path.substring(PATH.length() + 1));
-    } else {
-      return Optional.empty();
-    }
-    if (!request.method().equals("GET")) {
+  PathHandler routes() {
+    return new Router(
+        Route.get(PATH, _ -> currentLevels()),
+        Route.put(PATH, change(call -> levels.setGeneral(requestedLevel(call.request())))),
+        Route.delete(PATH, change(_ -> levels.resetAll())),
+        Route.put(
+            PATH + "/<logger>",
+            change(
+                call ->
+                    levels.set(loggers(call.parameter("logger")), requestedLevel(call.request())))),
+        Route.delete(
+            PATH + "/<logger>", change(call -> levels.reset(loggers(call.parameter("logger"))))),
+        Route.any("/debug/flags/v", call -> setVerbosity(call.request())));
+  }
+
+  private Route.Handler change(Consumer<Route.Call> change) {
+    return call -> {
+      change.accept(call);
       logChange();
-    }
-    return Optional.of(new Response.Content(200, "application/json", JsonWriter.write(document())));
+      return currentLevels();
+    };
   }
 
-  private void answerForAll(RawRequest request) {
-    switch (request.method()) {
-      case "GET" -> {}
-      case "PUT" -> levels.setGeneral(requestedLevel(request));
-      case "DELETE" -> levels.resetAll();
-      default -> throw ApiErrors.methodNotAllowed();
-    }
-  }
-
-  private void answerForLogger(RawRequest request, String name) {
-    switch (request.method()) {
-      case "PUT" -> levels.set(loggers(name), requestedLevel(request));
-      case "DELETE" -> levels.reset(loggers(name));
-      default -> throw ApiErrors.methodNotAllowed();
-    }
+  private Response currentLevels() {
+    return new Response.Content(200, "application/json", JsonWriter.write(document()));
   }
 
   private List<String> loggers(String name) {

@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.request.PathHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,7 @@ class LogLevelHandlerTest {
   private static final String JETTY = "org.eclipse.jetty.server.HttpChannel";
 
   private final LoggerContext context = startedAtInfo();
-  private final LogLevelHandler handler = new LogLevelHandler(context);
+  private final PathHandler handler = new LogLevelHandler(context).routes();
 
   private static LoggerContext startedAtInfo() {
     LoggerContext context = new LoggerContext();

@@ -7,7 +7,6 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Commit;
@@ -21,6 +20,8 @@ import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
 
 /// The join tokens of store-only nodes, which have no Secrets: keys of the store that etcd's
 /// clients cannot reach. Handles the path at which administrators add a token. Thread-safe.
-public final class StoredJoinTokens implements JoinTokenStore, PathHandler {
+public final class StoredJoinTokens implements JoinTokenStore {
   /// Takes what [JoinToken#toSecret] returns, by POST.
   public static final String PATH = "/binnacle/join-tokens";
 
@@ -64,31 +65,23 @@ public final class StoredJoinTokens implements JoinTokenStore, PathHandler {
     return store.commit(commit) instanceof CommitResult.Committed;
   }
 
-  @Override
-  public Optional<Response> answer(RawRequest request) {
-    if (!request.path().equals(PATH)) {
-      return Optional.empty();
-    }
-    if (!request.method().equals("POST")) {
-      throw ApiErrors.methodNotAllowed();
-    }
+  public PathHandler routes() {
+    return new Router(Route.post(PATH, call -> add(call.request())));
+  }
+
+  private Response add(RawRequest request) throws StorageException {
     ObjectValue secret = readSecret(request.body().read());
     String id = JoinTokenSecrets.value(secret, JoinToken.ID);
     if (!ID.matcher(id).matches()) {
       throw ApiErrors.badRequest("the body must be the Secret of a join token");
     }
     byte[] stored = JsonWriter.write(secret);
-    try {
-      deleteExpired();
-      if (store.commit(Commit.create(key(id), Bytes.wrap(stored)))
-          instanceof CommitResult.Conflict) {
-        throw new ApiException(
-            Status.failure(409, "AlreadyExists", "there already is a token " + id));
-      }
-    } catch (StorageException e) {
-      throw StorageErrors.translate(e);
+    deleteExpired();
+    if (store.commit(Commit.create(key(id), Bytes.wrap(stored))) instanceof CommitResult.Conflict) {
+      throw new ApiException(
+          Status.failure(409, "AlreadyExists", "there already is a token " + id));
     }
-    return Optional.of(new Response.Content(201, "application/json", stored));
+    return new Response.Content(201, "application/json", stored);
   }
 
   /// Returns the Secret in a body as the API would store it, with `data` for its `stringData`.

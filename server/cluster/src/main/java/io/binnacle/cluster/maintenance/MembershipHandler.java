@@ -1,22 +1,18 @@
 package io.binnacle.cluster.maintenance;
 
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
-import java.util.List;
-import java.util.Optional;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 
 /// Handles `/binnacle/members`, which lists the members, and the paths below it, which promote a
 /// member, transfer leadership to it or remove it. Thread-safe.
-public final class MembershipHandler implements PathHandler {
-  private static final String ROOT = "/binnacle/members";
+public final class MembershipHandler {
 
   private final StorageBackend storage;
 
@@ -24,58 +20,27 @@ public final class MembershipHandler implements PathHandler {
     this.storage = storage;
   }
 
-  @Override
-  public Optional<Response> answer(RawRequest request) {
-    String path = request.path();
-    if (!path.equals(ROOT) && !path.startsWith(ROOT + "/")) {
-      return Optional.empty();
-    }
-    List<String> segments = List.of(path.substring(ROOT.length()).split("/", -1));
-    try {
-      return switch (segments.size()) {
-        case 1 -> Optional.of(list(request.method()));
-        case 2 -> Optional.of(remove(request.method(), segments.get(1)));
-        case 3 -> change(request.method(), segments.get(1), segments.get(2));
-        default -> Optional.empty();
-      };
-    } catch (StorageException e) {
-      throw StorageErrors.translate(e);
-    }
+  public PathHandler routes() {
+    return new Router(
+        Route.get("/binnacle/members", _ -> JsonResponses.of(MemberList.of(membership()))),
+        Route.delete("/binnacle/members/{name}", call -> remove(call.parameter("name"))),
+        Route.post("/binnacle/members/{name}/promote", call -> promote(call.parameter("name"))),
+        Route.post("/binnacle/members/{name}/lead", call -> lead(call.parameter("name"))));
   }
 
-  private Response list(String method) throws StorageException {
-    requireMethod(method, "GET");
-    return JsonResponses.of(MemberList.of(membership()));
-  }
-
-  private Response remove(String method, String name) throws StorageException {
-    requireMethod(method, "DELETE");
+  private Response remove(String name) throws StorageException {
     membershipWith(name).remove(name);
     return JsonResponses.success();
   }
 
-  private Optional<Response> change(String method, String name, String action)
-      throws StorageException {
-    switch (action) {
-      case "promote" -> {
-        requireMethod(method, "POST");
-        membershipWith(name).promote(name);
-      }
-      case "lead" -> {
-        requireMethod(method, "POST");
-        membershipWith(name).moveLeadership(name);
-      }
-      default -> {
-        return Optional.empty();
-      }
-    }
-    return Optional.of(JsonResponses.success());
+  private Response promote(String name) throws StorageException {
+    membershipWith(name).promote(name);
+    return JsonResponses.success();
   }
 
-  private static void requireMethod(String method, String expected) {
-    if (!method.equals(expected)) {
-      throw ApiErrors.methodNotAllowed();
-    }
+  private Response lead(String name) throws StorageException {
+    membershipWith(name).moveLeadership(name);
+    return JsonResponses.success();
   }
 
   private Membership membership() {

@@ -3,22 +3,21 @@ package io.binnacle.cluster.maintenance;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.encryption.Reencryption;
-import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.Optional;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 
 /// Handles `/binnacle/reencrypt`. A POST writes objects again with the current key for some
 /// seconds, and is repeated until the response has `purge`: the number of the request by which all
 /// servers remove the earlier values from their files. `/binnacle/reencrypt/NUMBER` tells which
 /// have not yet, and which cannot be certain of it. A POST fails unless all servers encrypt with
 /// the same keys. Thread-safe.
-public final class ReencryptionHandler implements PathHandler {
-  private static final String PATH = "/binnacle/reencrypt";
+public final class ReencryptionHandler {
 
   private final Reencryption reencryption;
   private final EncryptionKeyConsistencyCheck keys;
@@ -31,18 +30,15 @@ public final class ReencryptionHandler implements PathHandler {
     this.purge = purge;
   }
 
-  @Override
-  public Optional<Response> answer(RawRequest request) {
+  public PathHandler routes() {
+    return new Router(
+        Route.post("/binnacle/reencrypt", _ -> reencrypt()),
+        Route.get("/binnacle/reencrypt/<number>", call -> progress(call.parameter("number"))));
+  }
+
+  private Response reencrypt() {
     try {
-      if (request.path().equals(PATH)) {
-        requireMethod(request, "POST");
-        return Optional.of(reencrypt());
-      }
-      if (request.path().startsWith(PATH + "/")) {
-        requireMethod(request, "GET");
-        return Optional.of(progress(request.path().substring(PATH.length() + 1)));
-      }
-      return Optional.empty();
+      return runPass();
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     } catch (SpiException e) {
@@ -53,13 +49,7 @@ public final class ReencryptionHandler implements PathHandler {
     }
   }
 
-  private static void requireMethod(RawRequest request, String method) {
-    if (!request.method().equals(method)) {
-      throw ApiErrors.methodNotAllowed();
-    }
-  }
-
-  private Response reencrypt() throws SpiException, InterruptedException {
+  private Response runPass() throws SpiException, InterruptedException {
     ObjectValue keysBefore = keys.requireSame();
     Reencryption.Pass pass = reencryption.run();
     ObjectValue.Builder response = ObjectValue.builder().put("rewritten", pass.rewritten());

@@ -7,7 +7,6 @@ import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Consistency;
@@ -19,6 +18,8 @@ import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /// Handles `/binnacle/status`, `/binnacle/backup`, `/binnacle/defragment` and `/binnacle/compact`.
 /// Thread-safe.
-public final class StoreMaintenanceHandler implements PathHandler {
+public final class StoreMaintenanceHandler {
   private static final Logger LOG = LoggerFactory.getLogger(StoreMaintenanceHandler.class);
 
   private final StorageBackend storage;
@@ -52,31 +53,17 @@ public final class StoreMaintenanceHandler implements PathHandler {
     this.writeKeys = writeKeys;
   }
 
-  @Override
-  public Optional<Response> answer(RawRequest request) {
-    try {
-      return switch (request.path()) {
-        case "/binnacle/status" -> Optional.of(status(request));
-        case "/binnacle/backup" -> Optional.of(backup(request));
-        case "/binnacle/defragment" -> Optional.of(defragment(request));
-        case "/binnacle/compact" -> Optional.of(compact(request));
-        default -> Optional.empty();
-      };
-    } catch (StorageException e) {
-      throw StorageErrors.translate(e);
-    }
-  }
-
-  private static void requireMethod(RawRequest request, String method) {
-    if (!request.method().equals(method)) {
-      throw ApiErrors.methodNotAllowed();
-    }
+  public PathHandler routes() {
+    return new Router(
+        Route.get("/binnacle/status", _ -> status()),
+        Route.get("/binnacle/backup", _ -> backup()),
+        Route.post("/binnacle/defragment", _ -> defragment()),
+        Route.post("/binnacle/compact", call -> compact(call.request())));
   }
 
   /// Returns the status of the server and its store. Also works while the store is down, when
   /// operators need the status most.
-  private Response status(RawRequest request) {
-    requireMethod(request, "GET");
+  private Response status() {
     StorageHealth health = storage.health();
     ObjectValue.Builder response =
         ObjectValue.builder().put("node", identity.node()).put("version", identity.version());
@@ -141,8 +128,7 @@ public final class StoreMaintenanceHandler implements PathHandler {
     return NumberValue.of(duration.toNanos() / 1e9);
   }
 
-  private Response backup(RawRequest request) throws StorageException {
-    requireMethod(request, "GET");
+  private Response backup() throws StorageException {
     if (!storage.capabilities().contains(Capability.SNAPSHOTS)) {
       throw new StorageException(
           StorageException.Code.UNSUPPORTED,
@@ -164,14 +150,12 @@ public final class StoreMaintenanceHandler implements PathHandler {
         });
   }
 
-  private Response defragment(RawRequest request) throws StorageException {
-    requireMethod(request, "POST");
+  private Response defragment() throws StorageException {
     storage.maintenance().defragment();
     return JsonResponses.success();
   }
 
   private Response compact(RawRequest request) throws StorageException {
-    requireMethod(request, "POST");
     Optional<Long> requested = requestedRevision(request.body().read());
     long newest = storage.store().revision(Consistency.LINEARIZABLE);
     long revision = requested.orElse(newest);

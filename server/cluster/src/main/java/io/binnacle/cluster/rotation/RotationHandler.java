@@ -14,13 +14,14 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 import io.binnacle.transport.tls.PkiRotation;
 import io.binnacle.transport.tls.RotationPhase;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -28,7 +29,7 @@ import java.util.random.RandomGenerator;
 /// Handles `/binnacle/rotation`, which tells how far a rotation is, and the paths below it, which
 /// order its phases. A phase that comes too early is refused with 409; one that was ordered already
 /// changes nothing. Thread-safe.
-public final class RotationHandler implements PathHandler {
+public final class RotationHandler {
   public static final String PATH = "/binnacle/rotation";
 
   /// The parameter of `finish`: for how long no client may have used the old authority.
@@ -36,13 +37,6 @@ public final class RotationHandler implements PathHandler {
 
   /// As long as a watch of client-go lasts at most, so that every client has sent a request.
   public static final String DEFAULT_UNUSED_FOR = "10m";
-
-  private static final Map<String, RotationPhase> PHASES =
-      Map.of(
-          PATH + "/start", RotationPhase.STARTED,
-          PATH + "/switch", RotationPhase.SWITCHED,
-          PATH + "/finish", RotationPhase.FINISHED,
-          PATH + "/cancel", RotationPhase.CANCELED);
 
   private final RotationStore store;
   private final PkiRotation pki;
@@ -64,20 +58,25 @@ public final class RotationHandler implements PathHandler {
     this.random = random;
   }
 
-  @Override
-  public Optional<Response> answer(RawRequest request) {
-    Optional<RotationPhase> wanted = Optional.ofNullable(PHASES.get(request.path()));
-    if (wanted.isEmpty() && !request.path().equals(PATH)) {
-      return Optional.empty();
-    }
-    if (!request.method().equals(wanted.isPresent() ? "POST" : "GET")) {
-      throw ApiErrors.methodNotAllowed();
-    }
+  public PathHandler routes() {
+    return new Router(
+        Route.get(PATH, call -> respond(Optional.empty(), call.request())),
+        phaseRoute("/start", RotationPhase.STARTED),
+        phaseRoute("/switch", RotationPhase.SWITCHED),
+        phaseRoute("/finish", RotationPhase.FINISHED),
+        phaseRoute("/cancel", RotationPhase.CANCELED));
+  }
+
+  private Route phaseRoute(String subpath, RotationPhase phase) {
+    return Route.post(PATH + subpath, call -> respond(Optional.of(phase), call.request()));
+  }
+
+  private Response respond(Optional<RotationPhase> wanted, RawRequest request) {
     try {
       if (wanted.isPresent()) {
         order(wanted.get(), request);
       }
-      return Optional.of(new Response.Content(200, "application/json", JsonWriter.write(status())));
+      return new Response.Content(200, "application/json", JsonWriter.write(status()));
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     } catch (SpiException e) {

@@ -74,7 +74,7 @@ class StoredJoinTokensTest {
   }
 
   private int add(JoinToken token, Instant expiration) {
-    return post(tokens, StoredJoinTokens.PATH, token.toSecret(expiration));
+    return post(tokens.routes(), StoredJoinTokens.PATH, token.toSecret(expiration));
   }
 
   private int join(String token, String name, boolean storeOnly) {
@@ -131,6 +131,6 @@ class StoredJoinTokensTest {
     assertThat(add(TOKEN, NOW.plusSeconds(60))).isEqualTo(201);
 
     assertThat(add(TOKEN, NOW.plusSeconds(60))).isEqualTo(409);
-    assertThat(post(tokens, StoredJoinTokens.PATH, ObjectValue.empty())).isEqualTo(400);
+    assertThat(post(tokens.routes(), StoredJoinTokens.PATH, ObjectValue.empty())).isEqualTo(400);
   }
 }

@@ -47,12 +47,13 @@ class StoreMaintenanceHandlerTest {
   private final StorageQuota quota = new StorageQuota(storage, new QuotaSetting.Fixed(QUOTA));
   private final PathHandler store =
       new StoreMaintenanceHandler(
-          storage,
-          quota,
-          new StoreBackup(storage, IDENTITY, CLOCK, new Random(1)),
-          IDENTITY,
-          ObjectValue::empty);
-  private final PathHandler members = new MembershipHandler(storage);
+              storage,
+              quota,
+              new StoreBackup(storage, IDENTITY, CLOCK, new Random(1)),
+              IDENTITY,
+              ObjectValue::empty)
+          .routes();
+  private final PathHandler members = new MembershipHandler(storage).routes();
 
   private static RawRequest request(String method, String path, String body) {
     return new RawRequest(
@@ -250,11 +251,12 @@ class StoreMaintenanceHandlerTest {
   void aStoreWithoutSnapshotsOrThatIsClosedSaysSoInAStatus() {
     PathHandler memory =
         new StoreMaintenanceHandler(
-            storage.sound,
-            quota,
-            new StoreBackup(storage.sound, IDENTITY, CLOCK, new Random(1)),
-            IDENTITY,
-            ObjectValue::empty);
+                storage.sound,
+                quota,
+                new StoreBackup(storage.sound, IDENTITY, CLOCK, new Random(1)),
+                IDENTITY,
+                ObjectValue::empty)
+            .routes();
     refused(
         memory,
         "GET",

@@ -8,6 +8,7 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
@@ -45,7 +46,7 @@ final class TestNode {
   private final FileWatcher watcher;
   private final PeerTls peers;
   private final ClientCertificates clients;
-  private final RotationHandler handler;
+  private final PathHandler handler;
   private final RotationParticipant participant;
 
   TestNode(Path data, FakeMember storage, Clock clock, Meters meters) throws SpiException {
@@ -77,7 +78,7 @@ final class TestNode {
             oldClients::note);
     RotationStore store = new RotationStore(storage, storage::self);
     PkiRotation files = new PkiRotation(data, clock);
-    handler = new RotationHandler(store, files, oldClients, clock, new SecureRandom());
+    handler = new RotationHandler(store, files, oldClients, clock, new SecureRandom()).routes();
     participant =
         new RotationParticipant(
             store,

@@ -1,8 +1,6 @@
 package io.binnacle.observability.dashboard;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.OutcomeCounts;
 import io.binnacle.kernel.metrics.RecentRequests;
@@ -16,11 +14,12 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +27,7 @@ import java.util.function.Supplier;
 /// Handles `/binnacle/load`, which says how busy this server is, and `/binnacle/objects`, the
 /// number of objects by resource. The work for a response does not depend on the number of objects.
 /// Thread-safe.
-public final class FiguresHandler implements PathHandler {
+public final class FiguresHandler {
   private final RequestMetrics requests;
   private final ProcessFigures process;
   private final Supplier<Map<GroupVersionResource, Integer>> objectCounts;
@@ -41,21 +40,14 @@ public final class FiguresHandler implements PathHandler {
     this.objectCounts = objectCounts;
   }
 
-  @Override
-  public Optional<Response> answer(RawRequest request) {
-    Supplier<ObjectValue> figures;
-    switch (request.path()) {
-      case "/binnacle/load" -> figures = this::load;
-      case "/binnacle/objects" -> figures = this::objects;
-      default -> {
-        return Optional.empty();
-      }
-    }
-    if (!request.method().equals("GET")) {
-      throw ApiErrors.methodNotAllowed();
-    }
-    return Optional.of(
-        new Response.Content(200, "application/json", JsonWriter.write(figures.get())));
+  public PathHandler routes() {
+    return new Router(
+        Route.get("/binnacle/load", _ -> json(load())),
+        Route.get("/binnacle/objects", _ -> json(objects())));
+  }
+
+  private static Response json(ObjectValue body) {
+    return new Response.Content(200, "application/json", JsonWriter.write(body));
   }
 
   private ObjectValue load() {

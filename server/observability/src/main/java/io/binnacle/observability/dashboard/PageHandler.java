@@ -1,20 +1,18 @@
 package io.binnacle.observability.dashboard;
 
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.kernel.exchange.Header;
-import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.transport.http.Route;
+import io.binnacle.transport.http.Router;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /// Serves the page `/binnacle/ui` with its stylesheet and its script. Thread-safe.
-public final class PageHandler implements PathHandler {
+public final class PageHandler {
   private static final String ROOT = "/binnacle/ui";
 
   /// Nothing but the page's own files runs, whatever the names of objects contain.
@@ -28,34 +26,27 @@ public final class PageHandler implements PathHandler {
           new Header("X-Content-Type-Options", "nosniff"),
           new Header("Referrer-Policy", "no-referrer"));
 
-  private final Map<String, Response> files =
-      Map.of(
-          ROOT,
-          file("page.html", "text/html; charset=utf-8"),
-          ROOT + "/page.css",
-          file("page.css", "text/css; charset=utf-8"),
-          ROOT + "/page.js",
-          file("page.js", "text/javascript; charset=utf-8"),
-          // The page's links are relative to `/binnacle/`, so that they work behind any proxy.
-          ROOT + "/",
-          new Response.Content(
-              307, "text/plain", List.of(new Header("Location", "../ui")), List.of()));
+  private PageHandler() {}
 
-  private static Response file(String name, String contentType) {
+  public static PathHandler routes() {
+    Response redirect =
+        new Response.Content(
+            307, "text/plain", List.of(new Header("Location", "../ui")), List.of());
+    return new Router(
+        file(ROOT, "page.html", "text/html; charset=utf-8"),
+        file(ROOT + "/page.css", "page.css", "text/css; charset=utf-8"),
+        file(ROOT + "/page.js", "page.js", "text/javascript; charset=utf-8"),
+        // The page's links are relative to `/binnacle/`, so that they work behind any proxy.
+        Route.get(ROOT + "/", _ -> redirect));
+  }
+
+  private static Route file(String path, String name, String contentType) {
     try (InputStream stream = JarResource.open(PageHandler.class, name)) {
       byte[] content = stream.readAllBytes();
-      return new Response.Content(200, contentType, HEADERS, List.of(content));
+      return Route.get(
+          path, _ -> new Response.Content(200, contentType, HEADERS, List.of(content)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public Optional<Response> answer(RawRequest request) {
-    Optional<Response> file = Optional.ofNullable(files.get(request.path()));
-    if (file.isPresent() && !request.method().equals("GET")) {
-      throw ApiErrors.methodNotAllowed();
-    }
-    return file;
   }
 }
