@@ -17,7 +17,7 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ReconcileQueue;
@@ -29,20 +29,16 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Writes type errors in the expressions of ValidatingAdmissionPolicies into their status, as
 /// kube-controller-manager's validatingadmissionpolicy-status-controller does. Both can run at the
 /// same time, since they use the same field manager.
 public final class PolicyStatusController implements ServerController {
-  private static final Logger LOG = LoggerFactory.getLogger(PolicyStatusController.class);
 
   private static final GroupVersionResource POLICIES =
       new GroupVersionResource("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies");
@@ -67,9 +63,6 @@ public final class PolicyStatusController implements ServerController {
 
   /// The generation of each policy that was found to have no errors, by the uid of the policy.
   private Map<String, Long> errorFreeGenerations = new HashMap<>();
-
-  /// Why the status of a policy could not be written, by its name. Each reason is logged once.
-  private final Map<String, String> failures = new HashMap<>();
 
   /// @param resources the current resources, with whose schemas expressions are checked
   /// @param isLeader whether this server is the leader, which does the work
@@ -97,7 +90,7 @@ public final class PolicyStatusController implements ServerController {
   }
 
   @Override
-  public Outcome reconcile(ObjectKey key) {
+  public Outcome reconcile(ObjectKey key) throws SpiException {
     if (isLeader.getAsBoolean()) {
       checkChanged();
     }
@@ -106,9 +99,9 @@ public final class PolicyStatusController implements ServerController {
 
   /// Checks the policies whose specification changed since the last check. If the check of a policy
   /// fails, it is repeated the next time; the other policies are checked nevertheless.
-  private void checkChanged() {
+  private void checkChanged() throws SpiException {
     ResourceSnapshot snapshot = store.snapshot(policies, new ListVersion.Any(), Deadline.usual());
-    Set<String> failed = new HashSet<>();
+    Map<String, String> failures = new TreeMap<>();
     Map<String, Long> stillErrorFree = new HashMap<>();
     for (ObjectVersion version : snapshot.in("")) {
       ObjectValue policy = version.value();
@@ -130,21 +123,16 @@ public final class PolicyStatusController implements ServerController {
             writeStatus(name, generation, warnings);
           }
         } catch (RuntimeException failure) {
-          failed.add(name);
-          logOnce(name, String.valueOf(failure.getMessage()));
+          failures.put(name, String.valueOf(failure.getMessage()));
         }
       }
     }
-    failures.keySet().retainAll(failed);
     errorFreeGenerations = stillErrorFree;
-  }
-
-  private void logOnce(String policy, String reason) {
-    if (!reason.equals(failures.put(policy, reason))) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("policy", policy)
-          .addKeyValue("cause", reason)
-          .log("cannot write the status of a ValidatingAdmissionPolicy; trying again");
+    if (!failures.isEmpty()) {
+      throw new SpiException(
+          ErrorKind.UNAVAILABLE,
+          "POLICY_STATUS",
+          "cannot write the status of ValidatingAdmissionPolicies: " + failures);
     }
   }
 

@@ -2,7 +2,8 @@ package io.binnacle.aggregation;
 
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
@@ -17,8 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Keeps an APIService for each API that this server serves, as upstream's autoregistration does.
 /// Those of built-in resources are created and corrected once, when this server becomes the leader;
@@ -26,7 +25,6 @@ import org.slf4j.LoggerFactory;
 /// `kube-aggregator.kubernetes.io/automanaged` are left alone, except that all without a Service
 /// are marked as available.
 final class LocalApiServiceController implements ServerController {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalApiServiceController.class);
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final long NOT_LEADING = -1;
@@ -43,9 +41,6 @@ final class LocalApiServiceController implements ServerController {
 
   /// The generation of the catalog at the last resync.
   private volatile long seenGeneration = NOT_LEADING;
-
-  /// The failures that were logged last, so that the same ones are not logged again.
-  private Set<String> loggedFailures = Set.of();
 
   /// A change of one APIService.
   @FunctionalInterface
@@ -83,7 +78,7 @@ final class LocalApiServiceController implements ServerController {
 
   /// Creates, corrects and deletes APIServices.
   @Override
-  public Outcome reconcile(ObjectKey key) throws InterruptedException {
+  public Outcome reconcile(ObjectKey key) throws SpiException, InterruptedException {
     if (!isLeader.getAsBoolean()) {
       areBuiltInsReconciled = false;
       // Leadership may return before a resync notices that it was lost.
@@ -111,14 +106,14 @@ final class LocalApiServiceController implements ServerController {
         attempt(() -> markAsAvailable(apiService), failures);
       }
     }
-    if (!failures.isEmpty() && !failures.equals(loggedFailures)) {
-      LOG.atLevel(ShutdownLogging.failureLevel())
-          .addKeyValue("causes", failures)
-          .log("cannot create or update the APIServices of this server's own APIs; trying again");
+    if (!failures.isEmpty()) {
+      throw new SpiException(
+          ErrorKind.UNAVAILABLE,
+          "LOCAL_APISERVICES",
+          "cannot create or update the APIServices of this server's own APIs: " + failures);
     }
-    loggedFailures = failures;
-    areBuiltInsReconciled |= failures.isEmpty();
-    return failures.isEmpty() ? Outcome.DONE : Outcome.RETRY;
+    areBuiltInsReconciled = true;
+    return Outcome.DONE;
   }
 
   /// Makes a change. If it fails, for example because a webhook refuses it, the other changes are

@@ -72,7 +72,7 @@ final class KernelControllers {
             storage::dispatch,
             storage.servedDefinitions(),
             storage::isLeader,
-            time.clock()),
+            time),
         PostStartHook.CUSTOM_RESOURCE_CONTROLLERS);
     tasks.startController(
         "definition-deletion",

@@ -174,8 +174,7 @@ final class ServerStorage implements AutoCloseable {
                     new EndpointServiceResolver(dependencies.objects(), dependencies.random()),
                     WebhookUsers.none(),
                     CertificateDefectReporter.ofWebhooks(
-                        dependencies.metrics().kubernetesMeters()))),
-            dependencies.time());
+                        dependencies.metrics().kubernetesMeters()))));
     StoreRetries.whileUnavailable(
         () -> {
           definitions.start();

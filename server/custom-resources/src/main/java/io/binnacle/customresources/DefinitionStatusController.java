@@ -11,13 +11,13 @@ import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -47,11 +47,14 @@ public final class DefinitionStatusController implements ServerController {
   private final DefinitionStatusWriter writer;
   private final ServedDefinitions served;
   private final BooleanSupplier isLeader;
-  private final Clock clock;
+  private final ServerTime time;
   private final ResourceDefinition definitions;
 
   /// The stored definitions that this controller has read, by name.
   private final Map<String, KnownDefinition> knownDefinitions = new HashMap<>();
+
+  /// Whether a definition has changed since the current reconciliation began.
+  private volatile boolean isRoundOutdated;
 
   /// A stored definition that this controller has read.
   ///
@@ -92,20 +95,24 @@ public final class DefinitionStatusController implements ServerController {
       OperationDispatcher operations,
       ServedDefinitions served,
       BooleanSupplier isLeader,
-      Clock clock) {
+      ServerTime time) {
     this.catalog = catalog;
     this.store = store;
     this.writer = new DefinitionStatusWriter(operations);
     this.served = served;
     this.isLeader = isLeader;
-    this.clock = clock;
+    this.time = time;
     this.definitions = catalog.get().find(ServedDefinitions.DEFINITIONS).orElseThrow();
   }
 
   @Override
   public void subscribe(ReconcileQueue queue) {
     // A definition may become established only once this server serves it.
-    served.onChange(() -> queue.add(ALL));
+    served.onChange(
+        () -> {
+          isRoundOutdated = true;
+          queue.add(ALL);
+        });
   }
 
   /// Updates the definitions whose status is outdated. Those that are not established come first.
@@ -114,7 +121,7 @@ public final class DefinitionStatusController implements ServerController {
     if (!isLeader.getAsBoolean()) {
       return Outcome.DONE;
     }
-    long seen = served.changeCount();
+    isRoundOutdated = false;
     for (Unsettled definition : findUnsettled()) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -126,7 +133,8 @@ public final class DefinitionStatusController implements ServerController {
       updateStatus(definition.version(), definition.known());
       // After a start, all established definitions are assessed again, slowly: neither new ones nor
       // the server wait for that.
-      if (served.awaitChange(seen, PAUSE) != seen) {
+      time.pause(PAUSE);
+      if (isRoundOutdated) {
         break;
       }
     }
@@ -211,7 +219,7 @@ public final class DefinitionStatusController implements ServerController {
 
   private ObjectValue withStatus(ObjectVersion version, SchemaAssessment assessment) {
     ObjectValue definition = version.value();
-    Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    Instant now = time.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     ObjectValue checked = withSchemaConditions(definition, assessment, now);
     boolean sameNames =
         definition.object("spec", "names").equals(definition.object("status", "acceptedNames"));

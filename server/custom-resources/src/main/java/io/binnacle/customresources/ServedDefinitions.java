@@ -14,7 +14,6 @@ import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -97,14 +96,8 @@ public final class ServedDefinitions {
 
   private final ReentrantLock changeLock = new ReentrantLock();
 
-  /// Signalled for the tasks that follow all changes.
-  private final Condition changed;
-
   /// Signalled for the requests that wait for a change.
   private final Condition awaited = changeLock.newCondition();
-
-  /// How often [#served] was changed. Guarded by `changeLock`.
-  private long changes;
 
   /// The definitions that this server serves, by name.
   private final Map<String, ServedDefinition> served = new ConcurrentHashMap<>();
@@ -168,11 +161,7 @@ public final class ServedDefinitions {
   }
 
   public ServedDefinitions(
-      LiveCatalog catalog,
-      ObjectStore store,
-      CustomResourceConverterFactory converters,
-      ServerTime time) {
-    this.changed = time.idleCondition(changeLock);
+      LiveCatalog catalog, ObjectStore store, CustomResourceConverterFactory converters) {
     this.catalog = catalog;
     this.store = store;
     this.converters = converters;
@@ -443,8 +432,6 @@ public final class ServedDefinitions {
     changedNames.clear();
     changeLock.lock();
     try {
-      changes++;
-      changed.signalAll();
       awaited.signalAll();
     } finally {
       changeLock.unlock();
@@ -455,16 +442,6 @@ public final class ServedDefinitions {
   /// Adds a listener that is called when this server serves a change of any definition.
   void onChange(Runnable listener) {
     listeners.add(listener);
-  }
-
-  /// Returns the number of changes so far.
-  long changeCount() {
-    changeLock.lock();
-    try {
-      return changes;
-    } finally {
-      changeLock.unlock();
-    }
   }
 
   /// Returns whether this server serves a definition in the given form.
@@ -505,23 +482,6 @@ public final class ServedDefinitions {
     return Optional.ofNullable(served.get(name))
         .flatMap(ServedDefinition::deletionResource)
         .map(CustomResource::definition);
-  }
-
-  /// Waits until this server serves a change of any definition, or until the time has passed.
-  ///
-  /// @param seen an earlier result of [#changeCount]
-  /// @return the number of changes so far
-  long awaitChange(long seen, Duration longest) throws InterruptedException {
-    changeLock.lock();
-    try {
-      long remaining = longest.toNanos();
-      while (changes == seen && remaining > 0) {
-        remaining = changed.awaitNanos(remaining);
-      }
-      return changes;
-    } finally {
-      changeLock.unlock();
-    }
   }
 
   /// Returns a catalog that has a resource if any server stored its definition before this call:

@@ -18,7 +18,6 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.transport.webhook.EndpointServiceResolver;
 import io.binnacle.transport.webhook.WebhookClient;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +39,7 @@ final class DefinitionsFixture implements AutoCloseable {
           engine.catalog,
           store,
           new CustomResourceConverterFactory(
-              new WebhookClient(new EndpointServiceResolver(objects, new Random(7)))),
-          ServerTime.system());
+              new WebhookClient(new EndpointServiceResolver(objects, new Random(7)))));
   volatile boolean leads = true;
   private final List<Thread> threads = new ArrayList<>();
 
@@ -61,7 +59,7 @@ final class DefinitionsFixture implements AutoCloseable {
     runController(
         "status",
         new DefinitionStatusController(
-            engine.catalog, store, engine.operations, served, () -> leads, Clock.systemUTC()));
+            engine.catalog, store, engine.operations, served, () -> leads, ServerTime.system()));
     runController(
         "deletion",
         new InstanceDeletionController(
