@@ -6,6 +6,7 @@ import io.binnacle.backend.h2.log.Journal;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
+import io.binnacle.files.Fsync;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.LargeValues;
 import io.binnacle.mvcc.LiveDataQuota;
@@ -91,7 +92,7 @@ final class Engine {
     if (!Files.exists(tablesFile)) {
       // Created first: tables without this directory are the result of a restore.
       Files.createDirectories(journalDirectory);
-      Journal.forceDirectory(directory);
+      Fsync.force(directory);
     }
     Tables tables = Tables.open(directory);
     try {
@@ -101,7 +102,7 @@ final class Engine {
       Tables.Metadata metadata = tables.metadata();
       Journal.OpenResult openResult =
           Journal.open(journalDirectory, tablesFile, metadata.appliedFrame());
-      Journal.forceDirectory(directory);
+      Fsync.force(directory);
       LargeValues largeValues =
           LargeValues.in(
               directory,

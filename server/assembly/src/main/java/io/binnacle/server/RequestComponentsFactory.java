@@ -23,7 +23,6 @@ import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.AuditIds;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.request.RequestPipeline;
-import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.observability.dashboard.FiguresHandler;
 import io.binnacle.observability.dashboard.PageHandler;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
@@ -146,7 +145,6 @@ final class RequestComponentsFactory {
             keys.frontProxy(),
             new EndpointServiceResolver(server.client(), server.random()),
             CertificateDefectReporter.ofAggregatedApis(server.metrics().kubernetesMeters()),
-            new VirtualThreadScope(server.time()),
             server.featureMetrics().aggregation(),
             server.time());
     RequestPipeline pipeline =
@@ -204,13 +202,13 @@ final class RequestComponentsFactory {
     HealthReporter health = new HealthReporter(healthChecks(), sliMetrics);
     Supplier<String> authority = () -> address.get().getAuthority();
     return List.of(
-        new HealthAndMetricsHandler(health, server.metrics(), sliMetrics),
+        HealthAndMetricsHandler.routes(health, server.metrics(), sliMetrics),
         new PathIndex(server.catalog(), aggregation::remoteApis, health),
         new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
         openApi,
         new IssuerDiscovery(server.options().tokens(), keys.tokenSigner(), authority),
-        new PageHandler(),
-        new FiguresHandler(server.metrics().requests(), storage::objectCounts),
+        PageHandler.routes(),
+        new FiguresHandler(server.metrics().requests(), storage::objectCounts).routes(),
         request -> limits.answer(request, server.clock()));
   }
 

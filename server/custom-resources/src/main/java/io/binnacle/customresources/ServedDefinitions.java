@@ -1,6 +1,5 @@
 package io.binnacle.customresources;
 
-import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.catalog.LiveCatalog;
@@ -15,7 +14,6 @@ import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -35,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,9 +46,6 @@ import org.slf4j.LoggerFactory;
 public final class ServedDefinitions {
   static final GroupVersionResource DEFINITIONS =
       new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
-
-  /// The argument of [#awaitChange] for a caller that has seen no change yet.
-  static final long NO_CHANGE_SEEN = -1;
 
   private static final Logger LOG = LoggerFactory.getLogger(ServedDefinitions.class);
   private static final long POLL_SECONDS = 60;
@@ -68,6 +64,7 @@ public final class ServedDefinitions {
   private final ObjectStore store;
   private final CustomResourceConverterFactory converters;
   private final ResourceDefinition definitions;
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /// The groups of the built-in resources with their versions. No request reaches a custom resource
   /// in these versions.
@@ -99,14 +96,8 @@ public final class ServedDefinitions {
 
   private final ReentrantLock changeLock = new ReentrantLock();
 
-  /// Signalled for the tasks that follow all changes.
-  private final Condition changed;
-
   /// Signalled for the requests that wait for a change.
   private final Condition awaited = changeLock.newCondition();
-
-  /// How often [#served] was changed. Guarded by `changeLock`.
-  private long changes;
 
   /// The definitions that this server serves, by name.
   private final Map<String, ServedDefinition> served = new ConcurrentHashMap<>();
@@ -170,11 +161,7 @@ public final class ServedDefinitions {
   }
 
   public ServedDefinitions(
-      LiveCatalog catalog,
-      ObjectStore store,
-      CustomResourceConverterFactory converters,
-      ServerTime time) {
-    this.changed = time.idleCondition(changeLock);
+      LiveCatalog catalog, ObjectStore store, CustomResourceConverterFactory converters) {
     this.catalog = catalog;
     this.store = store;
     this.converters = converters;
@@ -445,12 +432,16 @@ public final class ServedDefinitions {
     changedNames.clear();
     changeLock.lock();
     try {
-      changes++;
-      changed.signalAll();
       awaited.signalAll();
     } finally {
       changeLock.unlock();
     }
+    listeners.forEach(Runnable::run);
+  }
+
+  /// Adds a listener that is called when this server serves a change of any definition.
+  void onChange(Runnable listener) {
+    listeners.add(listener);
   }
 
   /// Returns whether this server serves a definition in the given form.
@@ -459,12 +450,14 @@ public final class ServedDefinitions {
     return current != null && current.resourcesMatch(definition) && hasAcceptedNames(definition);
   }
 
-  /// Returns the definitions that are being deleted, without their schemas.
-  List<ObjectValue> terminating() {
-    return terminating.stream()
-        .flatMap(name -> Optional.ofNullable(served.get(name)).stream())
-        .map(ServedDefinition::withoutSchemas)
-        .toList();
+  /// Returns the names of the definitions that are being deleted.
+  Set<String> terminatingNames() {
+    return Set.copyOf(terminating);
+  }
+
+  /// Returns a definition without its schemas.
+  Optional<ObjectValue> find(String name) {
+    return Optional.ofNullable(served.get(name)).map(ServedDefinition::withoutSchemas);
   }
 
   /// Returns a definition without its schemas, if this server has it at a revision.
@@ -489,24 +482,6 @@ public final class ServedDefinitions {
     return Optional.ofNullable(served.get(name))
         .flatMap(ServedDefinition::deletionResource)
         .map(CustomResource::definition);
-  }
-
-  /// Waits until this server serves a change of any definition, or until the time has passed.
-  ///
-  /// @param seen the result of the last call; [#NO_CHANGE_SEEN] in the first call, which returns at
-  ///   once
-  /// @return the number of changes so far
-  long awaitChange(long seen, Duration longest) throws InterruptedException {
-    changeLock.lock();
-    try {
-      long remaining = longest.toNanos();
-      while (changes == seen && remaining > 0) {
-        remaining = changed.awaitNanos(remaining);
-      }
-      return changes;
-    } finally {
-      changeLock.unlock();
-    }
   }
 
   /// Returns a catalog that has a resource if any server stored its definition before this call:

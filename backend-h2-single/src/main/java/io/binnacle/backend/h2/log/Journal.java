@@ -1,10 +1,10 @@
 package io.binnacle.backend.h2.log;
 
+import io.binnacle.files.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -209,7 +209,7 @@ public final class Journal implements AutoCloseable {
         writeFully(next, zeros.clear().limit((int) Math.min(1 << 18, bytes - filled)), filled);
       }
       next.force(true);
-      forceDirectory(directory);
+      Fsync.force(directory);
     } catch (IOException e) {
       next.close();
       Files.deleteIfExists(file);
@@ -300,17 +300,6 @@ public final class Journal implements AutoCloseable {
   public void close() throws IOException {
     if (channel != null) {
       channel.close();
-    }
-  }
-
-  /// Makes the creation and renaming of files in a directory durable.
-  public static void forceDirectory(Path directory) throws IOException {
-    // Windows cannot open a directory as a file.
-    if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.binnacle.backend.h2.sql;
 
 import io.binnacle.backend.h2.log.DamagedFileException;
-import io.binnacle.backend.h2.log.Journal;
+import io.binnacle.files.Fsync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -161,7 +161,7 @@ final class H2Database {
   }
 
   private void reopen() throws SQLException, IOException {
-    Journal.forceDirectory(directory);
+    Fsync.force(directory);
     boolean mayCreate = false;
     connection = connect(NAME, mayCreate);
     writesPages = false;

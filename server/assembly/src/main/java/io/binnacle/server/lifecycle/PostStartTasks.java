@@ -1,5 +1,7 @@
 package io.binnacle.server.lifecycle;
 
+import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.ServerControllerRunner;
 import io.binnacle.kernel.time.ServerTime;
 import java.util.function.BooleanSupplier;
 
@@ -9,10 +11,15 @@ public record PostStartTasks(
     BackgroundTasks background,
     PostStartHooks hooks,
     BooleanSupplier stopRequested,
+    ServerControllerRunner controllers,
     ServerTime time) {
 
   public void start(String name, BackgroundTasks.Task task, PostStartHook... taskHooks) {
     Thread thread = background.start(name, task, time);
     hooks.markFinished(() -> stopRequested.getAsBoolean() || thread.isAlive(), taskHooks);
+  }
+
+  void startController(String name, ServerController controller, PostStartHook... taskHooks) {
+    start(name, () -> controllers.run(name, controller), taskHooks);
   }
 }

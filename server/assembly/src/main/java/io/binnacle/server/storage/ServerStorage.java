@@ -125,7 +125,7 @@ public final class ServerStorage implements AutoCloseable {
         List.of(
             current.requestHandler(),
             current.reencryptionHandler(),
-            new MembershipHandler(storage));
+            new MembershipHandler(storage).routes());
     // From here on a quorum is needed. Operators and metrics can tell by now that there is none.
     if (hadStore) {
       StoreOnlyData.requireNotStoreOnly(storage.store(), server.options().dataDirectory());
@@ -161,8 +161,8 @@ public final class ServerStorage implements AutoCloseable {
                 new WebhookClient(
                     new EndpointServiceResolver(server.objects(), server.random()),
                     WebhookUsers.none(),
-                    CertificateDefectReporter.ofWebhooks(server.metrics().kubernetesMeters()))),
-            server.time());
+                    CertificateDefectReporter.ofWebhooks(
+                        server.metrics().kubernetesMeters()))));
     StoreRetries.whileUnavailable(
         () -> {
           definitions.start();

@@ -2,7 +2,7 @@ package io.binnacle.server.storage;
 
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
-import io.binnacle.cluster.maintenance.ClusterWriteKeys;
+import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
 import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.maintenance.HistoryPurge;
 import io.binnacle.cluster.maintenance.LeaderChangeCounter;
@@ -44,7 +44,7 @@ public final class StoreMaintenance {
   private final Metrics metrics;
   private final HistoryPurge historyPurge;
   private final Supplier<Encryption> encryption;
-  private final ClusterWriteKeys writeKeys;
+  private final EncryptionKeyConsistencyCheck writeKeys;
   private final StoreBackup backup;
   private final BackupIdentity backupIdentity;
   private final ServerIdentity identity;
@@ -69,7 +69,8 @@ public final class StoreMaintenance {
     this.identity = identity;
     this.historyPurge = new HistoryPurge(storage, identity.node());
     this.encryption = encryption;
-    this.writeKeys = new ClusterWriteKeys(storage, identity.node(), encryption, KEY_REPORT_TIMEOUT);
+    this.writeKeys =
+        new EncryptionKeyConsistencyCheck(storage, identity.node(), encryption, KEY_REPORT_TIMEOUT);
     this.backup = new StoreBackup(storage, identity, clock, random);
     StoreMetrics.register(
         storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);
@@ -96,13 +97,15 @@ public final class StoreMaintenance {
   /// Returns the handler of the paths for operators, such as backups.
   public PathHandler requestHandler() {
     return new StoreMaintenanceHandler(
-        storage, quota, backup, identity, () -> encryption.get().writeKeys());
+            storage, quota, backup, identity, () -> encryption.get().writeKeys())
+        .routes();
   }
 
   /// Returns the handler that encrypts stored objects again.
   PathHandler reencryptionHandler() {
     return new ReencryptionHandler(
-        new Reencryption(storage.store(), encryption), writeKeys, historyPurge);
+            new Reencryption(storage.store(), encryption), writeKeys, historyPurge)
+        .routes();
   }
 
   /// Starts the background tasks; closing the result ends them.
