@@ -1,4 +1,4 @@
-# Three nodes of Binnacle. docs/install.md tells how they become a cluster.
+# Three nodes of Binnacle. docs/operations/install.md tells how they become a cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: binnacle

@@ -13,7 +13,7 @@ ip link set lo up || exit
 # The first process of a namespace ignores signals that it does not handle.
 trap 'exit 143' TERM INT
 
-# page NAME: takes the following blocks from docs/NAME.md.
+# page NAME: takes the following blocks from the page NAME, a path below docs/ without ".md".
 page() {
   PAGE=$1
 }

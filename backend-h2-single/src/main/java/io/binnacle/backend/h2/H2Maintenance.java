@@ -4,6 +4,7 @@ import io.binnacle.backend.h2.log.Journal;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
+import io.binnacle.files.Fsync;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
@@ -117,7 +118,7 @@ final class H2Maintenance implements Maintenance {
       tables.fill(rows, revision, leases);
       tables.checkpoint();
       tables.close();
-      Journal.forceDirectory(directory);
+      Fsync.force(directory);
     } catch (IOException e) {
       tables.abandon();
       Files.deleteIfExists(Tables.file(directory));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The folder for envtest, whose programs are started and polled as envtest does it.
 @Tag(Tier.FULL)
@@ -45,7 +47,7 @@ class EnvtestAssetsIT {
   @BeforeAll
   static void writeFolder() throws Exception {
     Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",tester,tester\n");
-    JarProcess.Ended ended = JarProcess.run(directory, "envtest-assets", "the assets");
+    ProcessResult ended = JarProcess.run(directory, "envtest-assets", "the assets");
     assertThat(ended.status()).as(ended.err()).isZero();
     assertThat(ended.out())
         .isEqualTo("export KUBEBUILDER_ASSETS='" + directory.resolve("the assets") + "'\n");
@@ -101,6 +103,23 @@ class EnvtestAssetsIT {
     etcd.destroyForcibly();
     assertThat(third.waitFor(SECONDS, TimeUnit.SECONDS)).isTrue();
     assertThat(third.exitValue()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"etcd", "kube-apiserver"})
+  void theMainClassesInScriptsOfEarlierReleasesStillWork(String program) throws Exception {
+    Path script = directory.resolve("earlier-" + program);
+    String current = Files.readString(Path.of(path(program)));
+    assertThat(current).contains("io.binnacle.cli.envtest.");
+    Files.writeString(
+        script, current.replace("io.binnacle.cli.envtest.", "io.binnacle.distribution.envtest."));
+
+    Process process =
+        new ProcessBuilder("sh", script.toString(), "--no-such-flag")
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("no-such-flag");
   }
 
   @Test

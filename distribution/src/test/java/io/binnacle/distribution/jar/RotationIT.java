@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.files.PemFile;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import io.binnacle.transport.tls.AuthorityHash;
-import io.binnacle.transport.tls.PemFile;
 import io.binnacle.transport.tls.ServingIdentity;
 import java.io.IOException;
 import java.net.URI;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The rotation of the authorities as `docs/certificates.md` describes it, while clients write.
+/// The rotation of the authorities as `docs/security/certificates.md` describes it, while clients write.
 @Tag(Tier.LONG)
 @Tag(Suite.OPERATIONS)
 class RotationIT {
@@ -199,12 +200,12 @@ class RotationIT {
     return List.of("--join", node("a").address(), "--token", token[0], "--ca-hash", token[1]);
   }
 
-  private JarProcess.Ended run(String... words) throws Exception {
+  private ProcessResult run(String... words) throws Exception {
     return JarProcess.run(folder, Map.of("BINNACLE_DATA_DIR", "a"), words);
   }
 
   private String output(String... words) throws Exception {
-    JarProcess.Ended ended = run(words);
+    ProcessResult ended = run(words);
     assertThat(ended.status()).as(ended.err()).isZero();
     return ended.out();
   }
@@ -216,9 +217,9 @@ class RotationIT {
   private String failure(String... words) throws Exception {
     List<String> all = new ArrayList<>(List.of("certs", "rotate"));
     all.addAll(List.of(words));
-    JarProcess.Ended ended = run(all.toArray(String[]::new));
+    ProcessResult ended = run(all.toArray(String[]::new));
     assertThat(ended.status()).as(ended.out()).isOne();
-    return ended.complaint();
+    return ended.errorLine();
   }
 
   private Path kubeconfig(String node) {

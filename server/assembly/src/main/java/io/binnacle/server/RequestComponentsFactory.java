@@ -5,6 +5,7 @@ import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
 import io.binnacle.audit.AuditLogFactory;
+import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.discovery.DiscoveryHandler;
 import io.binnacle.discovery.OpenApiHandler;
 import io.binnacle.kernel.access.AuthenticationChain;
@@ -22,9 +23,23 @@ import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.AuditIds;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.request.RequestPipeline;
-import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.observability.dashboard.FiguresHandler;
 import io.binnacle.observability.dashboard.PageHandler;
+import io.binnacle.server.authorization.ConfiguredAuthorizers;
+import io.binnacle.server.authorization.NodeAuthorization;
+import io.binnacle.server.authorization.StartupHealthAuthorizer;
+import io.binnacle.server.context.ServerContext;
+import io.binnacle.server.health.HealthAndMetricsHandler;
+import io.binnacle.server.health.ServerHealthChecks;
+import io.binnacle.server.lifecycle.PostStartHook;
+import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.request.CachedCollectionSizes;
+import io.binnacle.server.request.MemoryAwareDispatcher;
+import io.binnacle.server.request.PathIndex;
+import io.binnacle.server.request.RequestComponents;
+import io.binnacle.server.request.RequestLimits;
+import io.binnacle.server.request.Tracing;
+import io.binnacle.server.storage.ServerStorage;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
 import io.binnacle.transport.tls.ClientCertificates;
@@ -38,8 +53,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -51,21 +66,15 @@ final class RequestComponentsFactory {
   private final ServerKeys keys;
   private final RequestLimits limits;
   private final Supplier<URI> address;
-  private final BooleanSupplier memoryIsShort;
 
   /// @param storage need not be open yet
   /// @param address returns the current URL of the server
   RequestComponentsFactory(
-      ServerContext server,
-      ServerStorage storage,
-      ServerKeys keys,
-      Supplier<URI> address,
-      BooleanSupplier memoryIsShort) {
+      ServerContext server, ServerStorage storage, ServerKeys keys, Supplier<URI> address) {
     this.server = server;
     this.storage = storage;
     this.keys = keys;
     this.address = address;
-    this.memoryIsShort = memoryIsShort;
     this.limits =
         new RequestLimits(
             server.options().flowControl(),
@@ -115,11 +124,15 @@ final class RequestComponentsFactory {
         new AuthorizationChain(
             nodes::authorizers,
             List.of(new StartupHealthAuthorizer(server.lifecycle()::hasStarted)));
+    Predicate<ClusterDefault> isEnabled =
+        clusterDefault ->
+            switch (clusterDefault) {
+              case CONTROLLERS -> storage.runsDefaultControllers();
+              case NODE_AUTHORIZATION -> nodes.isEnabled();
+            };
     AdmissionChain admission =
         new AdmissionChain(
-            server
-                .extensions()
-                .startAdmission(authorization, storage::runsDefaultControllers, nodes::isEnabled),
+            server.extensions().startAdmission(authorization, isEnabled),
             new AdmissionObjectConverter(
                 server.catalog(), server.objects()::get, server.objects()::getCached),
             server.metrics().admission());
@@ -132,14 +145,14 @@ final class RequestComponentsFactory {
             keys.frontProxy(),
             new EndpointServiceResolver(server.client(), server.random()),
             CertificateDefectReporter.ofAggregatedApis(server.metrics().kubernetesMeters()),
-            new VirtualThreadScope(server.time()),
             server.featureMetrics().aggregation(),
             server.time());
     RequestPipeline pipeline =
         new RequestPipeline(
             authentication,
             authorization,
-            new MemoryAwareDispatcher(storage::dispatch, memoryIsShort, ServerContext.SELF),
+            new MemoryAwareDispatcher(
+                storage::dispatch, server.memoryShortage(), ServerContext.SELF),
             List.of(storage::answerJoinRequest),
             aggregation,
             Stream.concat(ownPaths(aggregation).stream(), otherPaths.stream()).toList(),
@@ -189,13 +202,13 @@ final class RequestComponentsFactory {
     HealthReporter health = new HealthReporter(healthChecks(), sliMetrics);
     Supplier<String> authority = () -> address.get().getAuthority();
     return List.of(
-        new HealthAndMetricsHandler(health, server.metrics(), sliMetrics),
+        HealthAndMetricsHandler.routes(health, server.metrics(), sliMetrics),
         new PathIndex(server.catalog(), aggregation::remoteApis, health),
         new DiscoveryHandler(server.catalog()::established, aggregation::remoteApis, authority),
         openApi,
         new IssuerDiscovery(server.options().tokens(), keys.tokenSigner(), authority),
-        new PageHandler(),
-        new FiguresHandler(server.metrics().requests(), storage::objectCounts),
+        PageHandler.routes(),
+        new FiguresHandler(server.metrics().requests(), storage::objectCounts).routes(),
         request -> limits.answer(request, server.clock()));
   }
 

@@ -18,6 +18,30 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.request.PathHandler;
+import io.binnacle.server.context.FeatureMetrics;
+import io.binnacle.server.context.MemoryShortage;
+import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.health.HealthAndMetricsHandler;
+import io.binnacle.server.health.ServerHealthChecks;
+import io.binnacle.server.health.StorageHealthChecks;
+import io.binnacle.server.lifecycle.BackgroundTasks;
+import io.binnacle.server.lifecycle.ServerLifecycle;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.lifecycle.StartProgress;
+import io.binnacle.server.lifecycle.StoreRetries;
+import io.binnacle.server.options.ServerEnvironment;
+import io.binnacle.server.options.ServerNames;
+import io.binnacle.server.options.ServerOptions;
+import io.binnacle.server.pki.CertificateRenewalTask;
+import io.binnacle.server.pki.ServerCertificates;
+import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.pki.ServerRotation;
+import io.binnacle.server.pki.SharedStoreAuthority;
+import io.binnacle.server.storage.EtcdEndpointLifecycle;
+import io.binnacle.server.storage.ServerStorage;
+import io.binnacle.server.storage.StartupErrors;
+import io.binnacle.server.storage.StoreMaintenance;
+import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Leadership;
@@ -55,6 +79,7 @@ final class StoreOnlyServer implements NodeServer {
   private final FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
   private final BackgroundTasks background = new BackgroundTasks();
   private final List<AutoCloseable> runningParts = new CopyOnWriteArrayList<>();
+  private final MemoryShortage memoryShortage = new MemoryShortage();
   private final ServerLifecycle lifecycle = new ServerLifecycle(this::stopParts);
 
   /// Part of the context of every plugin. It never has objects here.
@@ -64,7 +89,6 @@ final class StoreOnlyServer implements NodeServer {
   private final Extensions extensions;
   private volatile Optional<StorageBackend> startedStore = Optional.empty();
   private volatile Map<String, URI> endpointAddresses = Map.of();
-  private volatile BooleanSupplier memoryIsShort = () -> false;
   private volatile URI address;
 
   private StoreOnlyServer(ServerOptions options, PluginRegistry plugins) {
@@ -91,8 +115,11 @@ final class StoreOnlyServer implements NodeServer {
       ServerOptions options, PluginRegistry plugins, PathHandler processPaths)
       throws StartException {
     StoreOnlyServer server = new StoreOnlyServer(options, plugins);
-    server.lifecycle.begin(() -> server.listen(processPaths));
-    return server;
+    return server.lifecycle.begin(
+        () -> {
+          server.listen(processPaths);
+          return server;
+        });
   }
 
   /// Listens before the store starts: a node whose port is in use must not become a member.
@@ -116,7 +143,7 @@ final class StoreOnlyServer implements NodeServer {
                 clock,
                 metrics::recordClientCertificate,
                 rotation::noteClient),
-            new HealthAndMetricsHandler(
+            HealthAndMetricsHandler.routes(
                 new HealthReporter(healthChecks(backend), sliMetrics), metrics, sliMetrics),
             processPaths,
             new StartupErrors(backend, System::nanoTime));
@@ -175,7 +202,7 @@ final class StoreOnlyServer implements NodeServer {
         StoreOnlyData.requireNoObjects(backend.store(), data);
         StoreOnlyData.mark(data);
       }
-      etcd.start(backend, Optional.empty(), () -> memoryIsShort.getAsBoolean(), metrics, random);
+      etcd.start(backend, Optional.empty(), memoryShortage, metrics, random);
       endpointAddresses = etcd.addresses();
       StoreMaintenance maintenance =
           new StoreMaintenance(
@@ -196,10 +223,10 @@ final class StoreOnlyServer implements NodeServer {
                   tokens,
                   data.resolve("pki"),
                   clock),
-              tokens,
+              tokens.routes(),
               maintenance.requestHandler(),
               rotation.requestHandler(random),
-              new MembershipHandler(backend)));
+              new MembershipHandler(backend).routes()));
       // Before the quorum, so that the command `status` can tell what the node waits for.
       keys.writeAdminKubeconfig(options, address);
       progress.enter("waiting for a quorum");
@@ -233,8 +260,8 @@ final class StoreOnlyServer implements NodeServer {
   }
 
   @Override
-  public void refuseDataWhen(BooleanSupplier memoryShortage) {
-    memoryIsShort = memoryShortage;
+  public void refuseDataWhen(BooleanSupplier isShort) {
+    memoryShortage.setCondition(isShort);
   }
 
   @Override

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandEnvironment;
-import io.binnacle.cli.command.CommandLineInterface;
-import io.binnacle.cli.command.ServerStarter;
-import io.binnacle.cli.command.ServerStarter.RunningServer;
+import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.cli.command.server.ServerStarter.RunningServer;
+import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.server.StartException;
+import io.binnacle.server.lifecycle.StartException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/// The procedures of `docs/upgrades.md`, between the last release and the built jar. The load is
+/// The procedures of `docs/operations/upgrades.md`, between the last release and the built jar. The load is
 /// `go/clientgo/steady`.
 @Tag(Tier.LONG)
 @Tag(Suite.OPERATIONS)

@@ -1,13 +1,12 @@
 package io.binnacle.cli.embedded;
 
-import io.binnacle.cli.command.EmbeddedSettings;
 import io.binnacle.cli.process.JarLocation;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.server.BinnacleServer;
-import io.binnacle.server.ServerEnvironment;
+import io.binnacle.server.options.ServerEnvironment;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.request.PathHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,13 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LogLevelHandlerTest {
   private static final String PATH = LogLevelHandler.PATH;
-  private static final String SENDER = "io.binnacle.backend.raft.peer.SnapshotSender";
+  private static final String SENDER = "io.binnacle.backend.raft.peer.transfer.SnapshotSender";
   private static final String WATCHER = "io.binnacle.kernel.registry.Watcher";
   private static final String RATIS = "org.apache.ratis.server.RaftServer";
   private static final String JETTY = "org.eclipse.jetty.server.HttpChannel";
 
   private final LoggerContext context = startedAtInfo();
-  private final LogLevelHandler handler = new LogLevelHandler(context);
+  private final PathHandler handler = new LogLevelHandler(context).routes();
 
   private static LoggerContext startedAtInfo() {
     LoggerContext context = new LoggerContext();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Clients reach three nodes through the balancers of `examples/load-balancer`, and by a name with
 /// three addresses. Then their node dies, or their balancer. Prints the figures of
-/// `docs/load-balancing.md`, and fails when a client that should recover does not.
+/// `docs/operations/load-balancing.md`, and fails when a client that should recover does not.
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag(Tier.LONG)
 @Tag(Suite.OPERATIONS)

@@ -15,9 +15,10 @@ import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.cli.configuration.Configuration;
 import io.binnacle.cli.configuration.ConfigurationFile;
 import io.binnacle.encryption.EncryptionConfiguration;
+import io.binnacle.files.PemFile;
 import io.binnacle.files.TextFile;
 import io.binnacle.observability.tracing.TracingConfiguration;
-import io.binnacle.server.AuthorizationConfiguration;
+import io.binnacle.server.authorization.AuthorizationConfiguration;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -27,7 +28,6 @@ import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Checkout;
 import io.binnacle.transport.tls.AuthorityRotation;
-import io.binnacle.transport.tls.PemFile;
 import io.binnacle.transport.webhook.WebhookUsers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class FileParsers {
     return List.of(
         Parser.ofDocument("configuration", FileParsers::configuration),
         Parser.ofDocument(
-            "admission-file", input -> call("cli.command.AdmissionControlFile.read", file(input))),
+            "admission-file", input -> call("cli.settings.AdmissionControlFile.read", file(input))),
         Parser.ofDocument(
             "audit-policy", input -> call("audit.AuditPolicyReader.read", file(input))),
         Parser.ofDocument("authentication-file", FileParsers::authentication),
@@ -103,7 +103,7 @@ final class FileParsers {
   }
 
   static ObjectValue object(byte[] input) throws Throwable {
-    return (ObjectValue) call("server.ObjectFile.parse", "input", input);
+    return (ObjectValue) call("server.options.ObjectFile.parse", "input", input);
   }
 
   private static Object configuration(byte[] input) throws Throwable {
