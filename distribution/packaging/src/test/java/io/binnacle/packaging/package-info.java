@@ -1,5 +1,5 @@
-/// Installs or unpacks what the module builds, and runs it as `docs/operations/install.md` says. The tests
-/// need root, for namespaces in which nothing reaches this machine's own system.
+/// Installs or unpacks what the module builds, and runs it as `docs/operations/install.md` says.
+/// The tests need root, for namespaces in which nothing reaches this machine's own system.
 @NullMarked
 package io.binnacle.packaging;
 

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The rotation of the authorities as `docs/security/certificates.md` describes it, while clients write.
+/// The rotation of the authorities as `docs/security/certificates.md` describes it, while clients
+/// write.
 @Tag(Tier.LONG)
 @Tag(Suite.OPERATIONS)
 class RotationIT {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Helm installs the charts of well-known applications on hollow nodes, as `docs/guides/hollow-nodes.md` tells.
-/// `-Donly` is a pattern for the names in `applications.yaml`.
+/// Helm installs the charts of well-known applications on hollow nodes, as
+/// `docs/guides/hollow-nodes.md` tells. `-Donly` is a pattern for the names in `applications.yaml`.
 @Tag(Tier.LONG)
 @Tag(Suite.CHARTS)
 class ChartsIT {

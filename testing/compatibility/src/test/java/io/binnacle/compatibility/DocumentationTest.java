@@ -77,7 +77,8 @@ class DocumentationTest {
     for (Path file : FILES) {
       if (SOURCE_FILE.matcher(nameOf(file)).matches()) {
         String text = Files.readString(file);
-        for (String link : text.contains("docs/") ? find(PAGE_IN_SOURCE, text) : List.<String>of()) {
+        for (String link :
+            text.contains("docs/") ? find(PAGE_IN_SOURCE, text) : List.<String>of()) {
           if (!exists(Checkout.resolve("README.md"), link)) {
             broken.add(file + ": " + link);
           }
@@ -91,7 +92,8 @@ class DocumentationTest {
   void theIndexListsEveryPage() throws IOException {
     List<String> listed = new ArrayList<>(List.of("README.md"));
     listed.addAll(linksOf(MarkdownPage.read(Checkout.resolve("docs/README.md"))));
-    for (String link : linksOf(MarkdownPage.read(Checkout.resolve("docs/design/decisions/README.md")))) {
+    for (String link :
+        linksOf(MarkdownPage.read(Checkout.resolve("docs/design/decisions/README.md")))) {
       listed.add("design/decisions/" + link);
     }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/// The procedures of `docs/operations/upgrades.md`, between the last release and the built jar. The load is
-/// `go/clientgo/steady`.
+/// The procedures of `docs/operations/upgrades.md`, between the last release and the built jar. The
+/// load is `go/clientgo/steady`.
 @Tag(Tier.LONG)
 @Tag(Suite.OPERATIONS)
 class UpgradeIT {

@@ -19,7 +19,8 @@ public final class HealthAndMetricsHandler {
   private HealthAndMetricsHandler() {}
 
   /// As in kube-apiserver, these paths accept every method.
-  public static PathHandler routes(HealthReporter health, Metrics metrics, HealthcheckMetrics sliMetrics) {
+  public static PathHandler routes(
+      HealthReporter health, Metrics metrics, HealthcheckMetrics sliMetrics) {
     List<Route> routes = new ArrayList<>();
     routes.add(
         Route.any("/metrics", _ -> new Response.Content(200, METRICS_TYPE, metrics.scrape())));

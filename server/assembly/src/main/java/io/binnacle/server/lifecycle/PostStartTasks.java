@@ -19,7 +19,8 @@ public record PostStartTasks(
     hooks.markFinished(() -> stopRequested.getAsBoolean() || thread.isAlive(), taskHooks);
   }
 
-  public void startController(String name, ServerController controller, PostStartHook... taskHooks) {
+  public void startController(
+      String name, ServerController controller, PostStartHook... taskHooks) {
     start(name, () -> controllers.run(name, controller), taskHooks);
   }
 }

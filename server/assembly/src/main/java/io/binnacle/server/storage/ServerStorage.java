@@ -161,8 +161,7 @@ public final class ServerStorage implements AutoCloseable {
                 new WebhookClient(
                     new EndpointServiceResolver(server.objects(), server.random()),
                     WebhookUsers.none(),
-                    CertificateDefectReporter.ofWebhooks(
-                        server.metrics().kubernetesMeters()))));
+                    CertificateDefectReporter.ofWebhooks(server.metrics().kubernetesMeters()))));
     StoreRetries.whileUnavailable(
         () -> {
           definitions.start();
