@@ -105,7 +105,7 @@ public final class Walkthrough implements AutoCloseable {
         "JAVA_TOOL_OPTIONS",
         String.join(" ", JarServer.SHORT_LIVED),
         (given, ours) -> given + " " + ours);
-    for (Path tool : List.of(ExampleBuild.maven(), Path.of(JarProcess.java()))) {
+    for (Path tool : List.of(ExampleBuild.maven(), Path.of(JarServer.command().getFirst()))) {
       environment.merge(
           "PATH", "" + tool.getParent(), (given, ours) -> ours + File.pathSeparator + given);
     }
