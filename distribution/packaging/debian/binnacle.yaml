@@ -1,4 +1,4 @@
-# The configuration of binnacle.service. Every flag of "binnacle server --help" is a key here.
+# The configuration of binnacle.service. Every flag of "binnacle server --help-all" is a key here.
 # After a change: binnacle config check && systemctl restart binnacle
 
 data-dir: /var/lib/binnacle

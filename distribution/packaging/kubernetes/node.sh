@@ -9,7 +9,7 @@ entrance=/run/binnacle/entrance
 case ${1-} in
   wait)
     if [ -z "$(ls -A "$BINNACLE_DATA_DIR/store" 2> /dev/null)" ]; then
-      echo 'this node has no data; waiting for "node.sh init" or "node.sh join" (docs/operations/install.md)'
+      echo 'this server has no data; waiting for "node.sh init" or "node.sh join" (docs/operations/install.md)'
       # The first process of a container ignores signals that it does not handle.
       trap 'exit 1' TERM
       until [ -s $entrance ]; do sleep 1; done

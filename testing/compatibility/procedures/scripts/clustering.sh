@@ -26,7 +26,7 @@ join=(server --data-dir tmp/d --secure-port 6446 --peer-port 2383 --join https:/
 explained 'there already is a member "NAME"' binnacle "${join[@]}" --name b --token "$token" --ca-hash "$hash"
 explained '--ca-hash: expected a CA with the hash X, but HOST:PORT presents Y' \
   binnacle "${join[@]}" --name d --token "$token" --ca-hash "sha256:$(printf '%064d' 0)"
-explained '--token: URL refuses it' binnacle "${join[@]}" --name d --token abcdef.0123456789abcdef --ca-hash "$hash"
+explained '--token: URL rejected the token' binnacle "${join[@]}" --name d --token abcdef.0123456789abcdef --ca-hash "$hash"
 read -r token hash < <(binnacle member token --data-dir DATA)
 quietly binnacle "${join[@]}" --name d --token "$token" --ca-hash "$hash" --learner
 explained 'the token was used by node "NAME" already' binnacle server --name e --data-dir tmp/e --secure-port 0 \
@@ -50,7 +50,7 @@ for node in a b c; do
   prints "\"self\":\"$node\"" kubectl --kubeconfig all.kubeconfig --context "admin@binnacle/$node" get --raw /binnacle/members
 done
 stop tmp/a
-prints 'the node "a" does not answer' binnacle kubeconfig add-nodes maker.kubeconfig --data-dir tmp/b
+prints 'server "a" is not responding' binnacle kubeconfig add-nodes maker.kubeconfig --data-dir tmp/b
 prints 'maker' kubectl --kubeconfig maker.kubeconfig --context maker@binnacle/c auth whoami
 page operations/troubleshooting
 explained 'DIR belongs to a member of a cluster' binnacle dev --data-dir tmp/a

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /// The configuration of EventRateLimit: kube-apiserver's `Configuration` of the group
 /// `eventratelimit.admission.k8s.io`.
 ///
-/// @param limits an Event must be within all of them
+/// @param limits the rate limits; an Event must be within all of them
 record EventRateSettings(List<Limit> limits) {
   EventRateSettings {
     if (limits.isEmpty()) {
@@ -18,11 +18,10 @@ record EventRateSettings(List<Limit> limits) {
 
   /// A limit for each bucket of Events.
   ///
-  /// @param type what the Events of a bucket have in common: `Server`, `Namespace`, `User` or
-  ///   `SourceAndObject`
-  /// @param qps how many Events are allowed in a second
-  /// @param burst how many are allowed at once, after a time without
-  /// @param cacheSize the number of buckets that are kept; 0 for the default
+  /// @param type what the limit applies to: `Server`, `Namespace`, `User` or `SourceAndObject`
+  /// @param qps the number of Events allowed per second
+  /// @param burst the number of Events allowed in a burst
+  /// @param cacheSize the number of buckets to keep; 0 selects the default
   record Limit(
       String type, @Default("0") int qps, @Default("0") int burst, @Default("0") int cacheSize) {
     Limit {

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /// The configuration of ImagePolicyWebhook, in the form of kube-apiserver's file.
+///
+/// @param imagePolicy the webhook settings
 record ImagePolicySettings(ImagePolicy imagePolicy) {
   private static final long DEFAULT = 0;
   private static final long DISABLED = -1;
@@ -13,12 +15,13 @@ record ImagePolicySettings(ImagePolicy imagePolicy) {
 
   /// The numbers may be 0 for the default, and -1 for none.
   ///
-  /// @param kubeConfigFile a kubeconfig file that names the webhook and the credentials for it
-  /// @param allowTtl for how many seconds an approval is cached, by default 300
-  /// @param denyTtl for how many seconds a denial is cached, by default 30
-  /// @param retryBackoff the milliseconds before the first repetition of a failed call, by default
-  ///   500
-  /// @param defaultAllow whether images are allowed when the webhook cannot be reached
+  /// @param kubeConfigFile a kubeconfig with the webhook's address and credentials
+  /// @param allowTtl how long to cache an approval, in seconds; 0 means 300, and -1 disables
+  ///   caching
+  /// @param denyTtl how long to cache a denial, in seconds; 0 means 30, and -1 disables caching
+  /// @param retryBackoff the delay before the first retry, in milliseconds; 0 means 500, and -1
+  ///   means none
+  /// @param defaultAllow whether to allow images when the webhook is unreachable
   record ImagePolicy(
       Path kubeConfigFile,
       @Default("0") long allowTtl,

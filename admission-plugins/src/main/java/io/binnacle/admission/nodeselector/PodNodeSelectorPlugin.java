@@ -14,9 +14,9 @@ public final class PodNodeSelectorPlugin implements Plugin {
 
   /// The configuration of the plugin.
   ///
-  /// @param podNodeSelectorPluginConfig labels such as `zone=west,disk=ssd`: under
-  ///   `cluster-default-node-selector` those for pods of namespaces that name none, and under the
-  ///   name of a namespace those that its pods may select
+  /// @param podNodeSelectorPluginConfig node selectors such as `zone=west,disk=ssd`. The key
+  ///   `cluster-default-node-selector` sets the default for namespaces without a selector. Any
+  ///   other key is a namespace, and limits the labels that its Pods can select
   record PodNodeSelectorSettings(Map<String, String> podNodeSelectorPluginConfig) {
 
     /// @throws IllegalArgumentException when a value does not have the form of labels

@@ -6,10 +6,17 @@ import java.util.Optional;
 
 /// The configuration of the plugin, with the members of upstream's `PodSecurityConfiguration`.
 ///
-/// @param defaults what applies to namespaces without labels; by default everything is allowed
-/// @param exemptions requests that are not checked
+/// @param defaults the policy for namespaces without Pod Security labels; by default, everything is
+///   allowed
+/// @param exemptions the requests that are not checked
 record PodSecuritySettings(Optional<Defaults> defaults, Optional<Exemptions> exemptions) {
 
+  /// @param enforce the level whose violations are rejected
+  /// @param enforceVersion the policy version for `enforce`
+  /// @param audit the level whose violations are recorded in the audit log
+  /// @param auditVersion the policy version for `audit`
+  /// @param warn the level whose violations cause a warning
+  /// @param warnVersion the policy version for `warn`
   record Defaults(
       @Default("privileged") Level enforce,
       @Default("latest") String enforceVersion,
@@ -41,6 +48,10 @@ record PodSecuritySettings(Optional<Defaults> defaults, Optional<Exemptions> exe
 
   /// The requests that are not checked: those of some users, in some namespaces, and for pods with
   /// some RuntimeClasses.
+  ///
+  /// @param usernames the exempt users
+  /// @param namespaces the exempt namespaces
+  /// @param runtimeClasses the exempt RuntimeClasses
   record Exemptions(List<String> usernames, List<String> namespaces, List<String> runtimeClasses) {
     static final Exemptions NONE = new Exemptions(List.of(), List.of(), List.of());
 

@@ -6,6 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A toleration in the configuration or in an annotation, which API validation does not check.
+///
+/// @param key the taint key; empty matches all keys
+/// @param operator the comparison, such as `Equal` or `Exists`
+/// @param value the taint value
+/// @param effect the taint effect; empty matches all effects
+/// @param tolerationSeconds how long to tolerate a `NoExecute` taint; forever if unset
 record ConfiguredToleration(
     @Default("") String key,
     @Default("") String operator,

@@ -11,9 +11,10 @@ public final class PodTolerationRestrictionPlugin implements Plugin {
 
   /// The configuration of the plugin.
   ///
-  /// @param defaultTolerations what new pods tolerate if their namespace does not say it
-  /// @param whitelist what pods may tolerate if their namespace does not say it; everything if
-  ///   empty
+  /// @param defaultTolerations the tolerations added to new Pods, unless their namespace sets its
+  ///   own
+  /// @param whitelist the tolerations that Pods can have, unless their namespace sets its own;
+  ///   empty allows all
   record PodTolerationRestrictionSettings(
       List<ConfiguredToleration> defaultTolerations, List<ConfiguredToleration> whitelist) {}
 

@@ -15,7 +15,7 @@ public final class WebhookPlugin implements Plugin {
 
   /// The configuration of either plugin.
   ///
-  /// @param kubeConfigFile a kubeconfig whose users are the credentials for webhooks
+  /// @param kubeConfigFile a kubeconfig whose users provide the credentials for calling webhooks
   public record WebhookSettings(Optional<Path> kubeConfigFile) {}
 
   private record Factory(

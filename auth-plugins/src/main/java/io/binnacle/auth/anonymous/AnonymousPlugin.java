@@ -16,10 +16,10 @@ public final class AnonymousPlugin implements Plugin {
     return List.of(new Factory());
   }
 
-  /// @param configFile a file with an AuthenticationConfiguration, whose section `anonymous` may
-  ///   limit anonymous requests to some paths
-  /// @param enabled whether anonymous requests are accepted (`--anonymous-auth`); must not be set
-  ///   if the file has the section
+  /// @param configFile an AuthenticationConfiguration file, whose `anonymous` section can limit
+  ///   anonymous requests to certain paths
+  /// @param enabled whether to accept anonymous requests (`--anonymous-auth`); must be unset if the
+  ///   file has an `anonymous` section
   public record Configuration(Optional<Path> configFile, Optional<Boolean> enabled) {}
 
   private static final class Factory implements AuthenticatorFactory<Configuration> {

@@ -20,10 +20,17 @@ import java.util.stream.Stream;
 /// The configuration of the authenticator: either a file with an AuthenticationConfiguration, or
 /// the settings of one issuer, which are named after kube-apiserver's flags `--oidc-*`.
 ///
-/// @param configFile the file with the AuthenticationConfiguration
-/// @param usernamePrefix the prefix of user names; `-` for none. By default it is the issuer and
-///   `#`, or none for the claim `email`
-/// @param requiredClaims claims that must have these values
+/// @param configFile an AuthenticationConfiguration file, as an alternative to the other keys
+/// @param issuerUrl the HTTPS URL of the OIDC provider
+/// @param clientId the client ID that tokens must have as their audience
+/// @param caFile the CA bundle for the provider's certificate; defaults to Java's trusted CAs
+/// @param usernameClaim the claim to use as the username
+/// @param usernamePrefix the prefix for usernames; `-` disables it. Defaults to the issuer URL
+///   followed by `#`, or to no prefix for the claim `email`
+/// @param groupsClaim the claim to use as the user's groups
+/// @param groupsPrefix the prefix for group names
+/// @param signingAlgs the accepted signing algorithms
+/// @param requiredClaims the claims and values that tokens must contain
 public record OidcConfiguration(
     Optional<Path> configFile,
     Optional<String> issuerUrl,

@@ -14,12 +14,12 @@ public final class RequestHeaderPlugin implements Plugin {
     return List.of(new Factory());
   }
 
-  /// @param clientCaFile the CA certificates of front proxies
-  /// @param allowedNames the common names that these certificates may have; empty for any
-  /// @param usernameHeaders the headers with the user's name; the first one in the request is used
-  /// @param uidHeaders the headers with the user's UID; the first one in the request is used
-  /// @param groupHeaders the headers with the user's groups; all are used
-  /// @param extraHeadersPrefix the prefixes of the headers with the user's `extra`
+  /// @param clientCaFile the CA bundle for front proxy certificates
+  /// @param allowedNames the common names allowed in front proxy certificates; empty allows any
+  /// @param usernameHeaders the headers that contain the username; the first one present is used
+  /// @param uidHeaders the headers that contain the user's UID; the first one present is used
+  /// @param groupHeaders the headers that contain the user's groups; all are used
+  /// @param extraHeadersPrefix the prefixes of headers that contain extra user attributes
   public record Configuration(
       Path clientCaFile,
       List<String> allowedNames,

@@ -26,8 +26,7 @@ public final class ServiceAccountPlugin implements Plugin {
 
   /// The configuration; issuers, public keys and audiences come from the server.
   ///
-  /// @param lookup whether the tokens that kube-controller-manager creates are valid only as long
-  ///   as their Secrets contain them
+  /// @param lookup whether a legacy token is valid only while its Secret still contains it
   public record Configuration(@Default("true") boolean lookup) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(ServiceAccountPlugin.class);

@@ -14,8 +14,8 @@ public final class TokenFilePlugin implements Plugin {
     return List.of(new TokenFactory(), new PasswordFactory());
   }
 
-  /// @param file the file, with lines of `token,user,uid,"group1,group2"`, as kube-apiserver's
-  ///   `--token-auth-file` accepts them, or with passwords instead of tokens
+  /// @param file the credentials file. Each line is `token,user,uid,"group1,group2"`, with a
+  ///   password in place of the token for basic authentication
   public record Configuration(Path file) {}
 
   private static final class TokenFactory implements AuthenticatorFactory<Configuration> {

@@ -16,9 +16,9 @@ public final class TokenWebhookPlugin implements Plugin {
     return List.of(new Factory());
   }
 
-  /// @param configFile a kubeconfig file that names the webhook and the credentials for it
-  /// @param version the version of the TokenReviews that are sent
-  /// @param cacheTtl how long results are cached
+  /// @param configFile a kubeconfig with the webhook's address and credentials
+  /// @param version the TokenReview version to send: `v1` or `v1beta1`
+  /// @param cacheTtl how long to cache responses
   public record Configuration(
       Path configFile, @Default("v1beta1") String version, @Default("2m") Duration cacheTtl) {
     public Configuration {

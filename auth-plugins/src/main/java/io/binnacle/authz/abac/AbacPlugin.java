@@ -16,7 +16,7 @@ public final class AbacPlugin implements Plugin {
     return List.of(new Factory());
   }
 
-  /// @param policyFile the file with a policy on each line; required
+  /// @param policyFile the policy file, with one policy per line; required
   public record Configuration(Optional<Path> policyFile) {}
 
   private static final class Factory implements AuthorizerFactory<Configuration> {

@@ -27,12 +27,14 @@ public final class WebhookPlugin implements Plugin {
   }
 
   /// @param name the webhook's name in metrics
-  /// @param kubeconfig the file with the webhook's address and the credentials for it; required
-  /// @param version the version of the SubjectAccessReviews: `v1` or `v1beta1`
+  /// @param kubeconfig a kubeconfig with the webhook's address and credentials; required
+  /// @param version the SubjectAccessReview version to send: `v1` or `v1beta1`
   /// @param timeout how long to wait for a response; at most 30 seconds
-  /// @param authorizedTtl how long to cache that a request is allowed; 0s to disable the cache
-  /// @param unauthorizedTtl how long to cache that a request is not allowed
-  /// @param matchConditions CEL expressions on `request`; the webhook is called only when all are
+  /// @param authorizedTtl how long to cache "authorized" responses; `0s` disables caching
+  /// @param unauthorizedTtl how long to cache "unauthorized" responses; `0s` disables caching
+  /// @param failurePolicy what to do if the webhook fails: consult the next authorizer, or deny the
+  ///   request
+  /// @param matchConditions CEL expressions on `request`; the webhook is called only if all are
   ///   true
   public record Configuration(
       @Default("default") String name,

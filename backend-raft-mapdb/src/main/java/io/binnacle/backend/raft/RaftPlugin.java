@@ -18,8 +18,8 @@ public final class RaftPlugin implements Plugin {
   ///
   /// @param compactionInterval the age at which old revisions are compacted; `PT0S` for no limit
   /// @param compactionRevisions the maximum number of revisions to keep; 0 for no limit
-  /// @param hashInterval the interval at which the hashes of the members' whole states are
-  ///   compared; `PT0S` for never
+  /// @param hashInterval how often the members compare hashes of their data; `PT0S` disables the
+  ///   check
   public record Config(
       @Default("PT5M") Duration compactionInterval,
       @Default("1000000") long compactionRevisions,

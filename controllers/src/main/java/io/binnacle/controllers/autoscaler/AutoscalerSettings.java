@@ -6,15 +6,16 @@ import java.time.Duration;
 
 /// The settings of the controller, named like the flags of kube-controller-manager.
 ///
-/// @param horizontalPodAutoscalerSyncPeriod how often the metrics of each autoscaler are read
-/// @param horizontalPodAutoscalerDownscaleStabilization how long the controller looks back: it does
-///   not scale down below the highest recommendation of this period. An autoscaler can override it
+/// @param horizontalPodAutoscalerSyncPeriod how often to read the metrics of each
+///   HorizontalPodAutoscaler (HPA)
+/// @param horizontalPodAutoscalerDownscaleStabilization the stabilization window: the controller
+///   does not scale below the highest recommendation in this period. An HPA can override it
 /// @param horizontalPodAutoscalerTolerance the minimum relative difference between a metric and its
-///   target that leads to scaling
-/// @param horizontalPodAutoscalerCpuInitializationPeriod for how long after its start the CPU usage
-///   of a pod is ignored while the pod is not ready
-/// @param horizontalPodAutoscalerInitialReadinessDelay the period after the start of a pod in which
-///   changes of its readiness count as its initial readiness
+///   target that triggers scaling
+/// @param horizontalPodAutoscalerCpuInitializationPeriod how long after a Pod starts its CPU usage
+///   is ignored while it is not ready
+/// @param horizontalPodAutoscalerInitialReadinessDelay how long after a Pod starts its readiness
+///   changes count as initial readiness
 public record AutoscalerSettings(
     @Default("15s") Duration horizontalPodAutoscalerSyncPeriod,
     @Default("5m") Duration horizontalPodAutoscalerDownscaleStabilization,

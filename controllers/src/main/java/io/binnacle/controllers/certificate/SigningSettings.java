@@ -11,7 +11,23 @@ import java.util.Optional;
 /// `clusterSigningCertFile` and `clusterSigningKeyFile`, which default to the server's own
 /// authority.
 ///
-/// @param clusterSigningDuration how long a certificate is valid at most
+/// @param clusterSigningCertFile the CA certificate for signers without their own; defaults to the
+///   cluster CA
+/// @param clusterSigningKeyFile the private key of that CA
+/// @param clusterSigningDuration the maximum lifetime of a signed certificate
+/// @param clusterSigningKubeletServingCertFile the CA certificate for
+///   `kubernetes.io/kubelet-serving`
+/// @param clusterSigningKubeletServingKeyFile the CA key for `kubernetes.io/kubelet-serving`
+/// @param clusterSigningKubeletClientCertFile the CA certificate for
+///   `kubernetes.io/kube-apiserver-client-kubelet`
+/// @param clusterSigningKubeletClientKeyFile the CA key for
+///   `kubernetes.io/kube-apiserver-client-kubelet`
+/// @param clusterSigningKubeApiserverClientCertFile the CA certificate for
+///   `kubernetes.io/kube-apiserver-client`
+/// @param clusterSigningKubeApiserverClientKeyFile the CA key for
+///   `kubernetes.io/kube-apiserver-client`
+/// @param clusterSigningLegacyUnknownCertFile the CA certificate for `kubernetes.io/legacy-unknown`
+/// @param clusterSigningLegacyUnknownKeyFile the CA key for `kubernetes.io/legacy-unknown`
 record SigningSettings(
     Optional<Path> clusterSigningCertFile,
     Optional<Path> clusterSigningKeyFile,

@@ -43,7 +43,7 @@ final class RootCertificatePublisher implements Controller {
 
   /// The settings, named as kube-controller-manager's flags.
   ///
-  /// @param rootCaFile the certificates to publish; the server's own authority if unset
+  /// @param rootCaFile the CA bundle to publish; defaults to the cluster CA
   record Settings(Optional<Path> rootCaFile) {}
 
   private RootCertificatePublisher(PluginContext context) {

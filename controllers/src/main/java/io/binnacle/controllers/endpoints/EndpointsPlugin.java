@@ -12,8 +12,7 @@ public final class EndpointsPlugin implements Plugin {
 
   /// The settings, named like the flags of kube-controller-manager.
   ///
-  /// @param endpointUpdatesBatchPeriod how long a change of a pod may wait, so that several are
-  ///   handled together
+  /// @param endpointUpdatesBatchPeriod how long to delay Pod changes in order to batch them
   public record Settings(@Default("0s") Duration endpointUpdatesBatchPeriod) {}
 
   @Override

@@ -6,9 +6,8 @@ import java.time.Duration;
 
 /// The settings of the controller, named like the flags of kube-controller-manager.
 ///
-/// @param maxEndpointsPerSlice the maximum number of endpoints in a slice
-/// @param endpointsliceUpdatesBatchPeriod how long a change of a pod may wait, so that several are
-///   handled together
+/// @param maxEndpointsPerSlice the maximum number of endpoints in an EndpointSlice
+/// @param endpointsliceUpdatesBatchPeriod how long to delay Pod changes in order to batch them
 public record EndpointSliceSettings(
     @Default("100") int maxEndpointsPerSlice,
     @Default("0s") Duration endpointsliceUpdatesBatchPeriod) {

@@ -18,8 +18,8 @@ public final class EndpointSliceMirroringPlugin implements Plugin {
 
   /// The settings, named like the flags of kube-controller-manager.
   ///
-  /// @param mirroringMaxEndpointsPerSubset the maximum number of addresses of a subset that are
-  ///   copied
+  /// @param mirroringMaxEndpointsPerSubset the maximum number of addresses to mirror from each
+  ///   subset
   public record Settings(@Default("1000") int mirroringMaxEndpointsPerSubset) {}
 
   @Override

@@ -6,14 +6,13 @@ import java.util.Map;
 
 /// The settings of the controller `hollow-nodes`.
 ///
-/// @param count how many nodes the controller maintains: `hollow-0`, `hollow-1` and so on
-/// @param labels labels that its nodes get, in addition to those of every node
-/// @param zones the values of `topology.kubernetes.io/zone`, which are assigned to its nodes in
-///   turn
-/// @param capacity the capacity of each node by resource; overrides or extends the defaults
-/// @param podCidr the IPv4 range of the pods on nodes without a `podCIDR`
-/// @param address the address at which the kubelet listens, and which the nodes report as theirs
-/// @param port the port of the kubelet; 0 for any free ports
+/// @param count the number of hollow nodes, named `hollow-0`, `hollow-1` and so on
+/// @param labels extra labels for the nodes
+/// @param zones values for `topology.kubernetes.io/zone`, assigned to the nodes round-robin
+/// @param capacity each node's capacity by resource; overrides or extends the defaults
+/// @param podCidr the IPv4 range for Pods on nodes without a `podCIDR`
+/// @param address the address that the kubelet listens on and the nodes report
+/// @param port the kubelet port; 0 picks free ports
 public record HollowNodesSettings(
     @Default("0") int count,
     Map<String, String> labels,

@@ -17,8 +17,8 @@ public final class LoadBalancerPlugin implements Plugin {
 
   /// The settings of the controller.
   ///
-  /// @param addressPool the IP range that the addresses are taken from; by default one that is
-  ///   reserved for documentation, so that no traffic goes to a real network
+  /// @param addressPool the IP range for load balancer addresses. The default is reserved for
+  ///   documentation, so no traffic reaches a real network
   public record Settings(@Default("192.0.2.0/24") String addressPool) {}
 
   @Override

@@ -7,13 +7,13 @@ import java.util.Optional;
 
 /// The settings, named as kube-controller-manager's flags.
 ///
-/// @param allocateNodeCidrs whether the controller does anything
-/// @param clusterCidr the network of all pods; two, separated by a comma, in a dual-stack cluster
-/// @param serviceClusterIpRange the addresses of Services, which no pod gets
-/// @param nodeCidrMaskSize the length of the prefix of a node's range; 24 for IPv4 and 64 for IPv6
-///   unless set
-/// @param nodeCidrMaskSizeIpv4 the same for IPv4 in a dual-stack cluster
-/// @param nodeCidrMaskSizeIpv6 the same for IPv6 in a dual-stack cluster
+/// @param allocateNodeCidrs whether to allocate Pod CIDRs to nodes
+/// @param clusterCidr the IP range for Pods; for dual-stack, two comma-separated ranges
+/// @param serviceClusterIpRange the IP range for Services, which is excluded from allocation
+/// @param nodeCidrMaskSize the prefix length of a node's range; defaults to 24 for IPv4 and 64 for
+///   IPv6
+/// @param nodeCidrMaskSizeIpv4 the IPv4 prefix length in a dual-stack cluster
+/// @param nodeCidrMaskSizeIpv6 the IPv6 prefix length in a dual-stack cluster
 record NodeIpamSettings(
     @Default("false") boolean allocateNodeCidrs,
     @Default("") String clusterCidr,

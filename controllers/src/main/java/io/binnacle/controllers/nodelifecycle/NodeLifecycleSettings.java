@@ -5,15 +5,16 @@ import java.time.Duration;
 
 /// The settings, named as kube-controller-manager's flags.
 ///
-/// @param nodeMonitorPeriod how often the heartbeats are checked
-/// @param nodeMonitorGracePeriod how long a node may be silent before its conditions are unknown
-/// @param nodeStartupGracePeriod the same for a new node, which has posted no status yet
-/// @param nodeEvictionRate how many nodes of a zone get a `NoExecute` taint per second
-/// @param secondaryNodeEvictionRate the same in a large zone where many nodes have failed
-/// @param largeClusterSizeThreshold the number of nodes up to which a zone is small; a small zone
-///   where many nodes have failed gets no `NoExecute` taints
-/// @param unhealthyZoneThreshold the fraction of a zone's nodes that must have failed to count as
-///   many
+/// @param nodeMonitorPeriod how often to check node heartbeats
+/// @param nodeMonitorGracePeriod how long a node can miss heartbeats before its conditions become
+///   `Unknown`
+/// @param nodeStartupGracePeriod the grace period for a new node that has not reported its status
+///   yet
+/// @param nodeEvictionRate the number of nodes per second and zone that get a `NoExecute` taint
+/// @param secondaryNodeEvictionRate the eviction rate in a large, unhealthy zone
+/// @param largeClusterSizeThreshold the number of nodes above which a zone is large; a small,
+///   unhealthy zone gets no `NoExecute` taints
+/// @param unhealthyZoneThreshold the fraction of failed nodes at which a zone is unhealthy
 record NodeLifecycleSettings(
     @Default("5s") Duration nodeMonitorPeriod,
     @Default("50s") Duration nodeMonitorGracePeriod,

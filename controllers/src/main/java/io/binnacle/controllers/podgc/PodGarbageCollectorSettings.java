@@ -5,9 +5,9 @@ import java.time.Duration;
 
 /// The settings.
 ///
-/// @param terminatedPodGcThreshold how many ended pods may exist before the oldest are deleted; 0
-///   for any number
-/// @param orphanQuarantine how long a node must be missing before its pods are deleted; not
-///   configurable upstream
+/// @param terminatedPodGcThreshold the number of terminated Pods above which the oldest are
+///   deleted; 0 means no limit
+/// @param orphanQuarantine how long a node must be missing before its Pods are deleted; not
+///   configurable in kube-controller-manager
 record PodGarbageCollectorSettings(
     @Default("12500") int terminatedPodGcThreshold, @Default("40s") Duration orphanQuarantine) {}

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Settings> {
   private static final String KUBE_SCHEDULER = "kube-scheduler";
 
-  /// @param config a file with a `KubeSchedulerConfiguration`, as kube-scheduler's `--config`
+  /// @param config a KubeSchedulerConfiguration file, as for kube-scheduler's `--config`
   record Settings(Optional<Path> config) {}
 
   @Override

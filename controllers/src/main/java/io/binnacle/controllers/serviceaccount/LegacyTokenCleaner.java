@@ -46,7 +46,8 @@ final class LegacyTokenCleaner implements Controller {
 
   /// The settings, named as kube-controller-manager's flag.
   ///
-  /// @param legacyServiceAccountTokenCleanUpPeriod how long a token must be unused
+  /// @param legacyServiceAccountTokenCleanUpPeriod how long a legacy token must be unused before it
+  ///   is cleaned up
   record Settings(@Default("8760h") Duration legacyServiceAccountTokenCleanUpPeriod) {
     Settings {
       if (!legacyServiceAccountTokenCleanUpPeriod.isPositive()) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The settings of the controller of tokens, named as kube-controller-manager's flags.
 ///
-/// @param rootCaFile the certificates of the authority that a token's Secret contains; the server's
-///   own if unset
-/// @param serviceAccountPrivateKeyFile the key that signs the tokens; the server's own if unset
+/// @param rootCaFile the CA bundle to include in token Secrets; defaults to the cluster CA
+/// @param serviceAccountPrivateKeyFile the key that signs the tokens; defaults to the server's
+///   signing key
 record TokenSettings(Optional<Path> rootCaFile, Optional<Path> serviceAccountPrivateKeyFile) {}

@@ -9,8 +9,8 @@ import java.util.List;
 /// Offers the controller that attaches and detaches volumes.
 public final class AttachDetachPlugin implements Plugin {
 
-  /// @param disableForceDetachOnTimeout whether volumes stay attached to failed nodes until an
-  ///   administrator confirms, by a taint, that the node is out of service
+  /// @param disableForceDetachOnTimeout whether volumes stay attached to a failed node until an
+  ///   administrator adds the out-of-service taint
   record Settings(@Default("false") boolean disableForceDetachOnTimeout) {}
 
   @Override

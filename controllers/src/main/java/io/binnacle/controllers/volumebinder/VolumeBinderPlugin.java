@@ -9,11 +9,10 @@ import java.util.List;
 /// Offers the controller that binds claims to volumes.
 public final class VolumeBinderPlugin implements Plugin {
 
-  /// @param enableDynamicProvisioning whether volumes are provisioned for claims without a matching
+  /// @param enableDynamicProvisioning whether to provision volumes for PVCs that have no matching
   ///   volume
-  /// @param simulatedVolumes whether volumes without storage are created for claims whose
-  ///   StorageClass has the provisioner `binnacle.io/simulated`; they are for pods on simulated
-  ///   nodes
+  /// @param simulatedVolumes whether to create volumes without storage for PVCs whose StorageClass
+  ///   has the provisioner `binnacle.io/simulated`; intended for Pods on hollow nodes
   record Settings(
       @Default("true") boolean enableDynamicProvisioning,
       @Default("true") boolean simulatedVolumes) {}

@@ -140,7 +140,7 @@ public final class FileOwnershipCheck {
 
     Optional<String> findWeakness(boolean mayBeShared) throws IOException {
       if (!hasTrustedOwner()) {
-        return Optional.of(path + " belongs to the user " + owner());
+        return Optional.of(path + " is owned by user " + owner());
       }
       if (!mayBeShared && hasMode(OTHERS_WRITE)) {
         return Optional.of(path + " is writable by all users");

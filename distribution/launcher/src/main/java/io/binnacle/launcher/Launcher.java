@@ -43,7 +43,7 @@ public final class Launcher {
       System.err.println(
           "binnacle: needs Java "
               + REQUIRED_VERSION
-              + ", this is "
+              + ", but this is Java "
               + System.getProperty("java.version")
               + "; install a JDK "
               + REQUIRED_VERSION

@@ -100,7 +100,7 @@ public final class ServerJvm {
   /** Returns whether the arguments of the program start a server. */
   public static boolean isServer(String... arguments) {
     List<String> argumentList = Arrays.asList(arguments);
-    for (String other : Arrays.asList("-h", "--help", "-V", "--version")) {
+    for (String other : Arrays.asList("-h", "--help", "--help-all", "-V", "--version")) {
       if (argumentList.contains(other)) {
         return false;
       }

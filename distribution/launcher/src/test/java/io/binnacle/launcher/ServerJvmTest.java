@@ -34,6 +34,7 @@ class ServerJvmTest {
     "server --init,true",
     "--help,false",
     "dev --help,false",
+    "dev --help-all,false",
     "-V,false",
     "version,false",
     "status --data-dir dev,false",

@@ -96,7 +96,7 @@ class StatefulSetIT {
     pods.getFirst().delete();
     kubelet.deleteClaim("data-binnacle-0");
     pods.set(0, kubelet.create(specifications.getFirst()));
-    pods.getFirst().process().awaitLog("this node has no data");
+    pods.getFirst().process().awaitLog("this server has no data");
 
     Pod member = pods.get(1);
     member.awaitReady();

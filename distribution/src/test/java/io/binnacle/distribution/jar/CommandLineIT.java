@@ -120,7 +120,7 @@ class CommandLineIT {
         new BadFile(
             "secure-prt: 1", "b.yaml: secure-prt: unknown key; did you mean \"secure-port\"?"),
         new BadFile("secure-port: high", "b.yaml: secure-port: \"high\" is not a port"),
-        new BadFile("storage: 7", "b.yaml: storage: must hold sections by store name"),
+        new BadFile("storage: 7", "b.yaml: storage: must contain sections keyed by store name"),
         new BadFile(
             "storage: {memory: {compaction-intervall: 1m}}",
             "b.yaml: storage.memory.compaction-intervall: unknown key; did you mean"

@@ -154,7 +154,7 @@ class DevModeIT {
     Files.writeString(folder.resolve("data/mine.txt"), "mine");
     ProcessResult ended =
         JarProcess.run(folder, "--ephemeral", "--data-dir", "data", "--secure-port", "0");
-    assertThat(ended.errorLine()).contains("--ephemeral: --data-dir data holds data");
+    assertThat(ended.errorLine()).contains("--ephemeral: --data-dir data contains persistent data");
     assertThat(ended.status()).isEqualTo(2);
     assertThat(folder.resolve("data/mine.txt")).hasContent("mine");
   }

@@ -288,7 +288,7 @@ class MovesIT {
           long size = Files.getFileStore(node.data).getUsableSpace() - free;
           assertThat(succeeds("fallocate", "-l", "" + size, ballast.toString())).isTrue();
           assertThat(node.attempt("migrate", "--to=" + store).errorLine())
-              .contains("the store is not replaced")
+              .contains("the store was not replaced")
               .containsIgnoringCase("no space left");
           assertThat(node.data.resolve("store.new")).doesNotExist();
           Files.delete(ballast);
@@ -313,7 +313,7 @@ class MovesIT {
     a.process().kill();
     String report = c.run("recover");
     String confirm = find("(--confirm \\S+)", report).replace(' ', '=');
-    assertThat(c.attempt("recover", confirm).errorLine()).contains("the member b seems to run");
+    assertThat(c.attempt("recover", confirm).errorLine()).contains("the member b appears to be running");
     b.process().kill();
     assertThat(Long.parseLong(find("index (\\d+)", b.run("recover"))))
         .isGreaterThan(Long.parseLong(find("index (\\d+)", report)));
@@ -343,7 +343,7 @@ class MovesIT {
     }
     assertThat(a.members()).containsOnly("a", "b", "c");
     c.stop();
-    assertThat(c.attempt("recover", confirm).errorLine()).contains("is not the code");
+    assertThat(c.attempt("recover", confirm).errorLine()).contains("is not the confirmation code");
     Polling.eventually(() -> b.get(CONFIG_MAPS + "/after").status() == 200);
     assertThat(b.get(CONFIG_MAPS + "/kept").status()).isEqualTo(200);
   }

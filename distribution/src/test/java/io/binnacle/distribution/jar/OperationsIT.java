@@ -174,8 +174,7 @@ class OperationsIT {
     assertThat(again.status()).isEqualTo(2);
     assertThat(again.errorLine())
         .isEqualTo(
-            "binnacle: --data-dir restored: restored/store holds a store; name a directory without"
-                + " one");
+            "binnacle: --data-dir restored: restored/store already contains a store; specify an empty directory");
     Files.writeString(folder.resolve("policy.yaml"), AUDIT_POLICY);
     try (JarProcess server =
             JarProcess.ready(
@@ -233,7 +232,7 @@ class OperationsIT {
   private void noFileHasTheSecretOnceItIsEncrypted(AdminClient admin) throws Exception {
     assertThat(filesWith(SECRET_VALUE)).isNotEmpty();
     assertThat(backup(admin)).contains(SECRET_VALUE);
-    succeeds("encrypted again: 1 objects\\R.*", "secrets", "reencrypt", "--data-dir", "restored");
+    succeeds("re-encrypted: 1 objects\\R.*", "secrets", "reencrypt", "--data-dir", "restored");
     assertThat(filesWith(SECRET_VALUE)).isEmpty();
     assertThat(filesWith(LATER_VALUE)).isEmpty();
     assertThat(backup(admin)).doesNotContain(forms(SECRET_VALUE));
@@ -416,14 +415,14 @@ class OperationsIT {
     try (JarProcess server = JarProcess.ready(folder, "--store", "memory")) {
       refused(
           1,
-          "the server answered 404: the store has no members: it is not replicated",
+          "the server returned 404: the store has no members: it is not replicated",
           "member",
           "list",
           "--data-dir",
           "data");
       refused(
           1,
-          "the server answered 501: the store memory cannot write backups",
+          "the server returned 501: the store memory cannot write backups",
           "backup",
           "b",
           "--data-dir",

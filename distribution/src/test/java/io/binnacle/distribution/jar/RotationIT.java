@@ -99,21 +99,21 @@ class RotationIT {
     List<ContinuousClient> unaware = List.of(keepWriting(oldAnn), keepWriting(oldPod));
 
     killC();
-    assertThat(failure("start")).contains("started, but not yet on these nodes: c (");
+    assertThat(failure("start")).contains("started, but not yet on these servers: c (");
     assertThat(failure("switch")).contains("do not trust the new authorities yet: c (");
     restart("c");
-    assertThat(rotate("start")).contains("all nodes trust");
+    assertThat(rotate("start")).contains("all servers trust");
     assertThat(AuthorityHash.ofAll(file("c", "ca.crt"))).hasSize(2);
     awaitPublished();
     List<String> joinByOldHash = new ArrayList<>(joinFlags());
 
     killC();
-    assertThat(failure("switch")).contains("switched, but not yet on these nodes: c (");
+    assertThat(failure("switch")).contains("switched, but not yet on these servers: c (");
     assertThat(failure("finish")).contains("do not use the new authorities yet: c (");
     joinByOldHash.add("--learner");
     startNode("d", joinByOldHash);
     restart("c");
-    assertThat(rotate("switch")).contains("all nodes use");
+    assertThat(rotate("switch")).contains("all servers use");
     awaitPublished();
     assertRequestsAreSignedByTheFirstAuthority();
 
@@ -125,9 +125,9 @@ class RotationIT {
     unaware.forEach(ContinuousClient::close);
 
     killC();
-    assertThat(failure("finish", "--unused-for=0s")).contains("not yet on these nodes: c (");
+    assertThat(failure("finish", "--unused-for=0s")).contains("not yet on these servers: c (");
     restart("c");
-    assertThat(rotate("finish")).contains("all nodes have dropped the old");
+    assertThat(rotate("finish")).contains("all servers have removed the old");
     awaitPublished();
 
     for (String name : nodes.keySet()) {
@@ -154,7 +154,7 @@ class RotationIT {
     ServingIdentity oldAdmin = adminCertificate();
     keepWriting(kubeconfig("a"));
 
-    assertThat(rotate("status")).contains("there is no rotation");
+    assertThat(rotate("status")).contains("no rotation is in progress");
     rotate("start");
     rotate("cancel");
     awaitPublished();

@@ -88,7 +88,7 @@ class PublishedNamesTest {
       names.add("configuration key " + setting.key());
       names.add("environment variable " + setting.variable());
     }
-    String help = ServerHere.run("config", "check", "--help");
+    String help = ServerHere.run("config", "check", "--help-all");
     find(FLAG, help, flag -> names.add("flag " + flag));
     find(VARIABLE, help, variable -> names.add("environment variable " + variable));
   }

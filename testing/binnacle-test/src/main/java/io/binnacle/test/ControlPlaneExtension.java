@@ -31,7 +31,7 @@ final class ControlPlaneExtension
       throw new ParameterResolutionException(
           "there is no control plane outside a test, since each test has its own: use the "
               + type.getSimpleName()
-              + " in the test or in @BeforeEach, or write @BinnacleTest(shared = true) to share"
+              + " in the test or in @BeforeEach, or use @BinnacleTest(shared = true) to share"
               + " one");
     }
     ExtensionContext owner = settings.owner();

@@ -35,7 +35,7 @@ final class IsolatedClassLoader extends URLClassLoader {
                           + " is not a binnacle.jar of this version: it has no"
                           + " ControlPlaneProvider"));
     } catch (MalformedURLException e) {
-      throw new ControlPlaneException("the path of binnacle.jar is no URL: " + jar, e);
+      throw new ControlPlaneException("the path of binnacle.jar is not a valid URL: " + jar, e);
     }
   }
 

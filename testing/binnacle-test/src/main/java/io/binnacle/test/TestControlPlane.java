@@ -58,7 +58,7 @@ final class TestControlPlane implements AutoCloseable {
     }
     if (!failures.isEmpty()) {
       throw new ControlPlaneException(
-          "cannot close what the test used: " + failures.getFirst(), failures.getFirst());
+          "cannot close the test's resources: " + failures.getFirst(), failures.getFirst());
     }
   }
 }

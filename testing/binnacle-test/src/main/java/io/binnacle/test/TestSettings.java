@@ -32,7 +32,7 @@ record TestSettings(
             .orElse(test);
     BinnacleTest annotation =
         find(annotated, BinnacleTest.class)
-            .orElseThrow(() -> new IllegalStateException("no @BinnacleTest at " + test));
+            .orElseThrow(() -> new IllegalStateException("no @BinnacleTest on " + test));
     boolean isShared = annotation.shared() && annotated.getTestMethod().isEmpty();
     ExtensionContext owner = isShared ? annotated : test;
     List<String> manifests = new ArrayList<>();
@@ -49,7 +49,7 @@ record TestSettings(
                   + context.getDisplayName()
                   + ": it shares its control plane with all tests of "
                   + owner.getDisplayName()
-                  + ": name the manifests there, or call load() in the test");
+                  + ": declare the manifests there, or call load() in the test");
         }
         found.ifPresent(paths -> manifests.addAll(0, List.of(paths.value())));
         seen = context.getElement();

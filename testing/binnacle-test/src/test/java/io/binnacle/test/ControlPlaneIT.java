@@ -58,9 +58,9 @@ class ControlPlaneIT {
         .hasMessageContaining("spec.containers: Required value");
     assertThatThrownBy(
             () -> controlPlane.apply("{apiVersion: a.b/v1, kind: C, metadata: {name: a}}"))
-        .hasMessageContaining("is its definition among the manifests?");
+        .hasMessageContaining("is its CRD among the manifests?");
     assertThatThrownBy(() -> controlPlane.apply("a: b"))
-        .hasMessageContaining("no Kubernetes object");
+        .hasMessageContaining("not a Kubernetes object");
   }
 
   @Test

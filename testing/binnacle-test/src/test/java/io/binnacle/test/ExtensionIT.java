@@ -184,6 +184,6 @@ class ExtensionIT {
         .satisfies(
             failure ->
                 assertThat(failure.getException())
-                    .hasStackTraceContaining("write @BinnacleTest(shared = true)"));
+                    .hasStackTraceContaining("use @BinnacleTest(shared = true)"));
   }
 }

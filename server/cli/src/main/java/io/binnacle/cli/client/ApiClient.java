@@ -5,6 +5,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,7 +157,7 @@ public final class ApiClient implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw new ClientException(
           kubeconfig.server()
-              + ": the kubeconfig's credentials contain characters that no HTTP header allows",
+              + ": the kubeconfig's credentials contain characters that are not allowed in an HTTP header",
           e);
     }
     return request;
@@ -174,8 +176,25 @@ public final class ApiClient implements AutoCloseable {
   }
 
   private ClientException unreachable(IOException cause) {
-    String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-    return new ClientException(kubeconfig.server() + ": cannot be reached: " + why, cause);
+    return new ClientException(
+        "cannot connect to " + kubeconfig.server() + ": " + reason(cause), cause);
+  }
+
+  /// Java's HTTP client reports the most common failures without a message.
+  private String reason(IOException failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnresolvedAddressException) {
+        return "cannot resolve the host name";
+      }
+    }
+    String message = failure.getMessage();
+    if (failure instanceof ConnectException) {
+      return (message == null ? "connection refused" : message)
+          + (kubeconfig.proxy().isPresent()
+              ? ". Is the proxy running?"
+              : ". Is the server running?");
+    }
+    return message == null ? failure.getClass().getSimpleName() : message;
   }
 
   @Override

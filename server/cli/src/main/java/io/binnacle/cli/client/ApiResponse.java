@@ -27,9 +27,9 @@ public record ApiResponse(int status, String text) {
         return object;
       }
     } catch (MalformedException e) {
-      throw new ClientException("the server's answer is not JSON", e);
+      throw new ClientException("the server's response is not JSON", e);
     }
-    throw new ClientException("the server's answer is not an object");
+    throw new ClientException("the server's response is not a JSON object");
   }
 
   /// Describes an error response: the HTTP status and, if the body is a Status, its message.
@@ -37,11 +37,11 @@ public record ApiResponse(int status, String text) {
     try {
       if (JsonReader.read(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectValue object
           && object.text("message").isPresent()) {
-        return "the server answered " + status + ": " + object.text("message").orElse("");
+        return "the server returned " + status + ": " + object.text("message").orElse("");
       }
     } catch (MalformedException notAStatus) {
-      return "the server answered " + status;
+      return "the server returned " + status;
     }
-    return "the server answered " + status;
+    return "the server returned " + status;
   }
 }

@@ -91,7 +91,7 @@ final class ExecCredentialPlugin {
 
   private byte[] run(boolean interactive, KubeconfigEntry cluster) throws SpiException {
     String command =
-        exec.text("command").orElseThrow(() -> exec.error("it names no command to run"));
+        exec.text("command").orElseThrow(() -> exec.error("command is not set"));
     List<String> commandLine = new ArrayList<>();
     // A command without a slash is searched in PATH.
     boolean isPath = command.indexOf('/') >= 0 || command.indexOf(File.separatorChar) >= 0;
@@ -108,7 +108,7 @@ final class ExecCredentialPlugin {
       if (variable instanceof ObjectValue pair && pair.text("name").isPresent()) {
         process.environment().put(pair.text("name").orElseThrow(), pair.text("value").orElse(""));
       } else {
-        throw exec.error("env holds a variable without a name");
+        throw exec.error("env contains a variable without a name");
       }
     }
     process
@@ -175,25 +175,25 @@ final class ExecCredentialPlugin {
     try {
       if (!(JsonReader.read(answer) instanceof ObjectValue credential)
           || !credential.text("kind").orElse("").equals("ExecCredential")) {
-        throw exec.error("the plugin's answer is not an ExecCredential");
+        throw exec.error("the plugin's output is not an ExecCredential");
       }
       String answeredVersion = credential.text("apiVersion").orElse("");
       if (!answeredVersion.equals(version)) {
         throw exec.error(
-            "apiVersion is " + version + ", but the plugin answered " + answeredVersion);
+            "apiVersion is " + version + ", but the plugin returned " + answeredVersion);
       }
       status = credential.object("status").orElse(ObjectValue.empty());
     } catch (MalformedException e) {
-      throw exec.error("the plugin's answer is not JSON");
+      throw exec.error("the plugin's output is not JSON");
     }
     Optional<String> token = status.text("token").filter(text -> !text.isEmpty());
     String certificate = status.text("clientCertificateData").orElse("");
     String key = status.text("clientKeyData").orElse("");
     if (certificate.isEmpty() != key.isEmpty()) {
-      throw exec.error("the plugin answered only one of clientCertificateData and clientKeyData");
+      throw exec.error("the plugin returned only one of clientCertificateData and clientKeyData");
     }
     if (token.isEmpty() && certificate.isEmpty()) {
-      throw exec.error("the plugin answered neither a token nor a certificate");
+      throw exec.error("the plugin returned neither a token nor a certificate");
     }
     return new Credentials(
         token,

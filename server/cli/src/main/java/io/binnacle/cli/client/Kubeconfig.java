@@ -77,7 +77,7 @@ record Kubeconfig(
   private static String server(KubeconfigEntry cluster) throws SpiException {
     String server = cluster.text("server").orElse("");
     if (!server.startsWith("https://")) {
-      throw cluster.error("the server's URL \"" + server + "\" does not begin with https://");
+      throw cluster.error("the server's URL \"" + server + "\" does not start with https://");
     }
     return url(cluster, "server", server).toString().replaceAll("/+$", "");
   }
@@ -119,7 +119,7 @@ record Kubeconfig(
     }
     String key =
         user.data("client-key")
-            .orElseThrow(() -> user.error("client-certificate is given without client-key"));
+            .orElseThrow(() -> user.error("client-certificate is set without client-key"));
     return Optional.of(new ClientTls.Credentials(certificate.get(), key));
   }
 

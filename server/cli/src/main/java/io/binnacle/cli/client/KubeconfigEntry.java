@@ -35,7 +35,7 @@ record KubeconfigEntry(Path file, String description, ObjectValue content) {
     return switch (value) {
       case BoolValue flag -> flag.flag();
       case NullValue _ -> false;
-      default -> throw error(field + " is neither true nor false");
+      default -> throw error(field + " must be true or false");
     };
   }
 

@@ -33,7 +33,7 @@ record KubeconfigFiles(List<File> files) {
       }
     }
     if (files.isEmpty()) {
-      throw SpiException.misconfigured(joined(paths) + ": there is no such kubeconfig");
+      throw SpiException.misconfigured(joined(paths) + ": kubeconfig not found");
     }
     return new KubeconfigFiles(List.copyOf(files));
   }
@@ -45,7 +45,7 @@ record KubeconfigFiles(List<File> files) {
       }
       throw error(file, "it is not a kubeconfig");
     } catch (NoSuchFileException e) {
-      throw error(file, "there is no such kubeconfig");
+      throw error(file, "kubeconfig not found");
     } catch (IOException e) {
       throw error(file, "cannot be read: " + e.getMessage());
     } catch (MalformedException e) {

@@ -118,7 +118,7 @@ final class RequestCredentials {
       }
     }
     if (!headers.isEmpty() && !hasUser) {
-      throw user.error("as-uid, as-groups or as-user-extra is given without the field as");
+      throw user.error("as-uid, as-groups or as-user-extra is set without the field \"as\"");
     }
     return List.copyOf(headers);
   }
@@ -127,7 +127,7 @@ final class RequestCredentials {
     if (value instanceof TextValue text) {
       return text.text();
     }
-    throw user.error(field + " holds something that is not a string; put it in quotes");
+    throw user.error(field + " contains a value that is not a string; put it in quotes");
   }
 
   /// The headers for the next request.

@@ -2,12 +2,13 @@ package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.Parameter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// A word of the command line: a command, a group of commands, or both.
 ///
-/// @param description its line in the help
+/// @param description plain text; a list of commands shows only the first sentence
 /// @param command empty for a mere group
 /// @param listedSettings the settings that its help lists; empty if it takes none
 record CommandDefinition(
@@ -16,11 +17,23 @@ record CommandDefinition(
     Optional<Command> command,
     Optional<CommandSettings> listedSettings,
     List<Parameter> parameters,
-    List<CommandDefinition> subcommands) {
+    List<CommandDefinition> subcommands,
+    List<Example> examples) {
+  private static final int EXAMPLES_OF_GROUP = 2;
+
+  /// @param line a line for a shell
+  record Example(String purpose, String line) {}
+
+  /// Returns a group, which borrows its examples from its first commands.
   static CommandDefinition group(
       String name, String description, List<CommandDefinition> subcommands) {
+    List<Example> examples =
+        subcommands.stream()
+            .map(subcommand -> subcommand.examples().getFirst())
+            .limit(EXAMPLES_OF_GROUP)
+            .toList();
     return new CommandDefinition(
-        name, description, Optional.empty(), Optional.empty(), List.of(), subcommands);
+        name, description, Optional.empty(), Optional.empty(), List.of(), subcommands, examples);
   }
 
   static CommandDefinition command(
@@ -44,16 +57,24 @@ record CommandDefinition(
         Optional.of(command),
         Optional.of(listedSettings),
         parameters,
+        List.of(),
         List.of());
   }
 
   static CommandDefinition withoutSettings(String name, String description, Command command) {
     return new CommandDefinition(
-        name, description, Optional.of(command), Optional.empty(), List.of(), List.of());
+        name, description, Optional.of(command), Optional.empty(), List.of(), List.of(), List.of());
   }
 
   CommandDefinition withSubcommands(CommandDefinition... others) {
     return new CommandDefinition(
-        name, description, command, listedSettings, parameters, List.of(others));
+        name, description, command, listedSettings, parameters, List.of(others), examples);
+  }
+
+  CommandDefinition withExample(String purpose, String line) {
+    List<Example> extended = new ArrayList<>(examples);
+    extended.add(new Example(purpose, line));
+    return new CommandDefinition(
+        name, description, command, listedSettings, parameters, subcommands, List.copyOf(extended));
   }
 }

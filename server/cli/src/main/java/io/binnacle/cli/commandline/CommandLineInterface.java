@@ -63,7 +63,7 @@ public final class CommandLineInterface {
 
   /// Adds the default command if the arguments name none, and turns `help COMMAND` into `COMMAND
   /// --help`.
-  private static String[] withDefaultCommand(String... arguments) {
+  static String[] withDefaultCommand(String... arguments) {
     List<String> words = new ArrayList<>(List.of(arguments));
     if (!words.isEmpty() && words.getFirst().equals("help")) {
       words.removeFirst();
@@ -72,7 +72,7 @@ public final class CommandLineInterface {
     boolean hasCommand =
         !words.isEmpty()
             && (!words.getFirst().startsWith("-")
-                || List.of(HELP, "-h").contains(words.getFirst()));
+                || List.of(HELP, "-h", CommandSpecs.HELP_ALL).contains(words.getFirst()));
     if (!hasCommand) {
       words.addFirst(DEFAULT_COMMAND);
     }

@@ -104,15 +104,18 @@ final class CommandParser {
   }
 
   private Optional<Invocation> invocation(ParseResult parsed) throws StartException {
-    if (parsed.isUsageHelpRequested()) {
-      parsed.commandSpec().commandLine().usage(environment.out());
+    CommandDefinition definition = Objects.requireNonNull(definitions.get(parsed.commandSpec()));
+    if (isHelpRequested(parsed)) {
+      CommandHelp help = new CommandHelp(parsed.commandSpec().qualifiedName(), definition);
+      boolean complete = parsed.hasMatchedOption(CommandSpecs.HELP_ALL);
+      environment.out().print(complete ? HelpScreen.complete(help) : HelpScreen.brief(help));
+      environment.out().flush();
       return Optional.empty();
     }
     if (parsed.isVersionHelpRequested()) {
       int _ = VersionCommand.run(environment);
       return Optional.empty();
     }
-    CommandDefinition definition = Objects.requireNonNull(definitions.get(parsed.commandSpec()));
     if (definition.command().isEmpty()) {
       throw new StartException(ErrorKind.CALLER, UsageErrors.incomplete(parsed.commandSpec()));
     }
@@ -175,10 +178,14 @@ final class CommandParser {
             : Optional.empty());
   }
 
+  private static boolean isHelpRequested(ParseResult parsed) {
+    return parsed.isUsageHelpRequested() || parsed.hasMatchedOption(CommandSpecs.HELP_ALL);
+  }
+
   private static ParseResult innermost(ParseResult parsed) {
     ParseResult inner = parsed;
     while (inner.hasSubcommand()
-        && !inner.isUsageHelpRequested()
+        && !isHelpRequested(inner)
         && !inner.isVersionHelpRequested()) {
       inner = inner.subcommand();
     }

@@ -7,6 +7,8 @@ import java.util.Set;
 /// The settings that a command's help lists. Every command accepts all settings, so that the same
 /// flags can be passed to each.
 record CommandSettings(Set<Setting> listed) {
+  private static final int MAX_ON_ONE_SCREEN = 10;
+
   /// For commands that show or check the configuration.
   static final CommandSettings ALL = new CommandSettings(EnumSet.allOf(Setting.class));
 
@@ -81,7 +83,8 @@ record CommandSettings(Set<Setting> listed) {
     return listed.contains(setting);
   }
 
-  boolean listsAll() {
-    return listed.size() == Setting.values().length;
+  /// Whether the settings are too many for one screen, so that `--help` shows only the common ones.
+  boolean isLong() {
+    return listed.size() > MAX_ON_ONE_SCREEN;
   }
 }

@@ -7,18 +7,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/// Describes commands, their parameters and the settings to picocli.
+/// Describes commands, their parameters and the settings to picocli, for parsing and completion.
+/// [HelpScreen] writes the help.
 final class CommandSpecs {
+  static final String HELP_ALL = "--help-all";
+
   private CommandSpecs() {}
 
   /// Returns a command without its subcommands. One that takes settings lacks them, and the flags
   /// for help and version, until [#addSettings].
   static CommandSpec of(CommandDefinition definition) {
     CommandSpec spec = CommandSpec.create().name(definition.name());
-    spec.usageMessage()
-        .description(definition.description())
-        .abbreviateSynopsis(true)
-        .sortOptions(false);
     for (Parameter parameter : definition.parameters()) {
       addParameter(spec, parameter);
     }
@@ -33,19 +32,12 @@ final class CommandSpecs {
         OptionSpec.builder(SettingFlags.CONFIG)
             .paramLabel("FILE")
             .type(String.class)
-            .description("the configuration file (" + SettingFlags.CONFIG_VARIABLE + ")")
             .build());
     for (Setting setting : Setting.values()) {
       boolean hidden = !listedSettings.lists(setting);
       spec.addOption(option(setting, hidden));
     }
     addHelp(spec);
-    if (!listedSettings.listsAll()) {
-      spec.usageMessage()
-          .footer(
-              "",
-              "\"binnacle config check --help\" lists all settings, which every command takes.");
-    }
   }
 
   private static void addHelp(CommandSpec spec) {
@@ -53,25 +45,21 @@ final class CommandSpecs {
         OptionSpec.builder("-h", "--help")
             .usageHelp(true)
             .type(boolean.class)
-            .description("Show this help.")
             .build());
+    spec.addOption(OptionSpec.builder(HELP_ALL).help(true).type(boolean.class).build());
     spec.addOption(
         OptionSpec.builder("-V", "--version")
             .versionHelp(true)
             .type(boolean.class)
-            .description("Print the version.")
             .build());
   }
 
   private static void addParameter(CommandSpec spec, Parameter parameter) {
-    String shownDefault =
-        parameter.defaultValue().isEmpty() ? "" : " [" + parameter.defaultValue() + "]";
     if (parameter.isFlag()) {
       OptionSpec.Builder option =
           OptionSpec.builder(parameter.names().toArray(String[]::new))
               .type(String.class)
-              .paramLabel(parameter.label())
-              .description(parameter.description() + shownDefault);
+              .paramLabel(parameter.label());
       if (parameter.repeatable()) {
         option.type(List.class).auxiliaryTypes(String.class).arity("1");
       }
@@ -86,18 +74,14 @@ final class CommandSpecs {
             .arity(parameter.defaultValue().isEmpty() ? "1" : "0..1")
             .required(parameter.defaultValue().isEmpty())
             .paramLabel(parameter.name())
-            .description(parameter.description() + shownDefault)
             .build());
   }
 
   private static OptionSpec option(Setting setting, boolean hidden) {
-    String shownDefault =
-        setting.defaultValue().isEmpty() ? "" : " [" + setting.defaultValue() + "]";
     OptionSpec.Builder option =
         OptionSpec.builder(setting.flag())
             .hidden(hidden)
-            .type(String.class)
-            .description(setting.description() + shownDefault);
+            .type(String.class);
     if (setting.kind() == Setting.Kind.BOOLEAN) {
       return option.arity("0..1").paramLabel("true|false").fallbackValue("true").build();
     }

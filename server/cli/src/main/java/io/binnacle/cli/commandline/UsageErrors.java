@@ -28,7 +28,7 @@ final class UsageErrors {
           missing(missing.getMissing().getFirst(), missing.getCommandLine().getCommandSpec());
       case OverwrittenOptionException twice
           when twice.getOverwritten() instanceof OptionSpec option ->
-          option.longestName() + ": is given twice";
+          option.longestName() + ": is specified more than once";
       default -> String.valueOf(failure.getMessage());
     };
   }
@@ -80,7 +80,7 @@ final class UsageErrors {
         + flag
         + suggestion
             .map(name -> "; did you mean \"--" + name + "\"?")
-            .orElse("; \"" + command.qualifiedName() + " --help\" lists the flags");
+            .orElse("; \"" + command.qualifiedName() + " --help-all\" lists the flags");
   }
 
   private static boolean isSetting(String key) {

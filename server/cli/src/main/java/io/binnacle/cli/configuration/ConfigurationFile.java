@@ -37,15 +37,15 @@ public record ConfigurationFile(String name, ObjectValue content) {
       ParsedDocument parsed = parse(file, Files.readAllBytes(file));
       if (!parsed.duplicates().isEmpty()) {
         throw new ConfigurationException(
-            file + ": " + parsed.duplicates().getFirst(), "is written twice");
+            file + ": " + parsed.duplicates().getFirst(), "is set more than once");
       }
       return switch (parsed.value()) {
         case NullValue empty -> of(file.toString(), ObjectValue.empty());
         case ObjectValue content -> of(file.toString(), content);
-        default -> throw new ConfigurationException(file.toString(), "must be keys and values");
+        default -> throw new ConfigurationException(file.toString(), "must be a YAML mapping");
       };
     } catch (NoSuchFileException e) {
-      throw new ConfigurationException(file.toString(), "there is no such configuration file");
+      throw new ConfigurationException(file.toString(), "configuration file not found");
     } catch (IOException e) {
       throw new ConfigurationException(file.toString(), "cannot be read: " + FileErrors.reason(e));
     }
@@ -92,13 +92,13 @@ public record ConfigurationFile(String name, ObjectValue content) {
     }
     if (!(sections instanceof ObjectValue members)) {
       throw new ConfigurationException(
-          name + ": " + point.key(), "must hold sections by " + point.title() + " name");
+          name + ": " + point.key(), "must contain sections keyed by " + point.title() + " name");
     }
     for (int i = 0; i < members.size(); i++) {
       Value section = members.valueAt(i);
       if (!(section instanceof ObjectValue) && section != NullValue.NULL) {
         throw new ConfigurationException(
-            name + ": " + point.key() + "." + members.nameAt(i), "must be keys and values");
+            name + ": " + point.key() + "." + members.nameAt(i), "must be a YAML mapping");
       }
     }
   }
@@ -135,7 +135,7 @@ public record ConfigurationFile(String name, ObjectValue content) {
       case NullValue absent -> "";
       case ListValue list -> throw new ConfigurationException(origin, "must not be a list");
       case ObjectValue object ->
-          throw new ConfigurationException(origin, "must not be keys and values");
+          throw new ConfigurationException(origin, "must not be a YAML mapping");
     };
   }
 

@@ -15,10 +15,10 @@ final class PastedText {
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).startsWith("```")) {
-        return Optional.of("line " + (i + 1) + " is a code fence of Markdown");
+        return Optional.of("line " + (i + 1) + " is a Markdown code fence");
       }
       if (lines.get(i).indexOf(NO_BREAK_SPACE) >= 0) {
-        return Optional.of("line " + (i + 1) + " has a no-break space, which is no space to YAML");
+        return Optional.of("line " + (i + 1) + " has a no-break space, which YAML does not treat as whitespace");
       }
     }
     return Optional.empty();

@@ -7,319 +7,785 @@ import java.util.stream.Stream;
 /// All settings: each is a flag, an environment variable and a key of the configuration file.
 public enum Setting {
   DATA_DIR(
+      Topic.GENERAL,
+      Prominence.COMMON,
       Kind.PATH,
       "binnacle-data",
       "DIR",
-      "the directory for keys, objects and the admin kubeconfig"),
-  BIND_ADDRESS(Kind.HOST, "127.0.0.1", "ADDRESS", "the address to listen on"),
-  SECURE_PORT(Kind.PORT, "6443", "PORT", "the port to listen on; 0 for a free one"),
-  TLS_CERT_FILE(
-      Kind.PATH,
-      "",
-      "FILE",
-      "the server's certificate, then those of its CAs; issued by the cluster's CA if unset"),
-  TLS_PRIVATE_KEY_FILE(Kind.PATH, "", "FILE", "the private key of that certificate"),
-  TLS_SNI_CERT_KEY(
-      Kind.REPEATED,
-      "",
-      "CERT,KEY[:NAMES]",
-      "a certificate for clients that ask for these names, by default for those in it; repeatable"),
-  STORE(
-      Kind.TEXT,
-      "raft-mapdb",
-      "NAME",
-      "the store: raft-mapdb, h2, memory or a plugin's; memory with --ephemeral"),
-  ADVERTISE_ADDRESS(
-      Kind.HOST,
-      "",
-      "ADDRESS",
-      "the address at which others reach this node; the bind address if unset"),
-  TLS_SAN(
-      Kind.HOSTS,
-      "",
-      "NAMES",
-      "more names and addresses for the API server's certificate, such as a load balancer's"),
-  NAME(Kind.TEXT, "", "NAME", "server: the node's name in the cluster"),
-  PEER_PORT(Kind.PORT, "2380", "PORT", "server: the port to listen on for other members"),
-  INIT(Kind.BOOLEAN, "false", "", "server: start a new cluster, if the data directory has none"),
-  JOIN(
-      Kind.TEXT,
-      "",
-      "URL",
-      "server: join the cluster of this API server, if the data directory has none"),
-  TOKEN(Kind.TEXT, "", "TOKEN", "server: the token from \"member token\", for --join"),
-  CA_HASH(Kind.TEXT, "", "HASH", "server: the hash (sha256:...) from \"member token\", for --join"),
-  LEARNER(Kind.BOOLEAN, "false", "", "server: join as a learner, which never votes"),
-  EPHEMERAL(Kind.BOOLEAN, "false", "", "keep no data: remove the data directory at shutdown"),
-  PLUGINS_DIR(Kind.PATH, "", "DIR", "the directory with plugins; plugins/ beside the jar if unset"),
-  AUTHENTICATORS(Kind.LIST, "", "NAMES", "authenticators in order; the built-in ones if unset"),
-  TOKEN_AUTH_FILE(
-      Kind.PATH, "", "FILE", "a file with static tokens: lines of token,user,uid,\"groups\""),
-  CLIENT_CA_FILE(
-      Kind.PATH, "", "FILE", "CAs of client certificates to trust besides the cluster's own"),
-  ANONYMOUS_AUTH(
-      Kind.BOOLEAN, "true", "", "accept requests without credentials as system:anonymous"),
-  BASIC_AUTH_FILE(
-      Kind.PATH, "", "FILE", "a file with passwords: lines of password,user,uid,\"groups\""),
-  ENABLE_BOOTSTRAP_TOKEN_AUTH(
-      Kind.BOOLEAN, "false", "", "accept the bootstrap tokens in Secrets of kube-system"),
-  AUTHENTICATION_CONFIG(
-      Kind.PATH, "", "FILE", "an AuthenticationConfiguration: issuers of tokens, anonymous access"),
-  OIDC_ISSUER_URL(
-      Kind.TEXT, "", "URL", "the OpenID provider whose tokens are accepted; an https URL"),
-  OIDC_CLIENT_ID(Kind.TEXT, "", "ID", "the audience that the provider's tokens must have"),
-  OIDC_CA_FILE(
-      Kind.PATH, "", "FILE", "the CA of the provider's certificate; those of Java if unset"),
-  OIDC_USERNAME_CLAIM(Kind.TEXT, "", "CLAIM", "the claim with the user's name; sub if unset"),
-  OIDC_USERNAME_PREFIX(
-      Kind.TEXT,
-      "",
-      "PREFIX",
-      "a prefix for users' names; the issuer if unset, except for the claim email; - for none"),
-  OIDC_GROUPS_CLAIM(Kind.TEXT, "", "CLAIM", "the claim with the user's groups"),
-  OIDC_GROUPS_PREFIX(Kind.TEXT, "", "PREFIX", "a prefix for the groups"),
-  OIDC_SIGNING_ALGS(
-      Kind.LIST,
-      "",
-      "NAMES",
-      "the algorithms that the provider's tokens may be signed with; RS256 if unset"),
-  OIDC_REQUIRED_CLAIM(
-      Kind.REPEATED, "", "CLAIM=VALUE", "a claim that the provider's tokens must have; repeatable"),
-  AUTHENTICATION_TOKEN_WEBHOOK_CONFIG_FILE(
-      Kind.PATH, "", "FILE", "a kubeconfig with the webhook that reviews tokens"),
-  AUTHENTICATION_TOKEN_WEBHOOK_VERSION(
-      Kind.TEXT, "v1beta1", "VERSION", "the version of the TokenReview for it: v1 or v1beta1"),
-  AUTHENTICATION_TOKEN_WEBHOOK_CACHE_TTL(
-      Kind.DURATION, "2m", "DURATION", "how long the webhook's answers are kept"),
-  REQUESTHEADER_CLIENT_CA_FILE(
-      Kind.PATH, "", "FILE", "the CA of front proxies, which name the user in request headers"),
-  REQUESTHEADER_ALLOWED_NAMES(
-      Kind.LIST, "", "NAMES", "common names of front proxies' certificates; any if unset"),
-  REQUESTHEADER_USERNAME_HEADERS(
-      Kind.LIST, "", "NAMES", "headers with the user's name, such as X-Remote-User"),
-  REQUESTHEADER_UID_HEADERS(
-      Kind.LIST, "", "NAMES", "headers with the user's UID, such as X-Remote-Uid"),
-  REQUESTHEADER_GROUP_HEADERS(
-      Kind.LIST, "", "NAMES", "headers with the user's groups, such as X-Remote-Group"),
-  REQUESTHEADER_EXTRA_HEADERS_PREFIX(
-      Kind.LIST, "", "PREFIXES", "how headers with more about the user begin: X-Remote-Extra-"),
-  AUTHORIZATION_MODE(
-      Kind.LIST,
-      "RBAC",
-      "MODES",
-      "authorizers in order: Node, RBAC, ABAC, Webhook, AlwaysAllow, AlwaysDeny or a plugin's"
-          + " name; a cluster created by server --init defaults to Node,RBAC"),
-  AUTHORIZATION_CONFIG(
-      Kind.PATH, "", "FILE", "an AuthorizationConfiguration instead of --authorization-mode"),
-  AUTHORIZATION_POLICY_FILE(
-      Kind.PATH, "", "FILE", "a file with a policy on each line, for the mode ABAC"),
-  AUTHORIZATION_WEBHOOK_CONFIG_FILE(
-      Kind.PATH, "", "FILE", "a kubeconfig file with the webhook's address, for the mode Webhook"),
-  AUTHORIZATION_WEBHOOK_VERSION(
-      Kind.TEXT, "", "VERSION", "the version of SubjectAccessReviews: v1, or v1beta1 if unset"),
-  AUTHORIZATION_WEBHOOK_CACHE_AUTHORIZED_TTL(
-      Kind.DURATION_FROM_ZERO,
-      "",
-      "DURATION",
-      "how long to remember that the webhook allows a request; 5m if unset"),
-  AUTHORIZATION_WEBHOOK_CACHE_UNAUTHORIZED_TTL(
-      Kind.DURATION_FROM_ZERO,
-      "",
-      "DURATION",
-      "how long to remember that it does not; 30s if unset"),
-  AUDIT_POLICY_FILE(
-      Kind.PATH, "", "FILE", "an audit Policy: which requests are recorded, and how much of them"),
-  AUDIT_LOG_PATH(Kind.PATH, "", "FILE", "the file of the audit log; - for standard output"),
-  AUDIT_LOG_MAXSIZE(
-      Kind.NUMBER, "100", "MEGABYTES", "the size at which a new log file begins; 0 for no limit"),
-  AUDIT_LOG_MAXBACKUP(
-      Kind.NUMBER, "100", "COUNT", "how many old log files are kept; 0 for no limit"),
-  AUDIT_LOG_MAXAGE(Kind.NUMBER, "366", "DAYS", "how long old log files are kept; 0 for no limit"),
-  AUDIT_LOG_COMPRESS(Kind.BOOLEAN, "false", "", "compress old log files with gzip"),
-  AUDIT_LOG_FORMAT(
-      Kind.TEXT, "json", "FORMAT", "json, or legacy for a line of text for each event"),
-  AUDIT_LOG_MODE(
-      Kind.TEXT,
-      "blocking",
-      "MODE",
-      "batch: write events later; blocking: requests wait; blocking-strict: requests also fail if"
-          + " they cannot be recorded"),
-  AUDIT_LOG_BATCH_BUFFER_SIZE(
-      Kind.COUNT, "10000", "COUNT", "mode batch: how many events may wait; more are lost"),
-  AUDIT_LOG_BATCH_MAX_SIZE(Kind.COUNT, "1", "COUNT", "mode batch: events in a batch"),
-  AUDIT_LOG_BATCH_MAX_WAIT(
-      Kind.DURATION_FROM_ZERO, "0s", "DURATION", "mode batch: how long a batch waits for more"),
-  AUDIT_LOG_BATCH_THROTTLE_ENABLE(
-      Kind.BOOLEAN, "false", "", "mode batch: limit how often batches are written"),
-  AUDIT_LOG_BATCH_THROTTLE_QPS(
-      Kind.RATE, "0", "RATE", "mode batch: the limit, in batches per second on average"),
-  AUDIT_LOG_BATCH_THROTTLE_BURST(
-      Kind.NUMBER, "0", "COUNT", "mode batch: how many batches may follow each other at once"),
-  AUDIT_LOG_TRUNCATE_ENABLED(
-      Kind.BOOLEAN, "false", "", "remove the objects from events that are too large"),
-  AUDIT_LOG_TRUNCATE_MAX_EVENT_SIZE(
-      Kind.COUNT, "102400", "BYTES", "the size from which an event is too large"),
-  AUDIT_LOG_TRUNCATE_MAX_BATCH_SIZE(
-      Kind.COUNT, "10485760", "BYTES", "the size from which a batch is split"),
-  AUDIT_LOG_VERSION(
-      Kind.TEXT, "audit.k8s.io/v1", "VERSION", "the version of the events: audit.k8s.io/v1"),
-  AUDIT_WEBHOOK_CONFIG_FILE(
-      Kind.PATH, "", "FILE", "a kubeconfig with the webhook that gets the audit events"),
-  AUDIT_WEBHOOK_INITIAL_BACKOFF(
-      Kind.DURATION, "10s", "DURATION", "the pause before a failed call is tried again"),
-  AUDIT_WEBHOOK_MODE(
-      Kind.TEXT,
-      "batch",
-      "MODE",
-      "batch: write events later; blocking: requests wait; blocking-strict: requests also fail if"
-          + " they cannot be recorded"),
-  AUDIT_WEBHOOK_BATCH_BUFFER_SIZE(
-      Kind.COUNT, "10000", "COUNT", "mode batch: how many events may wait; more are lost"),
-  AUDIT_WEBHOOK_BATCH_MAX_SIZE(Kind.COUNT, "400", "COUNT", "mode batch: events in a batch"),
-  AUDIT_WEBHOOK_BATCH_MAX_WAIT(
-      Kind.DURATION_FROM_ZERO, "30s", "DURATION", "mode batch: how long a batch waits for more"),
-  AUDIT_WEBHOOK_BATCH_THROTTLE_ENABLE(
-      Kind.BOOLEAN, "true", "", "mode batch: limit how often batches are sent"),
-  AUDIT_WEBHOOK_BATCH_THROTTLE_QPS(
-      Kind.RATE, "10", "RATE", "mode batch: the limit, in batches per second on average"),
-  AUDIT_WEBHOOK_BATCH_THROTTLE_BURST(
-      Kind.NUMBER, "15", "COUNT", "mode batch: how many batches may follow each other at once"),
-  AUDIT_WEBHOOK_TRUNCATE_ENABLED(
-      Kind.BOOLEAN, "false", "", "remove the objects from events that are too large"),
-  AUDIT_WEBHOOK_TRUNCATE_MAX_EVENT_SIZE(
-      Kind.COUNT, "102400", "BYTES", "the size from which an event is too large"),
-  AUDIT_WEBHOOK_TRUNCATE_MAX_BATCH_SIZE(
-      Kind.COUNT, "10485760", "BYTES", "the size from which a batch is split"),
-  AUDIT_WEBHOOK_VERSION(
-      Kind.TEXT, "audit.k8s.io/v1", "VERSION", "the version of the events: audit.k8s.io/v1"),
-  AUDIT_SINKS(Kind.LIST, "", "NAMES", "audit sinks of plugins that get the audit events"),
-  ENABLE_ADMISSION_PLUGINS(
-      Kind.LIST, "", "NAMES", "admission plugins to enable besides the default ones"),
-  DISABLE_ADMISSION_PLUGINS(Kind.LIST, "", "NAMES", "default admission plugins to disable"),
-  ADMISSION_CONTROL_CONFIG_FILE(
-      Kind.PATH, "", "FILE", "an AdmissionConfiguration with the settings of admission plugins"),
-  CONTROLLERS(
-      Kind.LIST,
-      "",
-      "NAMES",
-      "controllers to run: * for all that are on by default, NAME for one, -NAME for all but one,"
-          + " -* for none"),
-  SCHEDULER(Kind.BOOLEAN, "", "", "assign pods to nodes; on if unset, but not with --ephemeral"),
-  NODES(Kind.NUMBER, "", "N", "the number of hollow nodes to simulate; 1 with dev if unset"),
-  MAX_REQUESTS_INFLIGHT(
-      Kind.NUMBER, "400", "N", "how many requests that read are handled at the same time"),
-  MAX_MUTATING_REQUESTS_INFLIGHT(
-      Kind.NUMBER, "200", "N", "how many requests that write are handled at the same time"),
-  ENABLE_PRIORITY_AND_FAIRNESS(
-      Kind.BOOLEAN,
-      "true",
-      "",
-      "divide the sum of these two among clients by FlowSchemas; otherwise refuse what is beyond"),
-  SERVICE_CLUSTER_IP_RANGE(
-      Kind.CIDR,
-      "10.96.0.0/16",
-      "CIDR[,CIDR]",
-      "the range for cluster IPs of Services; with a second IPv6 range for dual-stack"),
-  SERVICE_ACCOUNT_ISSUER(
-      Kind.LIST,
-      "https://kubernetes.default.svc.cluster.local",
-      "URLS",
-      "issuers of service account tokens: the first issues, the others are only accepted"),
-  SERVICE_ACCOUNT_SIGNING_KEY_FILE(
-      Kind.PATH,
-      "",
-      "FILE",
-      "the private key that signs service account tokens; pki/sa.key in the data directory if"
-          + " unset"),
-  SERVICE_ACCOUNT_KEY_FILE(
-      Kind.REPEATED,
-      "",
-      "FILE",
-      "public keys of service account tokens to accept besides the signing key's; repeatable"),
-  SERVICE_ACCOUNT_JWKS_URI(
-      Kind.TEXT, "", "URL", "the URL of the token keys for others; this server's if unset"),
-  API_AUDIENCES(Kind.LIST, "", "NAMES", "audiences of tokens for the API; the issuers if unset"),
-  SERVICE_ACCOUNT_MAX_TOKEN_EXPIRATION(
-      Kind.DURATION,
-      "1193046h28m16s", // 2^32 seconds, the most that the API allows.
-      "DURATION",
-      "the maximum lifetime of a service account token, at least 1h"),
-  SERVICE_ACCOUNT_EXTEND_TOKEN_EXPIRATION(
-      Kind.BOOLEAN,
-      "true",
-      "",
-      "let the tokens that kubelets request for pods live for a year, for clients that never read"
-          + " them again"),
-  SERVICE_ACCOUNT_LOOKUP(
-      Kind.BOOLEAN, "true", "", "refuse the tokens of Secrets that no longer have them"),
-  KUBELET_PREFERRED_ADDRESS_TYPES(
-      Kind.LIST,
-      "Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP",
-      "TYPES",
-      "types of node addresses for connections to kubelets, in order of preference"),
-  KUBELET_CERTIFICATE_AUTHORITY(
-      Kind.PATH, "", "FILE", "the CA of kubelets' serving certificates; not verified if unset"),
-  KUBELET_CLIENT_CERTIFICATE(
-      Kind.PATH, "", "FILE", "client certificate for kubelets; issued by the cluster CA if unset"),
-  KUBELET_CLIENT_KEY(Kind.PATH, "", "FILE", "the private key of that certificate"),
-  KUBECONFIG(
-      Kind.PATH, "", "FILE", "the kubeconfig that commands use; the data directory's if unset"),
-  STORAGE_QUOTA(
-      Kind.BYTES,
-      "",
-      "BYTES",
-      "the size at which the store takes no more data; 0 for no limit; fits the heap if unset"),
-  ETCD_PORT(
-      Kind.PORT,
-      "",
-      "PORT",
-      "the port for etcd's clients; 0 for a free one; none if unset, but 2379 with --store-only"),
-  ETCD_BIND_ADDRESS(
+      "Directory for all data and keys. It also holds admin.kubeconfig."),
+  BIND_ADDRESS(
+      Topic.NETWORKING,
+      Prominence.COMMON,
       Kind.HOST,
       "127.0.0.1",
       "ADDRESS",
-      "the address to listen on for etcd's and Consul's clients"),
-  ETCD_QUOTA(
+      "Address to listen on."),
+  SECURE_PORT(
+      Topic.NETWORKING,
+      Prominence.COMMON,
+      Kind.PORT,
+      "6443",
+      "PORT",
+      "HTTPS port of the API; 0 picks a free port."),
+  TLS_CERT_FILE(
+      Topic.TLS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Serving certificate, followed by its intermediate CAs. If unset, the cluster CA issues one."),
+  TLS_PRIVATE_KEY_FILE(
+      Topic.TLS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Private key for --tls-cert-file."),
+  TLS_SNI_CERT_KEY(
+      Topic.TLS,
+      Kind.REPEATED,
+      "",
+      "CERT,KEY[:NAMES]",
+      "Certificate and key for clients that request one of NAMES through SNI, such as *.example.com. NAMES defaults to the names in the certificate."),
+  STORE(
+      Topic.GENERAL,
+      Prominence.COMMON,
+      Kind.TEXT,
+      "raft-mapdb",
+      "NAME",
+      "Store: raft-mapdb, h2, memory or a plugin's. If unset, a data directory keeps its existing store, and --ephemeral uses memory."),
+  ADVERTISE_ADDRESS(
+      Topic.NETWORKING,
+      Prominence.COMMON,
+      Kind.HOST,
+      "",
+      "ADDRESS",
+      "Name or address that clients and other members connect to. It appears in the certificates and the kubeconfig. Defaults to the bind address; the server command requires it with a wildcard bind address."),
+  TLS_SAN(
+      Topic.NETWORKING,
+      Prominence.COMMON,
+      Kind.HOSTS,
+      "",
+      "NAMES",
+      "Extra names and IP addresses for the serving certificate. Use it for a load balancer."),
+  NAME(
+      Topic.CLUSTER,
+      Prominence.COMMON,
+      Kind.TEXT,
+      "",
+      "NAME",
+      "Name of this member; required. Use lowercase letters, digits and dashes."),
+  PEER_PORT(
+      Topic.CLUSTER,
+      Prominence.COMMON,
+      Kind.PORT,
+      "2380",
+      "PORT",
+      "Port for traffic between members. Must not be 0."),
+  INIT(
+      Topic.CLUSTER,
+      Prominence.COMMON,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Create a new cluster. Ignored once the data directory contains data."),
+  JOIN(
+      Topic.CLUSTER,
+      Prominence.COMMON,
+      Kind.TEXT,
+      "",
+      "URL",
+      "Join the cluster of the server at https://HOST:PORT. Requires --token and --ca-hash, and a store that is replicated or shared. Ignored once the data directory contains data."),
+  TOKEN(
+      Topic.CLUSTER,
+      Prominence.COMMON,
+      Kind.TEXT,
+      "",
+      "TOKEN",
+      "Join token that \"binnacle member token\" prints. Required with --join."),
+  CA_HASH(
+      Topic.CLUSTER,
+      Prominence.COMMON,
+      Kind.TEXT,
+      "",
+      "HASH",
+      "CA hash (sha256:...) that \"binnacle member token\" prints. Required with --join."),
+  LEARNER(
+      Topic.CLUSTER,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "With --join, stay a learner: a member that receives all data but does not vote."),
+  EPHEMERAL(
+      Topic.GENERAL,
+      Prominence.COMMON,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Delete all data at shutdown. Uses a temporary directory unless --data-dir is set, and rejects a directory that contains anything else. Not allowed with the server command."),
+  PLUGINS_DIR(
+      Topic.GENERAL,
+      Kind.PATH,
+      "",
+      "DIR",
+      "Directory to load plugins from. Defaults to plugins/ next to the jar, if it exists. Other users must not be able to modify it."),
+  AUTHENTICATORS(
+      Topic.AUTHENTICATION,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Authenticators to try, in order. Defaults to client-certificate and service-account. Other authentication flags add their own authenticators."),
+  TOKEN_AUTH_FILE(
+      Topic.AUTHENTICATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "File of static tokens. Each line is token,user,uid,\"group1,group2\"."),
+  CLIENT_CA_FILE(
+      Topic.AUTHENTICATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "CA bundle for client certificates, trusted in addition to the cluster CA."),
+  ANONYMOUS_AUTH(
+      Topic.AUTHENTICATION,
+      Kind.BOOLEAN,
+      "true",
+      "",
+      "Accept requests without credentials as the user system:anonymous."),
+  BASIC_AUTH_FILE(
+      Topic.AUTHENTICATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "File of static passwords. Each line is password,user,uid,\"group1,group2\"."),
+  ENABLE_BOOTSTRAP_TOKEN_AUTH(
+      Topic.AUTHENTICATION,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Accept bootstrap tokens, which are Secrets in kube-system."),
+  AUTHENTICATION_CONFIG(
+      Topic.AUTHENTICATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "AuthenticationConfiguration file for JWT issuers and anonymous access. Cannot be combined with the OIDC flags."),
+  OIDC_ISSUER_URL(
+      Topic.OIDC,
+      Kind.TEXT,
+      "",
+      "URL",
+      "HTTPS URL of the OpenID Connect (OIDC) provider. Requires --oidc-client-id."),
+  OIDC_CLIENT_ID(
+      Topic.OIDC,
+      Kind.TEXT,
+      "",
+      "ID",
+      "Client ID that tokens must have as their audience."),
+  OIDC_CA_FILE(
+      Topic.OIDC,
+      Kind.PATH,
+      "",
+      "FILE",
+      "CA bundle for the provider's certificate. Defaults to Java's trusted CAs."),
+  OIDC_USERNAME_CLAIM(
+      Topic.OIDC,
+      Kind.TEXT,
+      "",
+      "CLAIM",
+      "Claim to use as the username. Defaults to \"sub\"."),
+  OIDC_USERNAME_PREFIX(
+      Topic.OIDC,
+      Kind.TEXT,
+      "",
+      "PREFIX",
+      "Prefix for usernames; \"-\" disables it. Defaults to the issuer URL followed by \"#\", or to no prefix if the username claim is \"email\"."),
+  OIDC_GROUPS_CLAIM(
+      Topic.OIDC,
+      Kind.TEXT,
+      "",
+      "CLAIM",
+      "Claim to use as the user's groups."),
+  OIDC_GROUPS_PREFIX(
+      Topic.OIDC,
+      Kind.TEXT,
+      "",
+      "PREFIX",
+      "Prefix for group names."),
+  OIDC_SIGNING_ALGS(
+      Topic.OIDC,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Accepted signing algorithms. Defaults to RS256."),
+  OIDC_REQUIRED_CLAIM(
+      Topic.OIDC,
+      Kind.REPEATED,
+      "",
+      "CLAIM=VALUE",
+      "Claim and value that tokens must contain."),
+  AUTHENTICATION_TOKEN_WEBHOOK_CONFIG_FILE(
+      Topic.AUTHENTICATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Kubeconfig of the token authentication webhook."),
+  AUTHENTICATION_TOKEN_WEBHOOK_VERSION(
+      Topic.AUTHENTICATION,
+      Kind.TEXT,
+      "v1beta1",
+      "VERSION",
+      "TokenReview version to send to the webhook: v1 or v1beta1."),
+  AUTHENTICATION_TOKEN_WEBHOOK_CACHE_TTL(
+      Topic.AUTHENTICATION,
+      Kind.DURATION,
+      "2m",
+      "DURATION",
+      "How long to cache the webhook's responses."),
+  REQUESTHEADER_CLIENT_CA_FILE(
+      Topic.AUTHENTICATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "CA bundle for front proxies, which pass the user's identity in request headers."),
+  REQUESTHEADER_ALLOWED_NAMES(
+      Topic.AUTHENTICATION,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Common names allowed in front proxy certificates. If unset, any name is allowed."),
+  REQUESTHEADER_USERNAME_HEADERS(
+      Topic.AUTHENTICATION,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Headers that contain the username, such as X-Remote-User."),
+  REQUESTHEADER_UID_HEADERS(
+      Topic.AUTHENTICATION,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Headers that contain the user's UID, such as X-Remote-Uid."),
+  REQUESTHEADER_GROUP_HEADERS(
+      Topic.AUTHENTICATION,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Headers that contain the user's groups, such as X-Remote-Group."),
+  REQUESTHEADER_EXTRA_HEADERS_PREFIX(
+      Topic.AUTHENTICATION,
+      Kind.LIST,
+      "",
+      "PREFIXES",
+      "Prefixes of headers that contain extra user attributes, such as X-Remote-Extra-."),
+  AUTHORIZATION_MODE(
+      Topic.AUTHORIZATION,
+      Prominence.COMMON,
+      Kind.LIST,
+      "RBAC",
+      "MODES",
+      "Authorizers; new HA clusters use Node,RBAC. They run in order. Choose from Node, RBAC, ABAC, Webhook, AlwaysAllow, AlwaysDeny and those of plugins. The default is Node,RBAC only for a cluster that was created with --init."),
+  AUTHORIZATION_CONFIG(
+      Topic.AUTHORIZATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "AuthorizationConfiguration file, as an alternative to --authorization-mode."),
+  AUTHORIZATION_POLICY_FILE(
+      Topic.AUTHORIZATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Policy file for the ABAC mode, with one policy per line."),
+  AUTHORIZATION_WEBHOOK_CONFIG_FILE(
+      Topic.AUTHORIZATION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Kubeconfig with the address and credentials for the Webhook mode."),
+  AUTHORIZATION_WEBHOOK_VERSION(
+      Topic.AUTHORIZATION,
+      Kind.TEXT,
+      "",
+      "VERSION",
+      "SubjectAccessReview version to send to the webhook: v1 or v1beta1. Defaults to v1beta1."),
+  AUTHORIZATION_WEBHOOK_CACHE_AUTHORIZED_TTL(
+      Topic.AUTHORIZATION,
+      Kind.DURATION_FROM_ZERO,
+      "",
+      "DURATION",
+      "How long to cache \"authorized\" responses; 0s disables caching. Defaults to 5m."),
+  AUTHORIZATION_WEBHOOK_CACHE_UNAUTHORIZED_TTL(
+      Topic.AUTHORIZATION,
+      Kind.DURATION_FROM_ZERO,
+      "",
+      "DURATION",
+      "How long to cache \"unauthorized\" responses; 0s disables caching. Defaults to 30s."),
+  AUDIT_POLICY_FILE(
+      Topic.AUDIT,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Audit policy file, which defines which requests are recorded and in how much detail."),
+  AUDIT_LOG_PATH(
+      Topic.AUDIT,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Audit log file; \"-\" means standard output. The target of a symlink is rotated in its own directory. A device or pipe is not rotated."),
+  AUDIT_LOG_MAXSIZE(
+      Topic.AUDIT,
+      Kind.NUMBER,
+      "100",
+      "MEGABYTES",
+      "Size at which the log file is rotated; 0 means no limit."),
+  AUDIT_LOG_MAXBACKUP(
+      Topic.AUDIT,
+      Kind.NUMBER,
+      "100",
+      "COUNT",
+      "Number of rotated log files to keep; 0 means no limit."),
+  AUDIT_LOG_MAXAGE(
+      Topic.AUDIT,
+      Kind.NUMBER,
+      "366",
+      "DAYS",
+      "How long to keep rotated log files; 0 means no limit."),
+  AUDIT_LOG_COMPRESS(
+      Topic.AUDIT,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Compress rotated log files with gzip."),
+  AUDIT_LOG_FORMAT(
+      Topic.AUDIT,
+      Kind.TEXT,
+      "json",
+      "FORMAT",
+      "Log format: json, or legacy for one line of text per event."),
+  AUDIT_LOG_MODE(
+      Topic.AUDIT,
+      Kind.TEXT,
+      "blocking",
+      "MODE",
+      "Delivery mode: batch (asynchronous), blocking (requests wait for their events) or blocking-strict (requests also fail if they cannot be recorded)."),
+  AUDIT_LOG_BATCH_BUFFER_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "10000",
+      "COUNT",
+      "In batch mode, the number of events to buffer. Further events are dropped."),
+  AUDIT_LOG_BATCH_MAX_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "1",
+      "COUNT",
+      "In batch mode, the maximum number of events in a batch."),
+  AUDIT_LOG_BATCH_MAX_WAIT(
+      Topic.AUDIT,
+      Kind.DURATION_FROM_ZERO,
+      "0s",
+      "DURATION",
+      "In batch mode, how long to wait for a batch to fill."),
+  AUDIT_LOG_BATCH_THROTTLE_ENABLE(
+      Topic.AUDIT,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "In batch mode, limit the rate of batches."),
+  AUDIT_LOG_BATCH_THROTTLE_QPS(
+      Topic.AUDIT,
+      Kind.RATE,
+      "0",
+      "RATE",
+      "Maximum average number of batches per second. Must be above 0 if throttling is enabled."),
+  AUDIT_LOG_BATCH_THROTTLE_BURST(
+      Topic.AUDIT,
+      Kind.NUMBER,
+      "0",
+      "COUNT",
+      "Maximum number of batches in a burst. Must be above 0 if throttling is enabled."),
+  AUDIT_LOG_TRUNCATE_ENABLED(
+      Topic.AUDIT,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Remove the request and response objects from oversized events."),
+  AUDIT_LOG_TRUNCATE_MAX_EVENT_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "102400",
+      "BYTES",
+      "Event size above which an event is truncated."),
+  AUDIT_LOG_TRUNCATE_MAX_BATCH_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "10485760",
+      "BYTES",
+      "Batch size above which a batch is split. Must be at least the maximum event size."),
+  AUDIT_LOG_VERSION(
+      Topic.AUDIT,
+      Kind.TEXT,
+      "audit.k8s.io/v1",
+      "VERSION",
+      "API version of the events. Only audit.k8s.io/v1 is supported."),
+  AUDIT_WEBHOOK_CONFIG_FILE(
+      Topic.AUDIT,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Kubeconfig of the webhook that receives audit events."),
+  AUDIT_WEBHOOK_INITIAL_BACKOFF(
+      Topic.AUDIT,
+      Kind.DURATION,
+      "10s",
+      "DURATION",
+      "How long to wait before the first retry of a failed call."),
+  AUDIT_WEBHOOK_MODE(
+      Topic.AUDIT,
+      Kind.TEXT,
+      "batch",
+      "MODE",
+      "Delivery mode: batch (asynchronous), blocking (requests wait for their events) or blocking-strict (requests also fail if they cannot be recorded)."),
+  AUDIT_WEBHOOK_BATCH_BUFFER_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "10000",
+      "COUNT",
+      "In batch mode, the number of events to buffer. Further events are dropped."),
+  AUDIT_WEBHOOK_BATCH_MAX_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "400",
+      "COUNT",
+      "In batch mode, the maximum number of events in a batch."),
+  AUDIT_WEBHOOK_BATCH_MAX_WAIT(
+      Topic.AUDIT,
+      Kind.DURATION_FROM_ZERO,
+      "30s",
+      "DURATION",
+      "In batch mode, how long to wait for a batch to fill."),
+  AUDIT_WEBHOOK_BATCH_THROTTLE_ENABLE(
+      Topic.AUDIT,
+      Kind.BOOLEAN,
+      "true",
+      "",
+      "In batch mode, limit the rate of batches."),
+  AUDIT_WEBHOOK_BATCH_THROTTLE_QPS(
+      Topic.AUDIT,
+      Kind.RATE,
+      "10",
+      "RATE",
+      "Maximum average number of batches per second. Must be above 0 if throttling is enabled."),
+  AUDIT_WEBHOOK_BATCH_THROTTLE_BURST(
+      Topic.AUDIT,
+      Kind.NUMBER,
+      "15",
+      "COUNT",
+      "Maximum number of batches in a burst. Must be above 0 if throttling is enabled."),
+  AUDIT_WEBHOOK_TRUNCATE_ENABLED(
+      Topic.AUDIT,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Remove the request and response objects from oversized events."),
+  AUDIT_WEBHOOK_TRUNCATE_MAX_EVENT_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "102400",
+      "BYTES",
+      "Event size above which an event is truncated."),
+  AUDIT_WEBHOOK_TRUNCATE_MAX_BATCH_SIZE(
+      Topic.AUDIT,
+      Kind.COUNT,
+      "10485760",
+      "BYTES",
+      "Batch size above which a batch is split. Must be at least the maximum event size."),
+  AUDIT_WEBHOOK_VERSION(
+      Topic.AUDIT,
+      Kind.TEXT,
+      "audit.k8s.io/v1",
+      "VERSION",
+      "API version of the events. Only audit.k8s.io/v1 is supported."),
+  AUDIT_SINKS(
+      Topic.AUDIT,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Audit sinks from plugins to send events to."),
+  ENABLE_ADMISSION_PLUGINS(
+      Topic.ADMISSION,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Admission plugins to enable in addition to the defaults."),
+  DISABLE_ADMISSION_PLUGINS(
+      Topic.ADMISSION,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Default admission plugins to disable."),
+  ADMISSION_CONTROL_CONFIG_FILE(
+      Topic.ADMISSION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "AdmissionConfiguration file with the settings of admission plugins."),
+  CONTROLLERS(
+      Topic.CONTROLLERS,
+      Prominence.COMMON,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Controllers to run: * (the defaults), NAME, -NAME or -* (none). NAME enables a controller and -NAME disables it. Defaults to *, or to none with --ephemeral."),
+  SCHEDULER(
+      Topic.CONTROLLERS,
+      Prominence.COMMON,
+      Kind.BOOLEAN,
+      "",
+      "",
+      "Run the scheduler; enabled by default, except with --ephemeral."),
+  NODES(
+      Topic.CONTROLLERS,
+      Prominence.COMMON,
+      Kind.NUMBER,
+      "",
+      "N",
+      "Number of hollow (simulated) nodes. Defaults to 1 for dev, and to 0 for server or with --ephemeral."),
+  MAX_REQUESTS_INFLIGHT(
+      Topic.FLOW_CONTROL,
+      Kind.NUMBER,
+      "400",
+      "N",
+      "Maximum number of concurrent read requests."),
+  MAX_MUTATING_REQUESTS_INFLIGHT(
+      Topic.FLOW_CONTROL,
+      Kind.NUMBER,
+      "200",
+      "N",
+      "Maximum number of concurrent write requests."),
+  ENABLE_PRIORITY_AND_FAIRNESS(
+      Topic.FLOW_CONTROL,
+      Kind.BOOLEAN,
+      "true",
+      "",
+      "Use API Priority and Fairness to share the sum of both limits among clients. If false, each limit applies separately and excess requests are rejected."),
+  SERVICE_CLUSTER_IP_RANGE(
+      Topic.NETWORKING,
+      Kind.CIDR,
+      "10.96.0.0/16",
+      "CIDR[,CIDR]",
+      "IPv4 range, /12 to /30, for the cluster IPs of Services. For dual-stack, append an IPv6 range of /64 to /126: 10.96.0.0/16,fd00:10:96::/112. It becomes the ServiceCIDR \"kubernetes\"; you can add more ServiceCIDRs while the cluster runs."),
+  SERVICE_ACCOUNT_ISSUER(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.LIST,
+      "https://kubernetes.default.svc.cluster.local",
+      "URLS",
+      "Issuers of service account tokens. New tokens use the first; tokens from all of them are accepted."),
+  SERVICE_ACCOUNT_SIGNING_KEY_FILE(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Private key that signs service account tokens. Defaults to pki/sa.key in the data directory."),
+  SERVICE_ACCOUNT_KEY_FILE(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.REPEATED,
+      "",
+      "FILE",
+      "Additional public keys for verifying service account tokens."),
+  SERVICE_ACCOUNT_JWKS_URI(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.TEXT,
+      "",
+      "URL",
+      "HTTPS URL of the public keys (JWKS) to publish in OIDC discovery. Defaults to this server."),
+  API_AUDIENCES(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.LIST,
+      "",
+      "NAMES",
+      "Token audiences that the API server accepts. Defaults to the issuers."),
+  SERVICE_ACCOUNT_MAX_TOKEN_EXPIRATION(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.DURATION,
+      "1193046h28m16s", // 2^32 seconds, the most that the API allows.
+      "DURATION",
+      "Maximum lifetime of a service account token, at least 1h. Longer requests are shortened, with a warning."),
+  SERVICE_ACCOUNT_EXTEND_TOKEN_EXPIRATION(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.BOOLEAN,
+      "true",
+      "",
+      "Extend the tokens that kubelets request for Pods to one year, for clients that never reload them."),
+  SERVICE_ACCOUNT_LOOKUP(
+      Topic.SERVICE_ACCOUNTS,
+      Kind.BOOLEAN,
+      "true",
+      "",
+      "Accept a legacy token only while its Secret still contains it."),
+  KUBELET_PREFERRED_ADDRESS_TYPES(
+      Topic.KUBELETS,
+      Kind.LIST,
+      "Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP",
+      "TYPES",
+      "Node address types for connecting to kubelets, in order of preference."),
+  KUBELET_CERTIFICATE_AUTHORITY(
+      Topic.KUBELETS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "CA bundle for kubelet serving certificates. If unset, they are not verified, as in kube-apiserver."),
+  KUBELET_CLIENT_CERTIFICATE(
+      Topic.KUBELETS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Client certificate for connecting to kubelets. Defaults to pki/apiserver-kubelet-client.crt in the data directory, which the cluster CA issues."),
+  KUBELET_CLIENT_KEY(
+      Topic.KUBELETS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Private key for --kubelet-client-certificate."),
+  KUBECONFIG(
+      Topic.GENERAL,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Kubeconfig for connecting to the server. Defaults to admin.kubeconfig in the data directory if it exists, and otherwise to the files in KUBECONFIG. A server does not write to this file."),
+  STORAGE_QUOTA(
+      Topic.GENERAL,
       Kind.BYTES,
       "",
       "BYTES",
-      "the size at which etcd's clients can add no more; 0 for no limit; fits the heap if unset"),
-  ETCD_PROGRESS_INTERVAL(
-      Kind.DURATION,
-      "10m",
-      "DURATION",
-      "how often idle watches of etcd's clients can be told the revision"),
-  CONSUL_PORT(
+      "Size at which the store stops accepting new data, such as 8Gi. 0 means no limit. The default depends on the heap size."),
+  ETCD_PORT(
+      Topic.ETCD,
       Kind.PORT,
       "",
       "PORT",
-      "the port for Consul's blocking queries; 0 for a free one; none if unset"),
-  STORE_ONLY(Kind.BOOLEAN, "false", "", "serve the store to etcd's clients, and no Kubernetes API"),
+      "Enable the etcd API on this port; 0 picks a free port. Disabled by default, or 2379 with --store-only. The other etcd and Consul flags require the etcd API."),
+  ETCD_BIND_ADDRESS(
+      Topic.ETCD,
+      Kind.HOST,
+      "127.0.0.1",
+      "ADDRESS",
+      "Address to listen on for etcd and Consul clients."),
+  ETCD_QUOTA(
+      Topic.ETCD,
+      Kind.BYTES,
+      "",
+      "BYTES",
+      "Size at which etcd clients can no longer add data; 0 means no limit. The default depends on the heap size."),
+  ETCD_PROGRESS_INTERVAL(
+      Topic.ETCD,
+      Kind.DURATION,
+      "10m",
+      "DURATION",
+      "How often an idle watch with progress_notify receives the current revision."),
+  CONSUL_PORT(
+      Topic.ETCD,
+      Kind.PORT,
+      "",
+      "PORT",
+      "Serve Consul blocking queries for the etcd keys on this port; 0 picks a free port. Disabled by default."),
+  STORE_ONLY(
+      Topic.ETCD,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Serve only the etcd API, without the Kubernetes API. Flags that configure the Kubernetes API, and --storage-quota, are rejected."),
   ENCRYPT_SECRETS(
-      Kind.BOOLEAN, "false", "", "encrypt Secrets in the store; makes a key in the data directory"),
+      Topic.ENCRYPTION,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Encrypt Secrets at rest with a key that is generated in the data directory. Cannot be combined with --encryption-provider-config."),
   ENCRYPTION_PROVIDER_CONFIG(
-      Kind.PATH, "", "FILE", "an EncryptionConfiguration: which objects are encrypted, and how"),
+      Topic.ENCRYPTION,
+      Kind.PATH,
+      "",
+      "FILE",
+      "EncryptionConfiguration file, as for kube-apiserver. It defines which resources are encrypted at rest, and how."),
   ENCRYPTION_PROVIDER_CONFIG_AUTOMATIC_RELOAD(
-      Kind.BOOLEAN, "false", "", "read that file again whenever it changes"),
-  BACKUP_DIR(Kind.PATH, "", "DIR", "the directory for scheduled backups; none are made if unset"),
-  BACKUP_INTERVAL(Kind.DURATION, "6h", "DURATION", "the time between scheduled backups"),
-  BACKUP_KEEP(Kind.COUNT, "7", "COUNT", "the number of scheduled backups to keep"),
-  BACKUP_KEY_FILE(Kind.PATH, "", "FILE", "the key file for encrypting scheduled backups"),
-  LOG_LEVEL(Kind.LEVEL, "info", "LEVEL", "error, warn, info, debug or trace"),
-  LOGGING_FORMAT(Kind.LOG_FORMAT, "text", "FORMAT", "text, or json for a line of JSON per message"),
+      Topic.ENCRYPTION,
+      Kind.BOOLEAN,
+      "false",
+      "",
+      "Reload the EncryptionConfiguration file when it changes."),
+  BACKUP_DIR(
+      Topic.BACKUPS,
+      Prominence.COMMON,
+      Kind.PATH,
+      "",
+      "DIR",
+      "Enable scheduled backups and write them to this directory."),
+  BACKUP_INTERVAL(
+      Topic.BACKUPS,
+      Kind.DURATION,
+      "6h",
+      "DURATION",
+      "Time between scheduled backups."),
+  BACKUP_KEEP(
+      Topic.BACKUPS,
+      Kind.COUNT,
+      "7",
+      "COUNT",
+      "Number of scheduled backups to keep."),
+  BACKUP_KEY_FILE(
+      Topic.BACKUPS,
+      Kind.PATH,
+      "",
+      "FILE",
+      "Key for encrypting scheduled backups: 32 bytes, raw, base64 or hexadecimal."),
+  LOG_LEVEL(
+      Topic.LOGGING,
+      Kind.LEVEL,
+      "info",
+      "LEVEL",
+      "Log level: error, warn, info, debug or trace."),
+  LOGGING_FORMAT(
+      Topic.LOGGING,
+      Kind.LOG_FORMAT,
+      "text",
+      "FORMAT",
+      "Log format: text, or json for one JSON object per line."),
   TRACING_CONFIG_FILE(
-      Kind.PATH, "", "FILE", "the file with a TracingConfiguration; nothing is traced if unset");
+      Topic.LOGGING,
+      Kind.PATH,
+      "",
+      "FILE",
+      "TracingConfiguration file for sending traces to a collector. Tracing is disabled by default.");
 
+  private final Topic topic;
+  private final Prominence prominence;
   private final Kind kind;
   private final String defaultValue;
   private final String label;
   private final String description;
 
-  Setting(Kind kind, String defaultValue, String label, String description) {
+  Setting(Topic topic, Kind kind, String defaultValue, String label, String description) {
+    this(topic, Prominence.ADVANCED, kind, defaultValue, label, description);
+  }
+
+  Setting(
+      Topic topic,
+      Prominence prominence,
+      Kind kind,
+      String defaultValue,
+      String label,
+      String description) {
+    this.topic = topic;
+    this.prominence = prominence;
     this.kind = kind;
     this.defaultValue = defaultValue;
     this.label = label;
     this.description = description;
+  }
+
+  private enum Prominence {
+    COMMON,
+    ADVANCED
   }
 
   /// The type of a setting's value.
@@ -377,6 +843,15 @@ public enum Setting {
     return kind == Kind.REPEATED ? ";" : ",";
   }
 
+  public Topic topic() {
+    return topic;
+  }
+
+  /// Whether a server's `--help`, which must fit one screen, shows the flag.
+  public boolean isCommon() {
+    return prominence == Prominence.COMMON;
+  }
+
   public Kind kind() {
     return kind;
   }
@@ -391,6 +866,7 @@ public enum Setting {
     return label;
   }
 
+  /// Plain text. `--help` shows only the first sentence.
   public String description() {
     return description;
   }

@@ -131,7 +131,7 @@ public final class DataDirectory implements AutoCloseable {
                 LOG.atWarn()
                     .addKeyValue("directory", path)
                     .addKeyValue("permissions", permissions)
-                    .log("other users can access the data directory; chmod 700 prevents that"));
+                    .log("other users can access the data directory; restrict it with chmod 700"));
     Path store = OfflineStore.directory(path);
     DurableDirectory.make(store, ReadAccess.OWNER);
     try {
@@ -174,7 +174,7 @@ public final class DataDirectory implements AutoCloseable {
             + source
             + " "
             + path
-            + " holds data that is kept; name an empty directory or none");
+            + " contains persistent data; specify an empty directory or omit --data-dir");
   }
 
   /// Whether an ephemeral server was killed and left its data there; the next server removes it.
@@ -232,7 +232,7 @@ public final class DataDirectory implements AutoCloseable {
               + store
               + ": "
               + path
-              + " holds a store of "
+              + " already uses the store "
               + existingStore
               + "; use --store "
               + existingStore

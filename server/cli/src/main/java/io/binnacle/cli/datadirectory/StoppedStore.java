@@ -131,7 +131,7 @@ public final class StoppedStore implements AutoCloseable {
       throw new StartException(
           ErrorKind.CALLER,
           files
-              + ": a link or a mount point cannot be exchanged; run the command on a copy of "
+              + ": cannot replace a symlink or a mount point; run the command on a copy of "
               + data
               + " (cp -aL), and copy the result back");
     }
@@ -178,7 +178,7 @@ public final class StoppedStore implements AutoCloseable {
       throw new StartException(
           ErrorKind.CORRUPT,
           data
-              + ": the store is not replaced: the new one differs in its revision or its hash; it"
+              + ": the store was not replaced: the new one differs in its revision or its hash; it"
               + " has revision %d and %d keys, and should have revision %d and %d keys"
                   .formatted(result.revision(), result.keys(), expected.revision(), state.keys()));
     }
@@ -186,16 +186,16 @@ public final class StoppedStore implements AutoCloseable {
 
   private StartException notReplaced(String reason, Throwable cause) {
     return new StartException(
-        ErrorKind.UNAVAILABLE, data + ": the store is not replaced: " + reason, cause);
+        ErrorKind.UNAVAILABLE, data + ": the store was not replaced: " + reason, cause);
   }
 
   private StartException unfinished(String reason, Throwable cause) {
     return new StartException(
         ErrorKind.UNAVAILABLE,
         data
-            + ": the new store is complete, but the exchange is not finished: "
+            + ": the new store is complete, but it has not replaced the old one yet: "
             + reason
-            + "; mend that, and the next start finishes it",
+            + "; fix that, and the next startup completes the replacement",
         cause);
   }
 
@@ -219,7 +219,7 @@ public final class StoppedStore implements AutoCloseable {
     } catch (IOException e) {
       throw new StartException(
           ErrorKind.UNAVAILABLE,
-          directory.path() + ": cannot be released: " + FileErrors.reason(e),
+          directory.path() + ": cannot release the lock: " + FileErrors.reason(e),
           e);
     }
   }

@@ -100,7 +100,7 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
       throw new ConfigurationException(
           configuration.sourceOf(
               configuration.isTrue(Setting.STORE_ONLY) ? Setting.STORE_ONLY : Setting.ETCD_PORT),
-          "cannot be set here: a control plane within a program has no etcd endpoint");
+          "cannot be set here: an embedded control plane has no etcd endpoint");
     }
     EtcdSettings.check(configuration);
   }
@@ -109,7 +109,7 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
     return new StartException(
         ErrorKind.CALLER,
         configuration.sourceOf(setting)
-            + ": cannot be set here: a control plane within a program keeps its objects in memory");
+            + ": cannot be set here: an embedded control plane keeps its objects in memory");
   }
 
   @Override

@@ -60,7 +60,7 @@ final class ManifestApplication {
                     document.failed(
                         "there is no such kind in "
                             + document.apiVersion()
-                            + "; is its definition among the manifests?"));
+                            + "; is its CRD among the manifests?"));
     String path = path(document, resource);
     if (document.name().isEmpty()) {
       // The server generates the name.
@@ -156,7 +156,7 @@ final class ManifestApplication {
       Thread.sleep(POLL_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ControlPlaneException("interrupted while manifests were applied", e);
+      throw new ControlPlaneException("interrupted while applying manifests", e);
     }
   }
 

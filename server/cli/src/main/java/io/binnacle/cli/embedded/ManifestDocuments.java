@@ -82,7 +82,7 @@ final class ManifestDocuments {
         || object.text("apiVersion").isEmpty()
         || object.text("kind").isEmpty()) {
       throw new ControlPlaneException(
-          source + ": a document is no Kubernetes object: it has no apiVersion or no kind");
+          source + ": a document is not a Kubernetes object: it has no apiVersion or no kind");
     }
     if (object.text("kind").orElse("").endsWith("List") && object.has("items")) {
       object.items("items").forEach(item -> add(source, item, documents));

@@ -54,7 +54,7 @@ final class SeparateThread {
       case RuntimeException itself -> itself;
       case Error fatal -> throw fatal;
       case InterruptedException _ ->
-          new ControlPlaneException("interrupted while the control plane worked", failure);
+          new ControlPlaneException("interrupted while waiting for the control plane", failure);
       default -> new ControlPlaneException(String.valueOf(failure.getMessage()), failure);
     };
   }

@@ -56,7 +56,7 @@ public final class ApiServer {
       return etcd.run(flags, System.err);
     } catch (IOException e) {
       System.err.println(
-          "Error: the process etcd no longer runs the server; see what etcd printed");
+          "Error: the etcd process is no longer running the server; check etcd's output");
       return FAILURE;
     } finally {
       ended.countDown();
@@ -83,7 +83,7 @@ public final class ApiServer {
   /// Runs the server in this process, for tests that use another etcd than this folder's.
   private static void runInThisProcess(Translation translation) {
     URI etcd = translation.etcd();
-    warn(etcd + " is not the etcd of this folder: the objects are kept in this process instead");
+    warn(etcd + " is not the etcd from this assets directory: the objects are kept in this process instead");
     ParentProcessMonitor.start();
     List<String> flags = new ArrayList<>(List.of("dev", "--ephemeral"));
     flags.addAll(translation.arguments());

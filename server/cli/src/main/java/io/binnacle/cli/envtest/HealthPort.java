@@ -38,7 +38,7 @@ final class HealthPort implements AutoCloseable {
       try {
         server.bind(new InetSocketAddress(InetAddress.getByName(host), url.getPort()));
       } catch (IOException e) {
-        throw new IOException("cannot listen at " + url + ": " + e.getMessage(), e);
+        throw new IOException("cannot listen on " + url + ": " + e.getMessage(), e);
       }
     }
     return new HealthPort(serverSockets, socketFile);
@@ -78,8 +78,7 @@ final class HealthPort implements AutoCloseable {
       }
       if (requestLine.equals(HTTP2_PREFACE)) {
         System.err.println(
-            "etcd: a client asks for etcd's own protocol, which only the original serves; use"
-                + " kube-apiserver and etcd from the same folder");
+            "etcd: a client requested the etcd protocol, which this stand-in does not serve; use kube-apiserver and etcd from the same directory");
         return;
       }
       client.getOutputStream().write(response(requestLine).getBytes(StandardCharsets.UTF_8));

@@ -92,7 +92,7 @@ public final class ClusterJoin {
       if (JsonReader.read(Files.readAllBytes(file)) instanceof ObjectValue saved) {
         return entrance(saved, saved.flag("learner"));
       }
-      throw new JoinException(file + ": is not the record of a join");
+      throw new JoinException(file + ": is not a valid join record");
     } catch (MalformedException e) {
       throw new JoinException(file + ": cannot be read: " + e.getMessage(), e);
     } catch (IOException e) {
@@ -117,7 +117,7 @@ public final class ClusterJoin {
     ObjectValue responseBody = requireAccepted(response, target);
     Map<String, String> files = texts(responseBody, "files");
     if (!AuthorityHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(authorityHash)) {
-      throw new JoinException("--join: " + target.url() + " sent another CA than in its handshake");
+      throw new JoinException("--join: " + target.url() + " returned a CA that differs from the one in its TLS handshake");
     }
     if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
       // Servers of earlier releases do not refuse store-only nodes.
@@ -197,8 +197,8 @@ public final class ClusterJoin {
       throw new JoinException(
           "--token: "
               + target.url()
-              + " refuses it; see its log. The token may have expired or be"
-              + " from another release: make a new one with \"binnacle member token\"");
+              + " rejected the token; see its log. The token may have expired or be"
+              + " from another release: create a new one with \"binnacle member token\"");
     }
     try {
       return response.object();
@@ -213,7 +213,7 @@ public final class ClusterJoin {
     String cluster = responseBody.text("cluster").orElse("");
     // The list of members is empty if the servers share a store.
     if (cluster.isEmpty() || responseBody.object("members").isEmpty()) {
-      throw new JoinException("--join: the response names no cluster or no members");
+      throw new JoinException("--join: the response contains no cluster ID or no members");
     }
     return new Entrance.Join(cluster, members, learner);
   }

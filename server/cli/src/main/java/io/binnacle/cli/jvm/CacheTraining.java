@@ -104,12 +104,12 @@ public final class CacheTraining {
       Files.createDirectory(work);
       train(work);
     } catch (FileAlreadyExistsException e) {
-      LOG.atDebug().addKeyValue("cache", cache).log("another process makes the AOT cache");
+      LOG.atDebug().addKeyValue("cache", cache).log("another process is creating the AOT cache");
     } catch (IOException | UncheckedIOException e) {
       LOG.atDebug()
           .addKeyValue("cache", cache)
           .setCause(e)
-          .log("cannot make the AOT cache; the next start takes longer");
+          .log("cannot create the AOT cache; the next startup will be slower");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -201,6 +201,6 @@ public final class CacheTraining {
     process.start();
     LOG.atDebug()
         .addKeyValue("cache", cache)
-        .log("making the AOT cache, with which the next start is quicker");
+        .log("creating the AOT cache to speed up the next startup");
   }
 }

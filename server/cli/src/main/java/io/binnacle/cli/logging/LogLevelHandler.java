@@ -82,7 +82,7 @@ public final class LogLevelHandler {
               "NotFound",
               "there is no logger "
                   + FieldError.quote(name)
-                  + "; a class has one from its first use on, so try its package"));
+                  + "; a class has a logger only after its first use, so try its package"));
     }
     List<String> allowed =
         found.stream().filter(logger -> !ErrorStreamLogging.mayLogSecrets(logger)).toList();

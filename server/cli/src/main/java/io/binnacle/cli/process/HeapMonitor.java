@@ -152,7 +152,7 @@ public final class HeapMonitor {
         + heap
         + " MiB is full"
         + data
-        + "; start again with a larger one: java -Xmx"
+        + "; restart with a larger heap: java -Xmx"
         + 2 * heap
         + "m -jar binnacle.jar ...";
   }

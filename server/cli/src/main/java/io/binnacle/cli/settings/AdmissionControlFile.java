@@ -177,12 +177,12 @@ record AdmissionControlFile(Map<String, Section> sections) {
   private static Optional<Section> section(Path file, ObjectValue plugin, String path)
       throws ConfigurationException {
     Optional<ObjectValue> configuration =
-        member(plugin, "configuration", ObjectValue.class, "keys and values", path + ".");
+        member(plugin, "configuration", ObjectValue.class, "a YAML mapping", path + ".");
     if (configuration.isPresent()) {
       return Optional.of(new Section(configuration.get(), path + ".configuration"));
     }
     Optional<String> name =
-        member(plugin, "path", TextValue.class, "a text", path + ".")
+        member(plugin, "path", TextValue.class, "a string", path + ".")
             .map(TextValue::text)
             .filter(text -> !text.isEmpty());
     if (name.isEmpty()) {
@@ -194,7 +194,7 @@ record AdmissionControlFile(Map<String, Section> sections) {
       return Optional.of(
           new Section(content, other + ": " + content.text("kind").orElse("configuration")));
     } catch (InvalidPathException e) {
-      throw new ConfigurationException(path + ".path", "no file can have this name");
+      throw new ConfigurationException(path + ".path", "is not a valid file name");
     }
   }
 
@@ -249,12 +249,12 @@ record AdmissionControlFile(Map<String, Section> sections) {
       ParsedDocument parsed = YamlReader.parseFile(Files.readAllBytes(file));
       if (!parsed.duplicates().isEmpty()) {
         throw new ConfigurationException(
-            file.toString(), parsed.duplicates().getFirst() + " is written twice");
+            file.toString(), parsed.duplicates().getFirst() + " is set more than once");
       }
       if (parsed.value() instanceof ObjectValue object) {
         return object;
       }
-      throw new ConfigurationException(file.toString(), "must be keys and values");
+      throw new ConfigurationException(file.toString(), "must be a YAML mapping");
     } catch (IOException e) {
       throw new ConfigurationException(file.toString(), "cannot be read: " + FileErrors.reason(e));
     } catch (MalformedException e) {

@@ -115,10 +115,10 @@ final class AuditSettings {
         new Throttle(
             Double.parseDouble(configuration.text(perSecond)), configuration.number(burst));
     if (throttle.perSecond() <= 0) {
-      throw error(perSecond, "must be more than 0 if the limit is enabled");
+      throw error(perSecond, "must be greater than 0 if throttling is enabled");
     }
     if (throttle.burst() <= 0) {
-      throw error(burst, "must be more than 0 if the limit is enabled");
+      throw error(burst, "must be greater than 0 if throttling is enabled");
     }
     return throttle;
   }

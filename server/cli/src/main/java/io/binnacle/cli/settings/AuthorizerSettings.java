@@ -90,7 +90,7 @@ final class AuthorizerSettings {
               configuration.sourceOf(Setting.AUTHORIZATION_CONFIG),
               "can not be specified when "
                   + configuration.sourceOf(other)
-                  + " is: the file has all authorizers");
+                  + " is set: the file defines all authorizers");
         }
       }
       return file;

@@ -32,7 +32,7 @@ public final class BindAddressCheck {
     try (Socket socket = new Socket()) {
       socket.bind(new InetSocketAddress(InetAddress.getByName(host), 0));
     } catch (UnknownHostException e) {
-      throw error(source, "no address is known for the name \"" + host + "\"", e);
+      throw error(source, "cannot resolve the host name \"" + host + "\"", e);
     } catch (IOException e) {
       throw error(
           source,
@@ -40,7 +40,7 @@ public final class BindAddressCheck {
               + host
               + " ("
               + e.getMessage()
-              + "); name one of its own addresses, or 0.0.0.0 for all",
+              + "); specify one of its own addresses, or 0.0.0.0 for all",
           e);
     }
   }

@@ -34,7 +34,7 @@ final class CertificateSettings {
     if (certificate.isPresent() != key.isPresent()) {
       throw new ConfigurationException(
           configuration.sourceOf(certificate.isPresent() ? keySetting : certificateSetting),
-          "a certificate and its key must be given together");
+          "a certificate and its key must be specified together");
     }
     return certificate.map(file -> new KeyPairPaths(file, key.orElseThrow()));
   }

@@ -128,19 +128,19 @@ public final class EtcdSettings {
   /// Checks that the settings do not contradict each other.
   public static void check(Configuration configuration) throws ConfigurationException {
     if (!isOn(configuration)) {
-      refuse(configuration, OF_ENDPOINT, "has no meaning without --etcd-port or --store-only");
+      refuse(configuration, OF_ENDPOINT, "requires --etcd-port or --store-only");
       return;
     }
     if (configuration.isTrue(Setting.STORE_ONLY)) {
       refuse(
           configuration,
           Set.of(Setting.STORAGE_QUOTA),
-          "has no meaning with --store-only: --etcd-quota limits the store");
+          "cannot be used with --store-only: --etcd-quota limits the store");
       Set<Setting> ofApi = EnumSet.allOf(Setting.class);
       ofApi.removeAll(OF_ENDPOINT);
       ofApi.removeAll(OF_STORE_ONLY);
       refuse(
-          configuration, ofApi, "has no meaning with --store-only, which serves no Kubernetes API");
+          configuration, ofApi, "cannot be used with --store-only, which serves no Kubernetes API");
     }
     checkPortsDiffer(configuration);
   }
@@ -171,7 +171,7 @@ public final class EtcdSettings {
       if (other != null) {
         throw new ConfigurationException(
             configuration.sourceOf(port.getKey()),
-            port.getValue() + " is the port of " + other.flag() + " too; choose another");
+            port.getValue() + " is already used by " + other.flag() + "; choose another port");
       }
     }
   }

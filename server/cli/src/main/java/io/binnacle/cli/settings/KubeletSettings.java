@@ -17,7 +17,7 @@ final class KubeletSettings {
     if (types.isEmpty()) {
       throw new ConfigurationException(
           configuration.sourceOf(Setting.KUBELET_PREFERRED_ADDRESS_TYPES),
-          "must name at least one type of address");
+          "must specify at least one address type");
     }
     return new KubeletOptions(
         types,

@@ -21,14 +21,14 @@ final class ServiceAccountTokenSettings {
     List<String> issuers = configuration.list(Setting.SERVICE_ACCOUNT_ISSUER);
     if (issuers.isEmpty()) {
       throw new ConfigurationException(
-          configuration.sourceOf(Setting.SERVICE_ACCOUNT_ISSUER), "must name at least one issuer");
+          configuration.sourceOf(Setting.SERVICE_ACCOUNT_ISSUER), "must specify at least one issuer");
     }
     Optional<String> duplicate =
         issuers.stream().filter(issuer -> Collections.frequency(issuers, issuer) > 1).findFirst();
     if (duplicate.isPresent()) {
       throw new ConfigurationException(
           configuration.sourceOf(Setting.SERVICE_ACCOUNT_ISSUER),
-          "\"" + duplicate.get() + "\" is given twice");
+          "\"" + duplicate.get() + "\" is specified more than once");
     }
     List<String> audiences = configuration.list(Setting.API_AUDIENCES);
     return new TokenSettings(
@@ -45,7 +45,7 @@ final class ServiceAccountTokenSettings {
     if (!uri.isEmpty() && !uri.startsWith("https://")) {
       throw new ConfigurationException(
           configuration.sourceOf(Setting.SERVICE_ACCOUNT_JWKS_URI),
-          "\"" + uri + "\" must begin with https://");
+          "\"" + uri + "\" must start with https://");
     }
     return Optional.of(uri).filter(text -> !text.isEmpty());
   }

@@ -98,9 +98,9 @@ class ApiClientTest {
       assertThat(refused.status()).isEqualTo(403);
       assertThat(refused.succeeded()).isFalse();
       assertThat(catchThrowableOfType(ClientException.class, refused::object))
-          .hasMessage("the server answered 403: not you");
+          .hasMessage("the server returned 403: not you");
       assertThat(catchThrowableOfType(ClientException.class, () -> client.stream("/refused")))
-          .hasMessage("the server answered 403: not you");
+          .hasMessage("the server returned 403: not you");
     }
   }
 
@@ -119,7 +119,17 @@ class ApiClientTest {
         kubeconfig, "https://127.0.0.1:" + server.address().getPort(), Optional.empty());
     try (ApiClient client = ApiClient.of(kubeconfig)) {
       assertThat(catchThrowableOfType(ClientException.class, () -> client.get("/x")))
-          .hasMessageContaining("cannot be reached");
+          .hasMessageContaining("cannot connect to");
+    }
+  }
+
+  @Test
+  void aRefusedConnectionIsExplained() throws Exception {
+    String url = "https://127.0.0.1:" + server.address().getPort();
+    try (ApiClient client = ApiClient.of(kubeconfig)) {
+      server.close();
+      assertThat(catchThrowableOfType(ClientException.class, () -> client.get("/x")))
+          .hasMessage("cannot connect to " + url + ": connection refused. Is the server running?");
     }
   }
 
@@ -127,7 +137,7 @@ class ApiClientTest {
   void aKubeconfigThatIsNoneIsNamed() throws Exception {
     Path none = directory.resolve("none");
     assertThat(catchThrowableOfType(SpiException.class, () -> ApiClient.of(none)))
-        .hasMessage(none + ": there is no such kubeconfig");
+        .hasMessage(none + ": kubeconfig not found");
     Files.writeString(kubeconfig, "current-context: x\n");
     assertThat(catchThrowableOfType(SpiException.class, () -> ApiClient.of(kubeconfig)))
         .hasMessage(kubeconfig + ": there is no context \"x\"");

@@ -230,12 +230,12 @@ class KubeconfigTest {
             "insecure-skip-tls-verify: true"),
         cluster(
             "a flag in quotes",
-            "insecure-skip-tls-verify is neither true nor false",
+            "insecure-skip-tls-verify must be true or false",
             "insecure-skip-tls-verify: 'true'"),
         cluster("another name", NOBODY, CA, "tls-server-name: kubernetes.default.svc"),
         cluster(
             "another name, of somebody else",
-            "cannot be reached",
+            "cannot connect to",
             CA,
             "tls-server-name: example.org"),
         cluster(
@@ -249,7 +249,7 @@ class KubeconfigTest {
             "proxy-url is supported only as http://HOST:PORT",
             CA,
             "proxy-url: socks5://127.0.0.1:1"),
-        cluster("no server", "the server's URL \"\" does not begin with https://", "server: ''"),
+        cluster("no server", "the server's URL \"\" does not start with https://", "server: ''"),
         user(
             "a certificate in files",
             admin,
@@ -262,7 +262,7 @@ class KubeconfigTest {
             "client-key-data: " + base64("admin.key")),
         user(
             "a certificate without its key",
-            "client-certificate is given without client-key",
+            "client-certificate is set without client-key",
             "client-certificate: pki/admin.crt"),
         user("a token", "nobody Bearer abc null null", "token: abc"),
         user("a token that is a number", "token is not a string; put it in quotes", "token: 123"),
@@ -282,7 +282,7 @@ class KubeconfigTest {
             "as-groups: [developers]"),
         user(
             "groups to act as alone",
-            "as-uid, as-groups or as-user-extra is given without the field as",
+            "as-uid, as-groups or as-user-extra is set without the field \"as\"",
             "as-groups: [developers]"),
         user(
             "a plugin's token",
@@ -291,7 +291,7 @@ class KubeconfigTest {
         user("a plugin's certificate", admin, exec("./certificates")),
         user(
             "a plugin that gives nothing",
-            "the plugin answered neither a token nor a certificate",
+            "the plugin returned neither a token nor a certificate",
             exec("./nothing")),
         user("a plugin that is not there", "./none cannot be run", exec("./none")),
         user("a plugin that fails", "./failing failed with exit status 1", exec("./failing")),
@@ -356,7 +356,7 @@ class KubeconfigTest {
     assertThat(asked(second, first)).isEqualTo("nobody Bearer second jane null");
     Path none = directory.resolve("none");
     assertThat(catchThrowableOfType(SpiException.class, () -> ApiClient.of(List.of(none, none))))
-        .hasMessage(none + ", " + none + ": there is no such kubeconfig");
+        .hasMessage(none + ", " + none + ": kubeconfig not found");
   }
 
   @Test

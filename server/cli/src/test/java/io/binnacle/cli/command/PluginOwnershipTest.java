@@ -42,10 +42,10 @@ class PluginOwnershipTest {
     "plugins/ledger, mode, 757, is writable by all users",
     "plugins/ledger/library.jar, mode, 646, is writable by all users",
     "elsewhere, mode, 777, is writable by all users",
-    "'', uid, 54321, belongs to the user",
-    "plugins, uid, 54321, belongs to the user",
-    "plugins/single.jar, uid, 54321, belongs to the user",
-    "elsewhere/linked.jar, uid, 54321, belongs to the user"
+    "'', uid, 54321, is owned by user",
+    "plugins, uid, 54321, is owned by user",
+    "plugins/single.jar, uid, 54321, is owned by user",
+    "elsewhere/linked.jar, uid, 54321, is owned by user"
   })
   void rejectsDefaultDirectoryAndWarnsAboutExplicitOne(
       String name, String attribute, String value, String problem) throws IOException {
@@ -74,6 +74,6 @@ class PluginOwnershipTest {
     assertThat(trusted.err()).doesNotContain("other users");
 
     Files.setAttribute(link, "unix:uid", OTHER_USER, LinkOption.NOFOLLOW_LINKS);
-    assertThat(CommandRun.of(home, "plugins").err()).contains(link + " belongs to the user");
+    assertThat(CommandRun.of(home, "plugins").err()).contains(link + " is owned by user");
   }
 }

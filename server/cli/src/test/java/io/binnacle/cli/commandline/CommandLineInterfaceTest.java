@@ -32,15 +32,15 @@ class CommandLineInterfaceTest {
         mistake("NAME is missing: binnacle member promote NAME", "member", "promote"),
         mistake("NAME is missing: binnacle member remove NAME", "member", "remove", ""),
         mistake("NAME is missing: binnacle member move-leader NAME", "member", "move-leader"),
-        mistake("--key-file: the path is empty; a backup", "backup", "b", "--key-file", ""),
+        mistake("--key-file: the path is empty; omit the flag", "backup", "b", "--key-file", ""),
         mistake("--key-file: FILE is missing", "backup", "b", "--key-file"),
         mistake("--ttl: \"\" is not a duration such as 30m", "member", "token", "--ttl="),
         mistake("--config: the path is empty", "config", "check", "--config", ""),
         mistake("--secure-port: PORT is missing", "--secure-port"),
         mistake("--data-dir: DIR is missing", "--data-dir", "--ephemeral"),
-        mistake("--store: is given twice", "--store", "h2", "--store", "memory"),
+        mistake("--store: is specified more than once", "--store", "h2", "--store", "memory"),
         mistake("SHELL is missing: binnacle completion SHELL", "completion"),
-        mistake("SHELL: \"fish\" has no completion; known: bash, zsh", "completion", "fish"),
+        mistake("SHELL: \"fish\" is not supported; use one of: bash, zsh", "completion", "fish"),
         mistake("unknown argument more", "backup", "b", "more"),
         mistake("binnacle member needs one of these commands: list, promote", "member"),
         mistake("unknown command sever; did you mean \"server\"?", "sever"),
@@ -51,8 +51,8 @@ class CommandLineInterfaceTest {
         mistake("unknown flag -data-dir; did you mean \"--data-dir\"?", "-data-dir", "d"),
         mistake("unknown flag --secure_port; did you mean \"--secure-port\"?", "--secure_port=1"),
         mistake("unknown flag --keyfile; did you mean \"--key-file\"?", "verify", "--keyfile", "k"),
-        mistake("unknown flag -p; \"binnacle dev --help\" lists the flags", "-p", "7000"),
-        mistake("unknown flag --etcd-servers; \"binnacle dev --help\"", "--etcd-servers=a"));
+        mistake("unknown flag -p; \"binnacle dev --help-all\" lists the flags", "-p", "7000"),
+        mistake("unknown flag --etcd-servers; \"binnacle dev --help-all\"", "--etcd-servers=a"));
   }
 
   @ParameterizedTest
@@ -129,7 +129,7 @@ class CommandLineInterfaceTest {
   @Test
   void aBackupsFileIsLookedAtBeforeTheServerIsAsked() throws Exception {
     assertThat(CommandRun.of(folder, "backup", folder.toString()).err())
-        .isEqualToIgnoringNewLines("binnacle: " + folder + ": is a directory; name a file in it");
+        .isEqualToIgnoringNewLines("binnacle: " + folder + ": is a directory; specify a file");
     Path file = folder.resolve("none/b");
     assertThat(CommandRun.of(folder, "backup", file.toString()).err())
         .isEqualToIgnoringNewLines(
@@ -148,7 +148,6 @@ class CommandLineInterfaceTest {
         .isEqualTo(
             "binnacle: warning: "
                 + file
-                + ": join: is ignored: \"dev\" runs one node alone; \"binnacle server\" joins a"
-                + " cluster");
+                + ": join: is ignored: \"dev\" runs a single server; use \"binnacle server\" to join a cluster");
   }
 }

@@ -129,7 +129,7 @@ class ConfigurationTest {
   static List<InvalidFile> invalidFiles() {
     return List.of(
         new InvalidFile("stor: h2", "b.yaml: stor: unknown key; did you mean \"store\"?"),
-        new InvalidFile("store: h2\nstore: memory", "b.yaml: store: is written twice"),
+        new InvalidFile("store: h2\nstore: memory", "b.yaml: store: is set more than once"),
         new InvalidFile(
             "secure-port: 70000", "b.yaml: secure-port: \"70000\" is not a port: 0 to 65535"),
         new InvalidFile("secure-port: [1]", "b.yaml: secure-port: must not be a list"),
@@ -142,10 +142,10 @@ class ConfigurationTest {
         new InvalidFile(
             "service-cluster-ip-range: 10.96.0.0/16,10.97.0.0/16",
             "b.yaml: service-cluster-ip-range: \"10.96.0.0/16,10.97.0.0/16\" is not an IPv4 range"),
-        new InvalidFile("storage: {h2: 3}", "b.yaml: storage.h2: must be keys and values"),
-        new InvalidFile("```yaml\nstore: h2\n```", "; line 1 is a code fence of Markdown"),
+        new InvalidFile("storage: {h2: 3}", "b.yaml: storage.h2: must be a YAML mapping"),
+        new InvalidFile("```yaml\nstore: h2\n```", "; line 1 is a Markdown code fence"),
         new InvalidFile("store:\u00a0h2\nname: a", "; line 1 has a no-break space"),
-        new InvalidFile("- a", "b.yaml: must be keys and values"));
+        new InvalidFile("- a", "b.yaml: must be a YAML mapping"));
   }
 
   @ParameterizedTest

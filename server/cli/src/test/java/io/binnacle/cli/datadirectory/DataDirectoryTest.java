@@ -57,7 +57,7 @@ class DataDirectoryTest {
           .isInstanceOfSatisfying(
               StartException.class, e -> assertThat(e.kind()).isEqualTo(ErrorKind.CALLER))
           .hasMessage(
-              "BINNACLE_STORE ledger: %s holds a store of h2; use --store h2 or another directory",
+              "BINNACLE_STORE ledger: %s already uses the store h2; use --store h2 or another directory",
               data.path());
     }
   }
@@ -68,7 +68,7 @@ class DataDirectoryTest {
       Path store = Files.createDirectories(data.path().resolve("store"));
       Files.writeString(store.resolve("tables.mv.db"), "1");
       assertThatThrownBy(() -> data.recordStore("raft-mapdb", "--store"))
-          .hasMessageContaining("holds a store of h2");
+          .hasMessageContaining("already uses the store h2");
       data.recordStore("h2", "--store");
     }
   }
@@ -125,7 +125,7 @@ class DataDirectoryTest {
     assertThatThrownBy(() -> open(true))
         .isInstanceOfSatisfying(
             StartException.class, e -> assertThat(e.kind()).isEqualTo(ErrorKind.CALLER))
-        .hasMessageStartingWith("--ephemeral: --data-dir " + data + " holds data");
+        .hasMessageStartingWith("--ephemeral: --data-dir " + data + " contains persistent data");
     assertThat(data.resolve("mine")).hasContent("1");
     open(false).close();
   }

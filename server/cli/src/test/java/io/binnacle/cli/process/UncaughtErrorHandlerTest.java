@@ -27,7 +27,7 @@ class UncaughtErrorHandlerTest {
     assertThat(HeapMonitor.fullHeapMessage(512L << 20, 91L << 20))
         .isEqualTo(
             "out of memory: the Java heap of 512 MiB is full with 91 MiB of data in the store;"
-                + " start again with a larger one: java -Xmx1024m -jar binnacle.jar ...");
-    assertThat(HeapMonitor.fullHeapMessage(512L << 20, 0)).contains("512 MiB is full; start again");
+                + " restart with a larger heap: java -Xmx1024m -jar binnacle.jar ...");
+    assertThat(HeapMonitor.fullHeapMessage(512L << 20, 0)).contains("512 MiB is full; restart");
   }
 }

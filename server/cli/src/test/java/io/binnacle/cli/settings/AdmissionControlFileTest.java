@@ -91,7 +91,7 @@ class AdmissionControlFileTest {
           """
           {name: PodSecurity, configuration: {}} | must be a PodSecurityConfiguration of pod-security.admission.config.k8s.io/v1
           {name: PodSecurity, config: {}} | unknown field "config"
-          {name: PodSecurity, configuration: text} | plugins[0].configuration: must be keys and values
+          {name: PodSecurity, configuration: text} | plugins[0].configuration: must be a YAML mapping
           {name: PodSecurity, path: missing.yaml} | missing.yaml: cannot be read: there is no such file
           {name: PodSecurty, configuration: {}} | plugins[0].configuration: unknown admission plugin "pod-securty"
           {name: EventRateLimit, configuration: {}} | must be a Configuration of eventratelimit.admission.k8s.io/v1alpha1

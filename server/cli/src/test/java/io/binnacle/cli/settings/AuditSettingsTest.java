@@ -20,9 +20,9 @@ class AuditSettingsTest {
         "--audit-log-mode=soon | --audit-log-mode: \"soon\" is not one of batch, blocking",
         "--audit-log-format=xml | --audit-log-format: \"xml\" is not one of json, legacy",
         "--audit-log-version=v2 | --audit-log-version: \"v2\" is not one of audit.k8s.io/v1",
-        "--audit-log-batch-throttle-enable=true | --audit-log-batch-throttle-qps: must be more",
+        "--audit-log-batch-throttle-enable=true | --audit-log-batch-throttle-qps: must be greater",
         "--audit-log-truncate-max-batch-size=9 | --audit-log-truncate-max-batch-size: must not be",
-        "--audit-log-maxsize=-1 | --audit-log-maxsize: \"-1\" is not a number from 0"
+        "--audit-log-maxsize=-1 | --audit-log-maxsize: \"-1\" is not a non-negative integer"
       })
   void errorsNameTheFlag(String flag, String error) {
     assertThatThrownBy(

@@ -74,7 +74,7 @@ class AuthenticatorSettingsTest {
       textBlock =
           """
           --oidc-issuer-url=https://i    | --oidc-issuer-url: needs --oidc-issuer-url and --oidc-client-id together
-          --anonymous-auth=false --authenticators=anonymous | --anonymous-auth: cannot be false while --authenticators has it
+          --anonymous-auth=false --authenticators=anonymous | --anonymous-auth: cannot be false while --authenticators includes anonymous
           --oidc-groups-claim=g          | --oidc-groups-claim: needs --oidc-issuer-url and --oidc-client-id together
           --oidc-client-id=c --oidc-issuer-url=https://i --authentication-config=f | --oidc-issuer-url: cannot be set together with --authentication-config
           --oidc-client-id=c --oidc-issuer-url=https://i --oidc-required-claim=a | --oidc-required-claim: "a" is not CLAIM=VALUE

@@ -53,10 +53,9 @@ class AuthorizerSettingsTest {
       delimiter = '|',
       value = {
         "--authorization-config=f --authorization-mode=RBAC | --authorization-config: can not be"
-            + " specified when --authorization-mode is: the file has all authorizers",
+            + " specified when --authorization-mode is set: the file defines all authorizers",
         "--authorization-config=f --authorization-webhook-version=v1 | --authorization-config: can"
-            + " not be specified when --authorization-webhook-version is: the file has all"
-            + " authorizers",
+            + " not be specified when --authorization-webhook-version is set: the file defines all authorizers",
         "--authorization-policy-file=p | --authorization-policy-file: cannot be specified without"
             + " mode ABAC in --authorization-mode",
         "--authorization-webhook-config-file=k | --authorization-webhook-config-file: cannot be"

@@ -63,7 +63,7 @@ public final class ChildProcessProvider implements ControlPlaneProvider {
               .readLine();
       if (line == null) {
         throw new ControlPlaneException(
-            "the process of the control plane ended at its start: " + String.join(" ", command));
+            "the control plane process exited during startup: " + String.join(" ", command));
       }
       port = port(line);
     } catch (IOException e) {
@@ -79,7 +79,7 @@ public final class ChildProcessProvider implements ControlPlaneProvider {
     } catch (NumberFormatException e) {
       process.destroyForcibly();
       throw new ControlPlaneException(
-          "the process of the control plane printed no port but \"" + line + "\"", e);
+          "expected a port from the control plane process, but it printed \"" + line + "\"", e);
     }
   }
 
@@ -134,8 +134,8 @@ public final class ChildProcessProvider implements ControlPlaneProvider {
     } catch (IOException | ClassNotFoundException e) {
       throw new ControlPlaneException(
           process.isAlive()
-              ? "lost the connection to the process of the control plane: " + e
-              : "the process of the control plane ended with status " + process.exitValue(),
+              ? "lost the connection to the control plane process: " + e
+              : "the control plane process exited with status " + process.exitValue(),
           e);
     }
   }

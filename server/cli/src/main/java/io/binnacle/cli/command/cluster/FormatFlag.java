@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 /// The flag that chooses between text for people and JSON for scripts.
 public final class FormatFlag {
   public static final Parameter PARAMETER =
-      Parameter.flag("--output", "FORMAT", "text or json", "text").withShortName("-o");
+      Parameter.flag("--output", "FORMAT", "Output format: text or json.", "text").withShortName("-o");
 
   private FormatFlag() {}
 
@@ -20,7 +20,7 @@ public final class FormatFlag {
     String format = arguments.get(PARAMETER.name());
     if (!format.equals("text") && !format.equals("json")) {
       throw new ConfigurationException(
-          PARAMETER.name(), "\"" + format + "\" is not a format; known: text, json");
+          PARAMETER.name(), "\"" + format + "\" is not a valid format; use text or json");
     }
     return format.equals("json");
   }

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 /// CA.
 public final class JoinTokenCommand implements Command {
   public static final Parameter TTL =
-      Parameter.flag("--ttl", "DURATION", "how long the token is valid", "1h");
+      Parameter.flag("--ttl", "DURATION", "How long the token is valid.", "1h");
 
   private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
   private static final int NOT_FOUND = 404;
@@ -59,7 +59,7 @@ public final class JoinTokenCommand implements Command {
               .orElseThrow(
                   () ->
                       new StartException(
-                          ErrorKind.CALLER, "--kubeconfig: it names no certificate authority"));
+                          ErrorKind.CALLER, "--kubeconfig: the kubeconfig has no CA certificate, which is needed for the CA hash"));
       String hash = AuthorityHash.of(authority);
       environment.out().println(createToken(client, ttl) + " " + hash);
       environment.out().flush();

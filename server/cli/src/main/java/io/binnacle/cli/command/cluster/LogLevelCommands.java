@@ -21,12 +21,12 @@ import java.nio.charset.StandardCharsets;
 /// are in force afterwards.
 public final class LogLevelCommands {
   public static final Parameter LEVEL =
-      Parameter.positional("LEVEL", "error, warn, info, debug or trace");
+      Parameter.positional("LEVEL", "Log level: error, warn, info, debug or trace.");
   public static final Parameter LOGGER =
       Parameter.flag(
           "--logger",
           "NAME",
-          "only this logger, as the log names it, or this package",
+          "Change only this logger or package. Use the name that appears in the log.",
           Parameter.NO_DEFAULT);
 
   private LogLevelCommands() {}

@@ -23,7 +23,7 @@ import java.util.List;
 
 /// Commands that show and change the members of a replicated store.
 public final class MemberCommands {
-  public static final Parameter NAME = Parameter.positional("NAME", "the member's name");
+  public static final Parameter NAME = Parameter.positional("NAME", "Name of the member.");
 
   private static final String PATH = "/binnacle/members";
 

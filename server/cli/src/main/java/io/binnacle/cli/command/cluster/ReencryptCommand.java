@@ -33,10 +33,10 @@ public final class ReencryptCommand {
         rewritten += pass.integer("rewritten").orElse(0L);
         purge = pass.integer("purge");
       }
-      environment.out().println("encrypted again: " + rewritten + " objects");
+      environment.out().println("re-encrypted: " + rewritten + " objects");
       environment.out().flush();
       awaitPurge(client, purge.get());
-      environment.out().println("removed from the files of all servers: their earlier values");
+      environment.out().println("removed their earlier values from the files of all servers");
       return ExitStatus.CLEAN;
     }
   }
@@ -47,12 +47,11 @@ public final class ReencryptCommand {
     if (!isAlone && !status.has("encryptionKeys")) {
       throw new StartException(
           ErrorKind.UNAVAILABLE,
-          "node "
+          "server "
               + status.text("node").orElse("")
               + " runs release "
               + status.text("version").orElse("")
-              + ", which cannot check that all nodes encrypt with the same key; upgrade all"
-              + " nodes first");
+              + ", which cannot check that all servers encrypt with the same key; upgrade all servers first");
     }
   }
 
@@ -70,7 +69,7 @@ public final class ReencryptCommand {
             ErrorKind.UNAVAILABLE,
             "the files of these servers still have the earlier values: "
                 + String.join(", ", waitingFor)
-                + "; they remove them as soon as they run and no member is behind");
+                + "; each server removes them once it is running and no member is lagging");
       }
       try {
         Thread.sleep(POLL_INTERVAL);

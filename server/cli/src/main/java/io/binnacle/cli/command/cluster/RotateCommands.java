@@ -28,7 +28,7 @@ public final class RotateCommands {
       Parameter.flag(
           "--unused-for",
           "DURATION",
-          "for how long no client may have used the old authority; 0s does not check",
+          "Fail if a client used a certificate from the old CA within this period; 0s skips the check.",
           RotationHandler.DEFAULT_UNUSED_FOR);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -41,7 +41,7 @@ public final class RotateCommands {
       throws SpiException {
     return order(
         "/start",
-        "all nodes trust the old and the new authorities; next: binnacle certs rotate switch",
+        "all servers trust the old and the new CAs; next: binnacle certs rotate switch",
         configuration,
         environment);
   }
@@ -50,7 +50,7 @@ public final class RotateCommands {
       throws SpiException {
     return order(
         "/switch",
-        "all nodes use the new authorities; give clients new certificates and ca.crt, then:"
+        "all servers use the new CAs; give clients new certificates and ca.crt, then:"
             + " binnacle certs rotate finish",
         configuration,
         environment);
@@ -69,7 +69,7 @@ public final class RotateCommands {
                         UNUSED_FOR.name(), "\"" + text + "\" is not a duration such as 10m"));
     return order(
         "/finish?" + RotationHandler.UNUSED_FOR + "=" + unusedFor,
-        "all nodes have dropped the old authorities",
+        "all servers have removed the old CAs",
         configuration,
         environment);
   }
@@ -77,7 +77,7 @@ public final class RotateCommands {
   public static int cancel(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
     return order(
-        "/cancel", "all nodes have dropped the new authorities", configuration, environment);
+        "/cancel", "all servers have removed the new CAs", configuration, environment);
   }
 
   public static int status(Configuration configuration, CommandEnvironment environment)
@@ -104,7 +104,7 @@ public final class RotateCommands {
     if (response.status() == NOT_FOUND) {
       throw new StartException(
           ErrorKind.UNAVAILABLE,
-          "the server's release cannot rotate authorities; upgrade it first");
+          "the server's release cannot rotate CAs; upgrade it first");
     }
     return response.object();
   }
@@ -124,7 +124,7 @@ public final class RotateCommands {
       rotation = rotation(client.get(RotationHandler.PATH));
       if (!phase(rotation).equals(phase(ordered))) {
         throw new StartException(
-            ErrorKind.UNAVAILABLE, "the phase has meanwhile changed to " + phase(rotation));
+            ErrorKind.UNAVAILABLE, "another command changed the phase to " + phase(rotation));
       }
     }
     return rotation;
@@ -141,15 +141,15 @@ public final class RotateCommands {
           ErrorKind.UNAVAILABLE,
           "the rotation is "
               + phase(rotation)
-              + ", but not yet on these nodes: "
+              + ", but not yet on these servers: "
               + unready
-              + "; they follow by themselves as soon as they can");
+              + "; they will catch up automatically");
     }
   }
 
   private static void print(ObjectValue rotation, PrintStream out) {
     if (!rotation.has("nodes")) {
-      out.println("there is no rotation");
+      out.println("no rotation is in progress");
       out.flush();
       return;
     }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// `kubernetes` have these ports, but neither the nodes' names nor the hosts that their
 /// certificates name. So each member's host is asked at each port which node it is.
 public final class AddNodesCommand {
-  public static final Parameter FILE = Parameter.positional("FILE", "the kubeconfig to change");
+  public static final Parameter FILE = Parameter.positional("FILE", "Kubeconfig file to edit.");
 
   private static final String MEMBERS = "/binnacle/members";
   private static final String ENDPOINTS = "/api/v1/namespaces/default/endpoints/kubernetes";
@@ -53,7 +53,7 @@ public final class AddNodesCommand {
     }
     if (result.contexts().isEmpty()) {
       throw new StartException(
-          ErrorKind.UNAVAILABLE, file + ": is not changed, since no node answers");
+          ErrorKind.UNAVAILABLE, file + ": not changed, because no server responded");
     }
     try {
       DurableFile.write(target, ReadAccess.OWNER, result.text());
@@ -106,7 +106,7 @@ public final class AddNodesCommand {
         nodes.put(name, url.get());
       } else {
         environment.warn(
-            "the node \"%s\" does not answer at %s; run this again when it does"
+            "server \"%s\" is not responding at %s; run this command again when it is available"
                 .formatted(name, host));
       }
     }

@@ -65,7 +65,7 @@ public final class CertsCommands {
           configuration.sourceOf(Setting.DATA_DIR)
               + ": there are no certificates in "
               + data
-              + "; a server makes them at its first start");
+              + "; a server creates them at first startup");
     }
     return data;
   }

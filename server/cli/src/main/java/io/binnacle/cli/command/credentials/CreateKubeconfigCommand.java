@@ -20,13 +20,13 @@ import java.util.Optional;
 public final class CreateKubeconfigCommand implements Command {
   public static final List<Parameter> PARAMETERS =
       List.of(
-          Parameter.flag("--user", "NAME", "the user's name; required", Parameter.NO_DEFAULT),
-          Parameter.repeatable("--group", "NAME", "a group of the user; repeatable"),
-          DurationFlag.of("how long the certificate is valid", "8760h"),
+          Parameter.flag("--user", "NAME", "Username; required.", Parameter.NO_DEFAULT),
+          Parameter.repeatable("--group", "NAME", "Group of the user."),
+          DurationFlag.of("How long the certificate is valid.", "8760h"),
           Parameter.flag(
               "--server",
               "URL",
-              "the server's URL for the user; that of the admin kubeconfig if unset",
+              "Server URL to put in the kubeconfig. Defaults to the URL in the admin kubeconfig.",
               Parameter.NO_DEFAULT),
           OutputFlag.PARAMETER);
 
@@ -41,7 +41,7 @@ public final class CreateKubeconfigCommand implements Command {
       throws SpiException {
     String user = arguments.get("--user");
     if (user.isBlank()) {
-      throw new ConfigurationException("--user", "must be given: the user's name");
+      throw new ConfigurationException("--user", "is required; specify the username");
     }
     List<String> groups = arguments.list("--group");
     Optional<String> server = Optional.of(arguments.get("--server")).filter(url -> !url.isEmpty());
@@ -53,8 +53,7 @@ public final class CreateKubeconfigCommand implements Command {
       environment.warn(
           "--group: members of "
               + UserInfo.MASTERS
-              + " may do everything, and nothing but a new CA takes that away before the"
-              + " certificate expires");
+              + " have unrestricted access, and only a CA rotation can revoke it before the certificate expires");
     }
     OutputFlag.write(
         UserKubeconfig.create(

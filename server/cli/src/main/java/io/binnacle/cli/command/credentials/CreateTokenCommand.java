@@ -30,17 +30,17 @@ public final class CreateTokenCommand implements Command {
           Parameter.flag(
               ACCOUNT,
               "NAMESPACE/NAME",
-              "the service account that gets a token from the running server",
+              "Service account to request a token for. Requires a running server.",
               Parameter.NO_DEFAULT),
-          DurationFlag.of("how long the token of a service account is valid", "1h"),
+          DurationFlag.of("How long a service account token is valid.", "1h"),
           Parameter.repeatable(
-              AUDIENCE, "NAME", "who accepts the token; the API server if unset; repeatable"),
+              AUDIENCE, "NAME", "Audience of a service account token. Defaults to the API server."),
           Parameter.flag(
               USER,
               "NAME",
-              "the person who gets a token, which is added to the --token-auth-file",
+              "User to create a static token for. The token is added to --token-auth-file and does not expire.",
               Parameter.NO_DEFAULT),
-          Parameter.repeatable(GROUP, "NAME", "a group of that person; repeatable"),
+          Parameter.repeatable(GROUP, "NAME", "Group of that user."),
           OutputFlag.PARAMETER);
 
   private final RandomGenerator random;
@@ -57,12 +57,12 @@ public final class CreateTokenCommand implements Command {
     boolean forPerson = !arguments.get(USER).isEmpty();
     if (forAccount == forPerson) {
       throw new ConfigurationException(
-          ACCOUNT + ", " + USER, "one of them must be given" + (forPerson ? ", not both" : ""));
+          ACCOUNT + ", " + USER, "specify one of these flags" + (forPerson ? ", not both" : ""));
     }
     if (forPerson && DurationFlag.isGiven(arguments)) {
       throw new ConfigurationException(
           "--duration",
-          "static tokens do not expire; \"binnacle kubeconfig create\" makes credentials that do");
+          "static tokens do not expire; \"binnacle kubeconfig create\" creates credentials that do");
     }
     String token =
         forPerson
@@ -81,7 +81,7 @@ public final class CreateTokenCommand implements Command {
                 () ->
                     new ConfigurationException(
                         Setting.TOKEN_AUTH_FILE.flag(),
-                        "must be given: the file of static tokens that the server reads"));
+                        "is required; specify the static token file that the server reads"));
     return new StaticTokens(file, random).add(arguments.get(USER), arguments.list(GROUP));
   }
 

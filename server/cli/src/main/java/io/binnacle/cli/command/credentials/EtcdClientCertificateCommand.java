@@ -27,18 +27,18 @@ public final class EtcdClientCertificateCommand implements Command {
 
   public static final List<Parameter> PARAMETERS =
       List.of(
-          Parameter.positional(NAME, "the name of the user, and of the files"),
+          Parameter.positional(NAME, "Username, which is also the base name of the files."),
           Parameter.flag(
               OUT_DIR,
               "DIR",
-              "the directory for NAME.crt and NAME.key; required",
+              "Directory for NAME.crt and NAME.key; required.",
               Parameter.NO_DEFAULT),
           Parameter.flag(
               OBJECTS,
               "ACCESS",
-              "what the client reads of the API's objects: none, stored or decoded",
+              "Read access to Kubernetes objects: none, stored (includes all Secrets unless they are encrypted) or decoded (includes decrypted Secrets).",
               "none"),
-          DurationFlag.of("how long the certificate is valid", "8760h"));
+          DurationFlag.of("How long the certificate is valid.", "8760h"));
 
   private final Clock clock;
 
@@ -52,10 +52,10 @@ public final class EtcdClientCertificateCommand implements Command {
     String name = arguments.get(NAME);
     if (!NAME_FORM.matcher(name).matches()) {
       throw new ConfigurationException(
-          NAME, "must be at most 64 letters, digits and ._@-, and begin with a letter or a digit");
+          NAME, "must be at most 64 letters, digits and ._@-, and start with a letter or a digit");
     }
     if (arguments.get(OUT_DIR).isEmpty()) {
-      throw new ConfigurationException(OUT_DIR, "must be given: the directory for the two files");
+      throw new ConfigurationException(OUT_DIR, "is required; specify the directory for the certificate and key");
     }
     Path output = arguments.path(OUT_DIR);
     EtcdPki.writeClient(

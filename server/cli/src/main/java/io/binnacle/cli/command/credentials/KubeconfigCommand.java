@@ -30,7 +30,7 @@ public final class KubeconfigCommand {
           configuration.sourceOf(Setting.DATA_DIR)
               + ": there is no "
               + file
-              + "; a server makes it at its first start",
+              + "; a server creates it at first startup",
           e);
     } catch (IOException e) {
       throw new StartException(

@@ -17,7 +17,7 @@ final class OutputFlag {
       Parameter.flag(
           "--output",
           "FILE",
-          "the file to write, readable by its owner alone; standard output if unset",
+          "File to write, with mode 600. Defaults to standard output.",
           Parameter.NO_DEFAULT);
 
   private OutputFlag() {}

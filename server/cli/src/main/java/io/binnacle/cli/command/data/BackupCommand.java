@@ -38,7 +38,7 @@ public final class BackupCommand {
     if (key.isEmpty() && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {
       // An unset shell variable must not cause Secrets to be written in plain text.
       throw SpiException.misconfigured(
-          BackupKeyFlag.FLAG + ": the path is empty; a backup without the flag is not encrypted");
+          BackupKeyFlag.FLAG + ": the path is empty; omit the flag to write an unencrypted backup");
     }
     Optional<OutputFile> file =
         name.equals(STANDARD_OUTPUT) ? Optional.empty() : Optional.of(outputFile(arguments));
@@ -69,7 +69,7 @@ public final class BackupCommand {
     Path file = arguments.path(FILE);
     Path folder = file.toAbsolutePath().getParent();
     if (Files.isDirectory(file) || folder == null) {
-      throw SpiException.misconfigured(file + ": is a directory; name a file in it");
+      throw SpiException.misconfigured(file + ": is a directory; specify a file");
     }
     if (!Files.isDirectory(folder)) {
       throw SpiException.misconfigured(file + ": there is no directory " + folder);

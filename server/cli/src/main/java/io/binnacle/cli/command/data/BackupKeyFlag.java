@@ -15,7 +15,7 @@ public final class BackupKeyFlag {
       Parameter.flag(
           FLAG,
           "FILE",
-          "the key of an encrypted backup: 32 bytes, raw, base64 or hexadecimal",
+          "Encryption key of the backup: 32 bytes, raw, base64 or hexadecimal.",
           Parameter.NO_DEFAULT);
 
   private BackupKeyFlag() {}

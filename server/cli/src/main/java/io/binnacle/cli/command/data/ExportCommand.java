@@ -29,7 +29,7 @@ import java.util.List;
 public final class ExportCommand {
   public static final Parameter BACKUP =
       Parameter.flag(
-          "--backup", "FILE", "a backup to convert, without a server", Parameter.NO_DEFAULT);
+          "--backup", "FILE", "Convert this backup instead of connecting to a server.", Parameter.NO_DEFAULT);
 
   private ExportCommand() {}
 
@@ -37,7 +37,7 @@ public final class ExportCommand {
       Configuration configuration, Arguments arguments, CommandEnvironment environment)
       throws SpiException {
     if (arguments.get(BackupCommand.FILE).equals("-")) {
-      throw SpiException.misconfigured("-: a snapshot is not written to standard output");
+      throw SpiException.misconfigured("-: cannot write a snapshot to standard output; specify a file");
     }
     boolean convertsFile = arguments.explicitFlags().contains(BACKUP.name());
     if (!convertsFile && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {

@@ -39,11 +39,11 @@ public final class ImportCommand implements Command {
 
   public static final List<Parameter> PARAMETERS =
       List.of(
-          Parameter.flag(SNAPSHOT, "FILE", "the snapshot; required", Parameter.NO_DEFAULT),
+          Parameter.flag(SNAPSHOT, "FILE", "etcd snapshot; required. You can also use member/snap/db of a stopped member, which has no checksum and may lack the last writes.", Parameter.NO_DEFAULT),
           Parameter.flag(
               PKI,
               "DIR",
-              "kubeadm's folder with the authorities and service account keys to take over",
+              "kubeadm PKI directory with the CAs and service account keys to import. Without it, existing kubeconfigs, nodes and tokens stop working.",
               Parameter.NO_DEFAULT),
           RestoreCommand.BUMP_PARAMETER);
 
@@ -61,7 +61,7 @@ public final class ImportCommand implements Command {
       throws SpiException {
     if (arguments.get(SNAPSHOT).isEmpty()) {
       throw SpiException.misconfigured(
-          SNAPSHOT + " FILE is needed; \"etcdctl snapshot save FILE\" makes that");
+          SNAPSHOT + " FILE is required; create a snapshot with \"etcdctl snapshot save FILE\"");
     }
     Path file = arguments.path(SNAPSHOT);
     long bump = RestoreCommand.bump(arguments.get(RestoreCommand.BUMP));
@@ -75,7 +75,7 @@ public final class ImportCommand implements Command {
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
         SnapshotReader snapshot = SnapshotReader.open(file)) {
       if (!snapshot.hasChecksum()) {
-        environment.warn(file + ": it has no checksum, so damage within values goes unnoticed");
+        environment.warn(file + ": the file has no checksum, so corrupt values cannot be detected");
       }
       EtcdSnapshot all = snapshot.state();
       Optional<ObjectImport.Result> objects =
@@ -117,7 +117,7 @@ public final class ImportCommand implements Command {
     if (options.encryptsSecrets() || options.keyProvider().isPresent()) {
       // Otherwise Secrets would be stored in plain text against the operator's wish.
       throw SpiException.misconfigured(
-          "import encrypts by --encryption-provider-config alone; leave out --encrypt-secrets and"
+          "import supports only --encryption-provider-config for encryption; omit --encrypt-secrets and"
               + " key providers. For a cluster without that file, start the server with them"
               + " afterwards, and run \"secrets reencrypt\"");
     }
@@ -127,8 +127,7 @@ public final class ImportCommand implements Command {
           ObjectImport.convert(etcd.entries(), etcd.revision(), encryption.values(), clock, random);
       if (result.objects() == 0) {
         throw SpiException.misconfigured(
-            "the snapshot has no objects of Kubernetes below /registry/; --store-only takes its"
-                + " keys as they are");
+            "the snapshot has no Kubernetes objects below /registry/; use --store-only to import its keys unchanged");
       }
       return result;
     }

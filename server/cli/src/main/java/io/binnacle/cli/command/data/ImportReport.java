@@ -35,7 +35,7 @@ final class ImportReport {
       Optional<ObjectImport.Result> objects) {
     objects.ifPresent(result -> result.findings().forEach(this::printFinding));
     pki.ifPresent(
-        files -> out.println("taken over into pki: " + String.join(" ", files.fileNames())));
+        files -> out.println("imported into pki: " + String.join(" ", files.fileNames())));
     out.println(
         configuration.text(Setting.DATA_DIR)
             + ": imported revision "
@@ -47,10 +47,10 @@ final class ImportReport {
             + ": "
             + objects.map(result -> result.objects() + " objects, ").orElse("")
             + ofClients.entries().size()
-            + " keys of etcd's clients, "
+            + " etcd client keys, "
             + ofClients.auth().users().size()
             + " users"
-            + (ofClients.auth().isEnabled() ? " (authentication is on)" : ""));
+            + (ofClients.auth().isEnabled() ? " (authentication is enabled)" : ""));
     out.println("start the server with");
     printFlag(Setting.DATA_DIR, List.of(configuration.text(Setting.DATA_DIR)));
     printFlag(Setting.STORE, List.of(store));
@@ -61,7 +61,7 @@ final class ImportReport {
     printFlags(objects.get().settings());
     if (pki.isEmpty()) {
       environment.warn(
-          "without --pki the server makes new authorities and keys: the cluster's kubeconfigs,"
+          "without --pki the server creates new CAs and keys: the cluster's kubeconfigs,"
               + " nodes and tokens will not work");
     }
   }
@@ -69,9 +69,9 @@ final class ImportReport {
   private void printFinding(ObjectImport.Finding finding) {
     String outcome =
         switch (finding.outcome()) {
-          case INVALID -> "taken over, not valid";
+          case INVALID -> "imported, not valid";
           case NOT_SERVED -> "kept, not served";
-          case DROPPED -> "dropped, the old servers' own";
+          case DROPPED -> "dropped, specific to the old servers";
         };
     String reason = finding.reason().isEmpty() ? "" : ": " + finding.reason();
     out.println(outcome + ": " + finding.key() + reason.replaceAll("\\p{Cntrl}", " "));
@@ -94,7 +94,7 @@ final class ImportReport {
   private void printRequiredFlag(Setting setting, List<String> values) {
     printFlag(
         setting,
-        values.isEmpty() ? List.of("(as kube-apiserver had it; not in the snapshot)") : values);
+        values.isEmpty() ? List.of("(same value as for kube-apiserver; not in the snapshot)") : values);
   }
 
   private void printFlag(Setting setting, List<String> values) {

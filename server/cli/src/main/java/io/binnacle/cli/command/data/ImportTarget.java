@@ -55,7 +55,7 @@ final class ImportTarget {
 
   private SpiException pkiExists() {
     return SpiException.misconfigured(
-        "--pki: " + path.resolve(PKI) + " exists; name a data directory without it");
+        "--pki: " + path.resolve(PKI) + " exists; specify a data directory without it");
   }
 
   void fill(StoreState contents, long revisionBump, PluginRegistry plugins) throws SpiException {
@@ -105,7 +105,7 @@ final class ImportTarget {
       empty.restoreImported(in, revisionBump);
     } catch (StorageException e) {
       throw new StartException(
-          e.kind(), "the store " + store.name() + " refuses the import: " + e.getMessage(), e);
+          e.kind(), "the store " + store.name() + " rejected the import: " + e.getMessage(), e);
     } finally {
       Files.delete(backup);
     }

@@ -22,7 +22,7 @@ import java.nio.file.Path;
 public final class MigrateCommand {
   public static final Parameter TO =
       Parameter.flag(
-          "--to", "STORE", "the new store: raft-mapdb or h2; required", Parameter.NO_DEFAULT);
+          "--to", "STORE", "Target store: raft-mapdb or h2; required.", Parameter.NO_DEFAULT);
 
   private MigrateCommand() {}
 
@@ -50,7 +50,7 @@ public final class MigrateCommand {
   private static void migrate(StoppedStore source, ExtensionChoice target, PrintStream out)
       throws SpiException {
     if (source.store().name().equals(target.name())) {
-      out.println(source.data() + ": holds a store of " + target.name() + " already");
+      out.println(source.data() + ": already uses the store " + target.name());
       return;
     }
     // No revision is lost, so a client that has seen the newest one can go on from it.
@@ -73,7 +73,7 @@ public final class MigrateCommand {
       throws SpiException {
     String name = arguments.get(TO.name());
     if (name.isEmpty()) {
-      throw SpiException.misconfigured(TO.name() + " STORE is needed: raft-mapdb or h2");
+      throw SpiException.misconfigured(TO.name() + " STORE is required: raft-mapdb or h2");
     }
     ExtensionChoice configured =
         EnabledExtensions.choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE);
@@ -85,7 +85,7 @@ public final class MigrateCommand {
     try (OfflineStore store = OfflineStore.of(data, target, plugins)) {
       if (!store.keepsRestoredData()) {
         throw SpiException.misconfigured(
-            TO.name() + " " + target.name() + ": this store keeps nothing, or takes no backups");
+            TO.name() + " " + target.name() + ": this store is not persistent or cannot restore backups");
       }
     }
   }
@@ -97,7 +97,7 @@ public final class MigrateCommand {
           data
               + " belongs to a cluster with other members ("
               + String.join(", ", state.replica().get().others().keySet())
-              + "); start it and take them out with \"binnacle member remove\" first");
+              + "); start it and remove them with \"binnacle member remove\" first");
     }
   }
 }

@@ -44,12 +44,12 @@ public final class RecoverCommand {
           Parameter.flag(
               CONFIRM,
               "CODE",
-              "carry it out; the code is what the command prints without this flag",
+              "Perform the recovery. To get the code, run the command without this flag.",
               Parameter.NO_DEFAULT),
           Parameter.repeatable(
               ASSUME_STOPPED,
               "NAME",
-              "a member that is stopped, though something accepts connections at its address"),
+              "Treat this member as stopped even though its address accepts connections."),
           RestoreCommand.BUMP_PARAMETER);
 
   private RecoverCommand() {}
@@ -86,11 +86,11 @@ public final class RecoverCommand {
         Nothing was changed. A recovery makes this member the only one of a new cluster:
         - Writes that were acknowledged after its last log entry are LOST.
         - Writes in its log that were never acknowledged take effect.
-        - The other members cannot come back with their data; they must join anew.
+        - The other members cannot reuse their data; they must rejoin the cluster.
         If a majority of the members can still be started, start them instead.
 
-        Run this on every member that is left. Choose the one with the highest term, and of
-        those the one with the highest index. Stop all others, then run on that one alone:
+        Run this on every remaining member. Choose the one with the highest term; if terms are
+        equal, the highest index. Stop all other members, then run this on the chosen one:
 
             binnacle recover --data-dir %s %s %s
         """
@@ -102,7 +102,7 @@ public final class RecoverCommand {
     table.add(
         "member:",
         member.name()
-            + (member.removed() ? " (REMOVED from its cluster, which went on without it)" : ""));
+            + (member.removed() ? " (REMOVED from its cluster, which continued without it)" : ""));
     table.add(
         "others:",
         member.others().entrySet().stream()
@@ -132,9 +132,9 @@ public final class RecoverCommand {
 
         RECOVERED: %s is the only member of a new cluster. Writes after revision %s are lost.
         The revision is now %s, so that all clients list again.
-        1. Start this node as before, at the same address.
+        1. Start this server as before, at the same address.
         2. Empty the data directories of the others (%s), and let them join with new tokens.
-        3. When all works, delete the old store: %s
+        3. When everything works, delete the old store: %s
         """
             .formatted(
                 member.name(),
@@ -164,10 +164,10 @@ public final class RecoverCommand {
           CONFIRM
               + ": \""
               + given
-              + "\" is not the code of this member in its present cluster; run the command"
+              + "\" is not the confirmation code for this member and cluster; run the command"
               + " without "
               + CONFIRM
-              + ", and read what it says");
+              + " to get the code");
     }
   }
 
@@ -178,7 +178,7 @@ public final class RecoverCommand {
       if (!assumedStopped.contains(other.getKey()) && acceptsConnections(other.getValue())) {
         throw new StartException(
             ErrorKind.UNAVAILABLE,
-            ("the member %s seems to run: %s accepts connections. Stop it first, unless it has a"
+            ("the member %s appears to be running: %s accepts connections. Stop it first, unless it has a"
                     + " quorum and needs no recovery. If another program listens there, add %s %s")
                 .formatted(other.getKey(), other.getValue(), ASSUME_STOPPED, other.getKey()));
       }

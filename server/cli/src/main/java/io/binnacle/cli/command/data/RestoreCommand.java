@@ -30,7 +30,7 @@ public final class RestoreCommand {
       Parameter.flag(
           BUMP,
           "N",
-          "how far to advance the revision, beyond all that clients may have seen",
+          "Amount to add to the revision, so that it exceeds any that clients have seen and their watches relist.",
           "1000000000");
 
   private RestoreCommand() {}
@@ -86,7 +86,7 @@ public final class RestoreCommand {
               + path
               + ": "
               + OfflineStore.directory(path)
-              + " holds a store; name a directory without one");
+              + " already contains a store; specify an empty directory");
     }
   }
 

@@ -67,7 +67,7 @@ public final class VerifyCommand {
       throw new StartException(e.kind(), path + ": " + e.getMessage(), e);
     } catch (IOException e) {
       throw new StartException(
-          ErrorKind.UNAVAILABLE, path + ": cannot be released: " + FileErrors.reason(e), e);
+          ErrorKind.UNAVAILABLE, path + ": cannot release the lock: " + FileErrors.reason(e), e);
     }
     if (!damages.isEmpty()) {
       throw new StartException(

@@ -96,7 +96,7 @@ public final class ConfigCommands {
               extensions,
               plugins),
           plugins);
-      environment.out().println("the configuration is good");
+      environment.out().println("the configuration is valid");
       return ExitStatus.CLEAN;
     }
   }

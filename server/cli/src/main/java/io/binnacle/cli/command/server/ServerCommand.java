@@ -73,17 +73,17 @@ public final class ServerCommand implements Command {
       throw error(
           configuration,
           Setting.STORE,
-          "\"" + storage.name() + "\" is not replicated; --join needs a store that is");
+          "\"" + storage.name() + "\" is not replicated; --join requires a replicated or shared store");
     }
   }
 
   /// Checks that the settings of a node are complete and consistent.
   static void check(Configuration configuration) throws ConfigurationException {
     if (configuration.isTrue(Setting.EPHEMERAL)) {
-      throw error(configuration, Setting.EPHEMERAL, "not allowed: a cluster node keeps its data");
+      throw error(configuration, Setting.EPHEMERAL, "not allowed: a cluster member must keep its data");
     }
     if (!configuration.isSet(Setting.NAME)) {
-      throw error(configuration, Setting.NAME, "must be given: the node's name in the cluster");
+      throw error(configuration, Setting.NAME, "is required; specify this member's name in the cluster");
     }
     if (!MemberName.isWellFormed(configuration.text(Setting.NAME))) {
       throw error(configuration, Setting.NAME, MemberName.RULE);
@@ -97,7 +97,7 @@ public final class ServerCommand implements Command {
       throw error(
           configuration,
           Setting.ADVERTISE_ADDRESS,
-          "must be given with --bind-address " + bind + ", which others cannot connect to");
+          "is required with --bind-address " + bind + ", which others cannot connect to");
     }
     checkInitAndJoin(configuration);
   }
@@ -105,26 +105,26 @@ public final class ServerCommand implements Command {
   private static void checkInitAndJoin(Configuration configuration) throws ConfigurationException {
     boolean joins = configuration.isSet(Setting.JOIN);
     if (joins && configuration.isTrue(Setting.INIT)) {
-      throw error(configuration, Setting.JOIN, "cannot be given together with --init");
+      throw error(configuration, Setting.JOIN, "cannot be combined with --init");
     }
     if (!joins) {
       for (Setting setting : JOIN_SETTINGS) {
         if (!configuration.text(setting).equals(setting.defaultValue())) {
-          throw error(configuration, setting, "has no meaning without --join");
+          throw error(configuration, setting, "requires --join");
         }
       }
       return;
     }
     for (Setting required : List.of(Setting.TOKEN, Setting.CA_HASH)) {
       if (!configuration.isSet(required)) {
-        throw error(configuration, required, "must be given with --join");
+        throw error(configuration, required, "is required with --join");
       }
     }
     if (!AuthorityHash.isWellFormed(configuration.text(Setting.CA_HASH))) {
       throw error(
           configuration,
           Setting.CA_HASH,
-          "must be sha256: and 64 hexadecimal digits in lower case");
+          "must be sha256: followed by 64 lowercase hexadecimal digits");
     }
     parseJoinUrl(configuration); // Throws if the URL is invalid.
   }
@@ -175,7 +175,7 @@ public final class ServerCommand implements Command {
     if (!configuration.isSet(Setting.JOIN)) {
       throw new ConfigurationException(
           "--init or --join",
-          "one of them must be given: " + data + " holds no data of a cluster yet");
+          "specify one of these flags: " + data + " contains no cluster data yet");
     }
     EtcdSettings.requireFreePorts(configuration);
     return clusterJoin.join(

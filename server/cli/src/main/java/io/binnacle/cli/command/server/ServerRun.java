@@ -76,7 +76,7 @@ final class ServerRun {
       if (AuthenticatorSettings.overrulesAnonymous(configuration)) {
         LOG.atWarn()
             .log(
-                "anonymous requests are refused because the authorizer AlwaysAllow is on; use"
+                "anonymous requests are rejected because the AlwaysAllow authorizer is enabled; use"
                     + " another authorizer, or set --anonymous-auth=false");
       }
       EnabledExtensions.checkSections(configuration, plugins);
@@ -125,7 +125,7 @@ final class ServerRun {
       return ExitStatus.FAILURE;
     } catch (IOException e) {
       throw new StartException(
-          ErrorKind.UNAVAILABLE, directory.path() + ": cannot be released: " + e, e);
+          ErrorKind.UNAVAILABLE, directory.path() + ": cannot release the lock: " + e, e);
     }
   }
 
@@ -150,7 +150,7 @@ final class ServerRun {
       } catch (IOException e) {
         throw new StartException(
             ErrorKind.UNAVAILABLE,
-            "--ephemeral: no temporary directory: " + FileErrors.reason(e),
+            "--ephemeral: cannot create a temporary directory: " + FileErrors.reason(e),
             e);
       }
     }

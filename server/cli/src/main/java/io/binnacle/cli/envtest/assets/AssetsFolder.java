@@ -33,7 +33,7 @@ public record AssetsFolder(Path java, Path jar) {
   /// @return the `kubectl` that the folder links to; empty if there is none
   public Optional<Path> write(Path folder, String searchPath) throws IOException {
     if (!folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      throw new IOException("its programs are shell scripts, which Windows runs only within WSL");
+      throw new IOException("the assets are shell scripts, which Windows can run only in WSL");
     }
     Files.createDirectories(folder);
     Path link = folder.resolve("kubectl");

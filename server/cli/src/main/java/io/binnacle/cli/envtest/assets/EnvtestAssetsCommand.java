@@ -16,7 +16,7 @@ import java.util.Optional;
 /// Writes the folder with which envtest starts Binnacle instead of kube-apiserver and etcd.
 public final class EnvtestAssetsCommand {
   public static final Parameter FOLDER =
-      Parameter.positional("DIR", "the folder to write, which KUBEBUILDER_ASSETS then names");
+      Parameter.positional("DIR", "Directory to write. Set KUBEBUILDER_ASSETS to it.");
 
   private EnvtestAssetsCommand() {}
 
@@ -32,7 +32,7 @@ public final class EnvtestAssetsCommand {
               .write(folder, environment.variables().getOrDefault("PATH", ""));
       if (kubectl.isEmpty()) {
         environment.warn(
-            "no kubectl in PATH, so the folder has none; only tests that call it need it");
+            "no kubectl in PATH, so the directory has none; only tests that call it need it");
       }
     } catch (IOException e) {
       throw new StartException(

@@ -21,7 +21,7 @@ if [ -n "$BINNACLE_JAVA_HOME" ]; then
 fi
 for file in "$jar" "$java"; do
   if [ ! -e "$file" ]; then
-    echo "@PROGRAM@: $file is gone; run \"binnacle envtest-assets\" again" >&2
+    echo "@PROGRAM@: $file no longer exists; run \"binnacle envtest-assets\" again" >&2
     exit 1
   fi
 done

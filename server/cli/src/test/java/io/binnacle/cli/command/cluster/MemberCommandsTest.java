@@ -52,6 +52,6 @@ class MemberCommandsTest {
   void anUnknownFormatIsRefused(@TempDir Path folder) {
     CommandRun run = CommandRun.of(folder, "member", "list", "-o", "yaml");
     assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
-    assertThat(run.err()).contains("--output: \"yaml\" is not a format; known: text, json");
+    assertThat(run.err()).contains("--output: \"yaml\" is not a valid format; use text or json");
   }
 }

@@ -71,7 +71,7 @@ class CredentialCommandsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "kubeconfig create --data-dir DATA | --user: must be given: the user's name",
+        "kubeconfig create --data-dir DATA | --user: is required; specify the username",
         "kubeconfig create --data-dir DATA/x --user a | DATA/x has no admin.kubeconfig;"
             + " a server makes it at its first start",
         "kubeconfig create --data-dir DATA --user a --duration 1 | --duration: \"1\" is not a"
@@ -80,11 +80,11 @@ class CredentialCommandsTest {
             + " https://HOST:PORT",
         "kubeconfig create --data-dir DATA --user a --output DATA/x/y | --output DATA/x/y: cannot"
             + " be written: there is no such file or directory",
-        "token create | --service-account, --user: one of them must be given",
-        "token create --user a | --token-auth-file: must be given: the file of static tokens that"
+        "token create | --service-account, --user: specify one of these flags",
+        "token create --user a | --token-auth-file: is required; specify the static token file that"
             + " the server reads",
         "token create --user a --duration 1h | --duration: static tokens do not expire; \"binnacle"
-            + " kubeconfig create\" makes credentials that do",
+            + " kubeconfig create\" creates credentials that do",
         "token create --service-account a | --service-account: \"a\" is not NAMESPACE/NAME",
       })
   void aMistakeIsNamed(String line, String message) {

@@ -69,7 +69,7 @@ class EtcdSnapshotCommandsTest {
         importSample("--pki", path("pki"), "--encryption-provider-config", path("encryption.yaml"));
 
     assertThat(imported.err()).isEmpty();
-    assertThat(imported.out().lines().filter(line -> line.matches("(taken over,|kept,) .*")))
+    assertThat(imported.out().lines().filter(line -> line.matches("(imported,|kept,) .*")))
         .satisfiesExactly(
             line -> assertThat(line).contains("not valid: /registry/configmaps/shop/Not_Valid"),
             line -> assertThat(line).contains("widgets/shop/large: spec.size: Invalid value: 11"),
@@ -77,8 +77,8 @@ class EtcdSnapshotCommandsTest {
                 assertThat(line).contains("not served: " + CANDIDATE, "v1beta1 LeaseCandidate"));
     assertThat(imported.out())
         .contains(
-            "own: compact_rev_key",
-            "own: /registry/ranges/servicenodeports",
+            "specific to the old servers: compact_rev_key",
+            "specific to the old servers: /registry/ranges/servicenodeports",
             "--service-cluster-ip-range 10.96.0.0/12",
             "--service-account-issuer https://kubernetes.default.svc.shop.local",
             "--tls-san api.shop.example\n");
@@ -211,7 +211,7 @@ class EtcdSnapshotCommandsTest {
         .doesNotContain("dropped");
     assertThat(CommandRun.of(folder, "dev", "--data-dir", path("data"), "--store", "h2").err())
         .contains("--store-only: must be given");
-    assertThat(importSample("--store-only").err()).contains("holds a store");
+    assertThat(importSample("--store-only").err()).contains("already contains a store");
   }
 
   @Test
@@ -232,7 +232,7 @@ class EtcdSnapshotCommandsTest {
   void aFailureLeavesTheDirectoryEmpty() throws Exception {
     CommandRun run = importSample("--store-only", "--pki", path("pki"), "--store", "memory");
 
-    assertThat(run.err()).contains("the store memory refuses the import");
+    assertThat(run.err()).contains("the store memory rejected the import");
     try (Stream<Path> files = Files.list(data())) {
       assertThat(files).containsExactly(data().resolve("lock"));
     }

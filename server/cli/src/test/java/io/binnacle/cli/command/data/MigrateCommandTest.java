@@ -102,7 +102,7 @@ class MigrateCommandTest {
         .as(there.err())
         .contains("migrated from h2 to raft-mapdb: revision 42, 2 keys", "previous-1");
     assertWhole(data, "raft-mapdb");
-    assertThat(migrate(data, "raft-mapdb").out()).contains("holds a store of raft-mapdb already");
+    assertThat(migrate(data, "raft-mapdb").out()).contains("already uses the store raft-mapdb");
 
     CommandRun back =
         CommandRun.of(folder, "migrate", "--data-dir=" + data, "--to=h2", "--store=raft-mapdb");
@@ -118,8 +118,8 @@ class MigrateCommandTest {
   void whatIsRefusedChangesNothing() throws Exception {
     Path data = filled(folder.resolve("data"), "raft-mapdb");
 
-    assertRefused(migrate(data, ""), ExitStatus.USAGE, "--to STORE is needed");
-    assertRefused(migrate(data, "memory"), ExitStatus.USAGE, "this store keeps nothing");
+    assertRefused(migrate(data, ""), ExitStatus.USAGE, "--to STORE is required");
+    assertRefused(migrate(data, "memory"), ExitStatus.USAGE, "this store is not persistent");
     assertRefused(migrate(data, "h3"), ExitStatus.USAGE, "--to");
     assertRefused(migrate(folder.resolve("typo"), "h2"), ExitStatus.USAGE, "there is no store");
     assertThat(folder.resolve("typo")).doesNotExist();
@@ -128,7 +128,7 @@ class MigrateCommandTest {
     }
     Path elsewhere = Files.move(data.resolve("store"), folder.resolve("elsewhere"));
     Files.createSymbolicLink(data.resolve("store"), elsewhere);
-    assertRefused(migrate(data, "h2"), ExitStatus.USAGE, "a link or a mount point");
+    assertRefused(migrate(data, "h2"), ExitStatus.USAGE, "a symlink or a mount point");
 
     assertWhole(data, "raft-mapdb");
   }
@@ -140,7 +140,7 @@ class MigrateCommandTest {
     damaged[damaged.length / 2] ^= 1;
     Files.write(data.resolve("store/restore"), damaged);
 
-    assertRefused(migrate(data, "h2"), ExitStatus.FAILURE, "the store is not replaced");
+    assertRefused(migrate(data, "h2"), ExitStatus.FAILURE, "the store was not replaced");
 
     assertThat(data.toFile().list()).containsOnly("lock", "store", "store.name");
     assertThat(data.resolve("store/restore")).hasBinaryContent(damaged);

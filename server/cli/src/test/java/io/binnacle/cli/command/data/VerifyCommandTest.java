@@ -73,7 +73,7 @@ class VerifyCommandTest {
     assertThat(guessed.out()).startsWith(data + ": good: store raft-mapdb");
 
     CommandRun other = CommandRun.of(folder, "verify", data.toString(), "--store", "h2");
-    assertThat(other.err()).contains("--store h2: " + data + " holds a store of raft-mapdb");
+    assertThat(other.err()).contains("--store h2: " + data + " already uses the store raft-mapdb");
     assertThat(other.status()).isEqualTo(ExitStatus.USAGE);
   }
 }

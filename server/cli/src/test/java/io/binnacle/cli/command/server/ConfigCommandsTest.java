@@ -28,9 +28,9 @@ class ConfigCommandsTest {
     assertThat(CommandRun.of(folder, "config", "check", "--init", "--name", "a"))
         .isEqualTo(
             new CommandRun(
-                ExitStatus.CLEAN, "the configuration is good" + System.lineSeparator(), ""));
+                ExitStatus.CLEAN, "the configuration is valid" + System.lineSeparator(), ""));
     CommandRun nameless = CommandRun.of(folder, "config", "check", "--init");
-    assertThat(nameless.err()).contains("--name: must be given");
+    assertThat(nameless.err()).contains("--name: is required");
     assertThat(nameless.status()).isEqualTo(ExitStatus.USAGE);
     CommandRun alone =
         CommandRun.of(
@@ -97,9 +97,9 @@ class ConfigCommandsTest {
             "--data-dir",
             "text/d"),
         new RefusedStart(
-            "--store h2: filled holds a store", "--data-dir", "filled", "--store", "h2"),
+            "--store h2: filled already uses the store", "--data-dir", "filled", "--store", "h2"),
         new RefusedStart(
-            "--ephemeral: --data-dir filled holds", "--data-dir", "filled", "--ephemeral"),
+            "--ephemeral: --data-dir filled contains persistent data", "--data-dir", "filled", "--ephemeral"),
         new RefusedStart("filled/pki/ca.crt: contains no certificate", "--data-dir", "filled"),
         new RefusedStart(
             "--service-account-max-token-expiration: must be at least",
@@ -115,7 +115,7 @@ class ConfigCommandsTest {
             "--advertise-address: \"https://a\" is not", "--advertise-address", "https://a"),
         new RefusedStart(
             ExitStatus.FAILURE,
-            "--bind-address: no address is known for the name \"" + unresolved,
+            "--bind-address: cannot resolve the host name \"" + unresolved,
             "--bind-address",
             unresolved),
         new RefusedStart(
@@ -123,18 +123,18 @@ class ConfigCommandsTest {
             "--bind-address: this machine cannot listen on 192.0.2.1",
             "--bind-address",
             "192.0.2.1"),
-        new RefusedStart("--consul-port: has no meaning without --etcd-port", "--consul-port", "0"),
-        new RefusedStart("--etcd-quota: has no meaning without --etcd-port", "--etcd-quota", "1Gi"),
+        new RefusedStart("--consul-port: requires --etcd-port", "--consul-port", "0"),
+        new RefusedStart("--etcd-quota: requires --etcd-port", "--etcd-quota", "1Gi"),
         new RefusedStart("--etcd-port: \"high\" is not a port", "--etcd-port", "high"),
-        new RefusedStart("--etcd-port: 6443 is the port of --secure-port", "--etcd-port", "6443"),
+        new RefusedStart("--etcd-port: 6443 is already used by --secure-port", "--etcd-port", "6443"),
         new RefusedStart(
-            "--consul-port: 2379 is the port of --etcd-port", "--store-only", "--consul-port=2379"),
+            "--consul-port: 2379 is already used by --etcd-port", "--store-only", "--consul-port=2379"),
         new RefusedStart(
-            "--storage-quota: has no meaning with --store-only: --etcd-quota",
+            "--storage-quota: cannot be used with --store-only: --etcd-quota",
             "--store-only",
             "--storage-quota=1Gi"),
         new RefusedStart(
-            "--encrypt-secrets: has no meaning with --store-only",
+            "--encrypt-secrets: cannot be used with --store-only",
             "--store-only",
             "--encrypt-secrets"),
         new RefusedStart("--plugins-dir text: is not a directory", "--plugins-dir", "text"));

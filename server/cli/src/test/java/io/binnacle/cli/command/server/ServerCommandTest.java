@@ -40,10 +40,10 @@ class ServerCommandTest {
 
   static List<Mistake> mistakes() {
     return List.of(
-        mistake("--name: must be given: the node's name in the cluster", "--init"),
+        mistake("--name: is required; specify this member's name in the cluster", "--init"),
         mistake("--name: a member's name is at most 63", "--init", "--name", "Node_1"),
         mistake(
-            "--ephemeral: not allowed: a cluster node keeps its data",
+            "--ephemeral: not allowed: a cluster member must keep its data",
             "--init",
             "--name",
             "a",
@@ -56,7 +56,7 @@ class ServerCommandTest {
             "--peer-port",
             "0"),
         mistake(
-            "--advertise-address: must be given with --bind-address 0.0.0.0",
+            "--advertise-address: is required with --bind-address 0.0.0.0",
             "--init",
             "--name",
             "a",
@@ -70,19 +70,19 @@ class ServerCommandTest {
             "--advertise-address",
             "10.0.0.1:6443"),
         mistake(
-            "--join: cannot be given together with --init",
+            "--join: cannot be combined with --init",
             "--init",
             "--name",
             "a",
             "--join",
             NOWHERE),
         mistake(
-            "--token: has no meaning without --join", "--init", "--name", "a", "--token", TOKEN),
-        mistake("--ca-hash: has no meaning without --join", "--name", "a", "--ca-hash", HASH),
-        mistake("--learner: has no meaning without --join", "--name", "a", "--learner"),
-        mistake("--token: must be given with --join", "--name", "a", "--join", NOWHERE),
+            "--token: requires --join", "--init", "--name", "a", "--token", TOKEN),
+        mistake("--ca-hash: requires --join", "--name", "a", "--ca-hash", HASH),
+        mistake("--learner: requires --join", "--name", "a", "--learner"),
+        mistake("--token: is required with --join", "--name", "a", "--join", NOWHERE),
         mistake(
-            "--ca-hash: must be given with --join",
+            "--ca-hash: is required with --join",
             "--name",
             "a",
             "--join",
@@ -90,7 +90,7 @@ class ServerCommandTest {
             "--token",
             TOKEN),
         mistake(
-            "--ca-hash: must be sha256: and 64 hexadecimal digits in lower case",
+            "--ca-hash: must be sha256: followed by 64 lowercase hexadecimal digits",
             "--name",
             "a",
             "--join",
@@ -131,7 +131,7 @@ class ServerCommandTest {
       CommandRun run = join(store);
       assertThat(run.err())
           .isEqualTo(
-              "binnacle: --store: \"%s\" is not replicated; --join needs a store that is%n"
+              "binnacle: --store: \"%s\" is not replicated; --join requires a replicated or shared store%n"
                   .formatted(store));
       assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
       assertThat(data()).doesNotExist();
@@ -144,7 +144,7 @@ class ServerCommandTest {
   @Test
   void aNodeWithoutDataMustBeToldHowToComeToItsCluster() {
     CommandRun run = server("--name", "a");
-    assertThat(run.err()).startsWith("binnacle: --init or --join: one of them must be given");
+    assertThat(run.err()).startsWith("binnacle: --init or --join: specify one of these flags");
     assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
   }
 }
