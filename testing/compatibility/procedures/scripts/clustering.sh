@@ -59,7 +59,7 @@ page operations/load-balancing
 printf '127.0.0.1 localhost api.example.com\n' > hosts
 mount --bind hosts /etc/hosts
 run '--tls-san' "...=--data-dir tmp/a --secure-port 6443 --peer-port 2380"
-run 'set-cluster'
+run 'set-cluster' FILE=all.kubeconfig
 prints 'api.example.com' kubectl --kubeconfig all.kubeconfig cluster-info
 prints 'ann' kubectl --kubeconfig ann.kubeconfig auth whoami
 

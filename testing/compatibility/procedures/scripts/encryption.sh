@@ -29,7 +29,7 @@ stop
 # From --encrypt-secrets to a file, and then the steps of "Rotate the encryption key".
 key1=$(head -c 32 /dev/urandom | base64)
 key2=$(head -c 32 /dev/urandom | base64)
-save 'kind: EncryptionConfiguration' encryption.yaml "# head -c 32 /dev/urandom | base64=$key1"
+save 'kind: EncryptionConfiguration' encryption.yaml "secret: KEY=secret: $key1"
 cp encryption.yaml page.yaml
 sed --quiet '/providers:/,$p' DATA/pki/secrets-encryption.yaml | sed '1d; /identity/d' >> encryption.yaml
 with_file=(dev --data-dir DATA --encryption-provider-config encryption.yaml --encryption-provider-config-automatic-reload)

@@ -19,7 +19,7 @@ quietly kubectl create secret generic kept
 mkdir etc/kubernetes
 cp -a binnacle-data/pki etc/kubernetes/pki
 page security/encryption
-save 'kind: EncryptionConfiguration' encryption.yaml "# head -c 32 /dev/urandom | base64=$(head -c 32 /dev/urandom | base64)"
+save 'kind: EncryptionConfiguration' encryption.yaml "secret: KEY=secret: $(head -c 32 /dev/urandom | base64)"
 page operations/etcd-migration
 run 'etcdctl snapshot save'
 run 'import --etcd-snapshot'

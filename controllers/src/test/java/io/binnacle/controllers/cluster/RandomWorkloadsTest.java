@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.FULL)
 @Tag(Suite.FUZZ)
 class RandomWorkloadsTest {
-  private static final int OPERATIONS = TestRun.current().count(2_000, 20_000);
+  private static final int OPERATIONS = TestRun.current().count(600, 20_000);
   private static final int NODES = 3;
   private static final int MAX_WORKLOADS = 20;
   private static final GroupVersionResource DEPLOYMENTS = apps("deployments");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.distribution.server.ExampleBuild;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.ProcessResult;
+import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.File;
 import java.nio.file.Path;
@@ -37,7 +38,8 @@ class RunScriptIT {
   @TempDir Path folder;
 
   @Test
-  @Tag(Tier.FULL)
+  @Tag(Tier.LONG)
+  @Tag(Suite.DOCS)
   void buildsAndServesFromAnyPathInAnAsciiLocale() throws Exception {
     ProcessResult ended =
         shell(
