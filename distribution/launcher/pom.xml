@@ -16,11 +16,6 @@
     <module.name>io.binnacle.launcher</module.name>
     <maven.compiler.release>8</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <!-- No -Werror: javac warns that @NullMarked may annotate modules, which Java 8 does not have.
-         Error Prone's and NullAway's errors stay errors. -->
-    <lint.werror>-Xlint:-options</lint.werror>
-    <lint.sources>${project.build.testSourceDirectory}</lint.sources>
-    <lint.main.phase>${lint.phase}</lint.main.phase>
   </properties>
 
   <dependencies>

@@ -19,8 +19,6 @@
     <client-java.version>27.0.0</client-java.version>
     <!-- Later than the server's own: what the Kubernetes project's client asks for. -->
     <client-java.snakeyaml.version>2.6</client-java.snakeyaml.version>
-    <lint.sources>${project.build.testSourceDirectory}</lint.sources>
-    <lint.main.phase>${lint.phase}</lint.main.phase>
   </properties>
 
   <!-- Whoever uses this gets the first two, which have no dependencies of their own. The scope provided keeps all

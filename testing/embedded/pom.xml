@@ -17,8 +17,6 @@
     <!-- The tests that use it may run on Java 17, and start the server as a process there. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <lint.sources>${project.build.testSourceDirectory}</lint.sources>
-    <lint.main.phase>${lint.phase}</lint.main.phase>
   </properties>
 
   <dependencies>

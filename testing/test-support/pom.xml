@@ -16,7 +16,5 @@
     <!-- The tests of binnacle-test also run on Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <lint.sources>${project.build.testSourceDirectory}</lint.sources>
-    <lint.main.phase>${lint.phase}</lint.main.phase>
   </properties>
 </project>

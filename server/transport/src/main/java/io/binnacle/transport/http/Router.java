@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -95,12 +96,9 @@ public final class Router implements PathHandler {
   private static Response handle(ParsedEndpoint match, String path, RawRequest request) {
     Map<String, String> parameters = new HashMap<>(match.extractPathParams(path));
     parameters.replaceAll((_, value) -> unescape(value));
+    Target target = Objects.requireNonNull(match.endpoint.metadata(Target.class));
     try {
-      return match
-          .endpoint
-          .metadata(Target.class)
-          .handler()
-          .handle(new Route.Call(request, parameters));
+      return target.handler().handle(new Route.Call(request, parameters));
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
