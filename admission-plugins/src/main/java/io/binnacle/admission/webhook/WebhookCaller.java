@@ -118,7 +118,7 @@ final class WebhookCaller {
                 LOG.atWarn()
                     .addKeyValue("webhook", webhook.name())
                     .addKeyValue("annotation", name)
-                    .log("ignoring an audit annotation of a webhook, since its key is invalid");
+                    .log("ignoring a webhook's audit annotation because its key is invalid");
               }
             });
   }

@@ -75,10 +75,10 @@ final class BootstrapTokenAuthenticator implements Authenticator {
             secret.tokenSecret().getBytes(StandardCharsets.UTF_8),
             token.secret().getBytes(StandardCharsets.UTF_8));
     if (!matches) {
-      return Optional.of("it has another token-secret");
+      return Optional.of("its token-secret does not match");
     }
     if (!secret.id().equals(token.id())) {
-      return Optional.of("it has another token-id");
+      return Optional.of("its token-id does not match");
     }
     if (secret.hasExpired(clock.instant())) {
       return Optional.of("it has expired");

@@ -122,7 +122,7 @@ final class ConfigurationFields {
       case Type.Text _ -> "a string; put numbers and words like true in quotation marks";
       case Type.Flag _ -> "true or false";
       case Type.Items _ -> "a list";
-      case Type.Fields _ -> "keys and values";
+      case Type.Fields _ -> "a map";
     };
   }
 }

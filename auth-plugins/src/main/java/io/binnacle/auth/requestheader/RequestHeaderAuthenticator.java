@@ -66,8 +66,7 @@ final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Chec
       LOG.atWarn()
           .addKeyValue("authority", configuration.clientCaFile())
           .log(
-              "every client with a certificate of the front proxies' CA can act as any user; name"
-                  + " the proxies by --requestheader-allowed-names");
+              "any client with a certificate from the front proxy CA can act as any user; list the allowed proxies in --requestheader-allowed-names");
     }
   }
 
@@ -93,7 +92,7 @@ final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Chec
       LOG.atWarn()
           .addKeyValue("peer", credentials.peer().getHostAddress())
           .addKeyValue("reason", e.getMessage())
-          .log("ignoring headers that name a user, since the client is not a front proxy");
+          .log("ignoring the user identity headers because the client is not a front proxy");
       return AuthenticationResult.noOpinion();
     }
     String proxy = DistinguishedName.subjectOf(certificate).commonName();

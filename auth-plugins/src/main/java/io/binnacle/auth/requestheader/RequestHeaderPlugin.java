@@ -30,7 +30,7 @@ public final class RequestHeaderPlugin implements Plugin {
     public Configuration {
       if (usernameHeaders.isEmpty()) {
         throw new IllegalArgumentException(
-            "needs username-headers, such as X-Remote-User (--requestheader-username-headers)");
+            "username-headers is required, for example X-Remote-User (--requestheader-username-headers)");
       }
     }
   }

@@ -47,7 +47,7 @@ public final class ServiceAccountPlugin implements Plugin {
     public Authenticator create(Configuration configuration, PluginContext context)
         throws SpiException {
       if (context.tokenTrust().isEmpty()) {
-        throw SpiException.misconfigured("this server issues no service account tokens");
+        throw SpiException.misconfigured("this server does not issue service account tokens");
       }
       TokenMetrics metrics = TokenMetrics.of(context.kubernetesMeters());
       LegacyTokenValidator legacyValidator =
@@ -77,7 +77,7 @@ public final class ServiceAccountPlugin implements Plugin {
         LOG.atWarn()
             .addKeyValue("secret", secret)
             .addKeyValue("reason", e.getMessage())
-            .log("cannot label a Secret with the day on which its token was used");
+            .log("cannot label a Secret with the date its token was last used");
       }
     }
   }

@@ -66,11 +66,11 @@ final class TokenVerifier {
         case RSAPublicKey rsa -> new RSASSAVerifier(rsa);
         default ->
             throw SpiException.misconfigured(
-                "unsupported algorithm of a key for service account tokens: " + key.getAlgorithm());
+                "unsupported service account key algorithm: " + key.getAlgorithm());
       };
     } catch (JOSEException e) {
       throw SpiException.misconfigured(
-          "unusable key for service account tokens: " + e.getMessage());
+          "invalid service account key: " + e.getMessage());
     }
   }
 

@@ -51,8 +51,7 @@ final class PasswordFileAuthenticator implements Authenticator, Lifecycle, Check
     LOG.atWarn()
         .addKeyValue("file", file.file())
         .log(
-            "users can authenticate by passwords, which clients send with each request and which"
-                + " do not expire; use certificates or tokens instead");
+            "password authentication is enabled, but passwords are sent with every request and never expire; use certificates or tokens instead");
   }
 
   private Map<String, Account> readAccounts() throws SpiException {

@@ -40,7 +40,7 @@ record PolicyFile(Path file, PluginContext context) {
       String location = file + ":" + lineNumber + ": ";
       if (!text.startsWith("{")) {
         throw SpiException.misconfigured(
-            location + "a policy is a JSON object on a line of its own: {\"apiVersion\": ...}");
+            location + "each policy must be a JSON object on a single line: {\"apiVersion\": ...}");
       }
       if (text.endsWith(",")) {
         throw SpiException.misconfigured(location + "a policy must not end with a comma");
@@ -130,7 +130,7 @@ record PolicyFile(Path file, PluginContext context) {
     return switch (value) {
       case TextValue text -> text.text();
       case NullValue _ -> "";
-      default -> throw SpiException.misconfigured(location + "\"" + name + "\" must be a text");
+      default -> throw SpiException.misconfigured(location + "\"" + name + "\" must be a string");
     };
   }
 

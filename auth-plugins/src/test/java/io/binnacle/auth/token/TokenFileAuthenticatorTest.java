@@ -111,7 +111,7 @@ class TokenFileAuthenticatorTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "t1,alice,1,devs,ops|has more than four columns, and the rest is ignored",
+        "t1,alice,1,devs,ops|has more than four columns, and the extra ones are ignored",
         "t1;alice;1;a,b,c|has a token with semicolons in it",
         "t1,alice,1,\u201Cdevs\u201D|has typographic quotation marks",
         "Total,,3006|has a token without a user name",

@@ -95,7 +95,7 @@ class AbacAuthorizerTest {
       delimiter = '|',
       value = {
         "{\"user\": \"a\",} | :2: ",
-        "user: a | :2: a policy is a JSON object on a line of its own",
+        "user: a | :2: each policy must be a JSON object on a single line",
         "{\"user\": \"a\", \"readOnly\": true} | :2: unknown field \"readOnly\"; did you mean"
             + " \"readonly\"?",
         "{\"user\": \"a\", \"readonly\": \"true\"} | :2: \"readonly\" must be true or false",

@@ -176,7 +176,7 @@ final class CommitWriter {
       journal.reserve(bytes);
       return Optional.empty();
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("cannot reserve space for new writes; refusing them");
+      LOG.atError().setCause(e).log("cannot reserve space for new writes; rejecting them");
       return Optional.of(
           new StorageException(
               StorageException.Code.NO_SPACE,

@@ -110,8 +110,7 @@ final class Engine {
                   LOG.atWarn()
                       .addKeyValue("reason", reason)
                       .log(
-                          "large values stay in the heap until the disk has space; free some, or"
-                              + " enlarge it"));
+                          "not enough disk space, so large values stay in the heap; free up space or enlarge the disk"));
       Recovery recovery = new Recovery(metadata, tables.leases(), largeValues);
       tables.visitRows(recovery::addStored);
       recovery.checkComplete(tablesFile);

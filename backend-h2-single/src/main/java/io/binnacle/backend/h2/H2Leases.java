@@ -256,7 +256,7 @@ final class H2Leases implements Leases {
           },
           Deadline.usual());
     } catch (StorageException e) {
-      LOG.atDebug().setCause(e).log("failed to expire a lease; trying again");
+      LOG.atDebug().setCause(e).log("failed to expire a lease; retrying");
     }
   }
 

@@ -162,7 +162,7 @@ final class JournalApplier {
                     "stopped before all changes were in the tables; the journal contains the rest");
             return;
           }
-          LOG.atError().setCause(e).log("failed to write the tables; trying again");
+          LOG.atError().setCause(e).log("failed to write the tables; retrying");
           setProblem(Optional.of(e));
           pause(RETRY_DELAY_NANOS);
         }
@@ -173,7 +173,7 @@ final class JournalApplier {
     } catch (IOException e) {
       LOG.atWarn()
           .setCause(e)
-          .log("failed to make the last checkpoint; the journal contains the missing changes");
+          .log("failed to write the final checkpoint; the journal contains the missing changes");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

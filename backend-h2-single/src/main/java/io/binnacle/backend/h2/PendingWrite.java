@@ -72,6 +72,6 @@ final class PendingWrite<T> {
         ? new StorageException(
             StorageException.Code.TIMEOUT, reason + " before the commit began", cause)
         : new StorageException(
-            StorageException.Code.INDETERMINATE, reason + " while the commit was under way", cause);
+            StorageException.Code.INDETERMINATE, reason + " while the commit was in progress", cause);
   }
 }

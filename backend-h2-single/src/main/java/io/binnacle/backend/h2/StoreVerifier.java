@@ -157,7 +157,7 @@ final class StoreVerifier {
               + ", but "
               + (replaced == 0
                   ? "the key does not exist"
-                  : "the last change before it is of revision " + replaced));
+                  : "the previous change is at revision " + replaced));
     }
   }
 

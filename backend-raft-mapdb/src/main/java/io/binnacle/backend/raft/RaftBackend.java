@@ -135,7 +135,7 @@ final class RaftBackend implements StorageBackend {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new SpiException(
-          ErrorKind.UNAVAILABLE, "INTERRUPTED", "the start of the store was interrupted", e);
+          ErrorKind.UNAVAILABLE, "INTERRUPTED", "the store was interrupted during startup", e);
     }
   }
 

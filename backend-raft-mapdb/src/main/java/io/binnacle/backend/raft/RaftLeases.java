@@ -32,7 +32,7 @@ final class RaftLeases implements Leases {
     if (outcome.orThrow() instanceof Outcome.LeaseGranted grantedLease) {
       return new Lease(grantedLease.leaseId(), granted, granted);
     }
-    throw new IllegalStateException("a grant ended as " + outcome);
+    throw new IllegalStateException("unexpected outcome of a lease grant: " + outcome);
   }
 
   @Override

@@ -91,7 +91,7 @@ final class RaftMaintenance implements Maintenance {
       return StoppedMember.salvage(directory, out);
     } catch (IOException e) {
       throw new StorageException(
-          StorageException.Code.TIMEOUT, "the state cannot be copied: " + e.getMessage(), e);
+          StorageException.Code.TIMEOUT, "cannot copy the member's data: " + e.getMessage(), e);
     }
   }
 
@@ -102,7 +102,7 @@ final class RaftMaintenance implements Maintenance {
       StoppedMember.supersede(directory, former);
     } catch (IOException e) {
       throw new StorageException(
-          StorageException.Code.NO_SPACE, "the cluster cannot be begun: " + e.getMessage(), e);
+          StorageException.Code.NO_SPACE, "cannot create the new cluster: " + e.getMessage(), e);
     }
   }
 

@@ -39,7 +39,7 @@ final class RaftMembership implements Membership {
   public void addLearner(String id, String address) throws StorageException {
     throw new StorageException(
         StorageException.Code.UNSUPPORTED,
-        "a member adds itself: start the node with --join and a token");
+        "members cannot be added directly; start the new server with --join and a join token");
   }
 
   @Override
@@ -60,7 +60,7 @@ final class RaftMembership implements Membership {
       if (System.nanoTime() > deadline) {
         throw new StorageException(
             StorageException.Code.INDETERMINATE,
-            id + " is not the leader yet, but may still become it");
+            id + " is not the leader yet, but the leadership transfer may still complete");
       }
       try {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -78,7 +78,7 @@ final class RaftMembership implements Membership {
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.INDETERMINATE,
-          "the members may or may not have changed: " + e.getMessage(),
+          "the membership change may or may not have been applied: " + e.getMessage(),
           e);
     }
   }

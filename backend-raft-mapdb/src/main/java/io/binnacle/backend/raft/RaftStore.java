@@ -69,7 +69,7 @@ final class RaftStore implements Store {
     if (outcome.orThrow() instanceof Outcome.WriteResult write) {
       return write.result();
     }
-    throw new IllegalStateException("a write ended as " + outcome);
+    throw new IllegalStateException("unexpected outcome of a write: " + outcome);
   }
 
   private Outcome propose(Commit commit) throws StorageException {

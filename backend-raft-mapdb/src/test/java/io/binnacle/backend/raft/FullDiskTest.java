@@ -93,7 +93,7 @@ class FullDiskTest {
         .isInstanceOfSatisfying(
             StorageException.class,
             e -> assertThat(e.reason()).isEqualTo(StorageException.Code.NO_SPACE))
-        .hasMessageContaining("is full: a start needs 8 MB of free space");
+        .hasMessageContaining("is full: startup requires 8 MB of free space");
     Files.delete(other);
     open().close();
   }

@@ -154,9 +154,9 @@ class MemberCertificateTest {
     assertThat(refusal("b", "b")).isEmpty();
     assertThat(refusal("c", "c")).isEmpty();
     assertThat(refusal("b", "c"))
-        .endsWith("its certificate is that of the member " + id("b") + ", not " + id("c"));
+        .endsWith("its certificate belongs to member " + id("b") + ", not " + id("c"));
     assertThat(refusal("c", "b"))
-        .endsWith("its certificate has no id, but that of the member " + id("b") + " has one");
+        .endsWith("its certificate has no member ID, but member " + id("b") + " has already used one with an ID");
 
     backend("c").close();
     start("c", new CertifiedNetwork(authority, "renamed", port, new Entrance.Init(), true));
@@ -165,7 +165,7 @@ class MemberCertificateTest {
     assertThat(names()).containsExactlyInAnyOrder("a", "b", "renamed");
     assertThat(refusal("c", "c")).isEmpty();
     assertThat(refusal("c", "b"))
-        .endsWith("its certificate is that of the member " + id("c") + ", not " + id("b"));
+        .endsWith("its certificate belongs to member " + id("c") + ", not " + id("b"));
   }
 
   private List<String> names() {

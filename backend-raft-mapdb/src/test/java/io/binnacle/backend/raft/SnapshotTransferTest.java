@@ -123,7 +123,7 @@ class SnapshotTransferTest {
           inBackground(() -> cluster.join("b", false, port, gateway.port()));
       gateway.awaitHarm();
       assertThat(received("b")).isNotEmpty();
-      assertThat(cluster.member("b").health().message()).contains("receives a snapshot");
+      assertThat(cluster.member("b").health().message()).contains("is receiving a snapshot");
       cluster.stop("b");
       gateway.goOn();
       joining.cancel(true);

@@ -26,7 +26,7 @@ public record AutoscalerSettings(
   void check() throws SpiException {
     if (!horizontalPodAutoscalerSyncPeriod.isPositive()) {
       throw SpiException.misconfigured(
-          "horizontal-pod-autoscaler-sync-period must be longer than 0");
+          "horizontal-pod-autoscaler-sync-period must be positive");
     }
   }
 }

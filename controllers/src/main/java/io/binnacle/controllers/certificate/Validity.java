@@ -23,7 +23,7 @@ record Validity(Instant begin, Instant end) {
       throws SpiException {
     if (!now.isBefore(authorityEnd)) {
       throw SpiException.misconfigured(
-          "the certificate of the signing authority expired at " + authorityEnd);
+          "the signing CA certificate expired at " + authorityEnd);
     }
     Duration duration = requested.map(seconds -> clamp(seconds, maximum)).orElse(maximum);
     Instant end =

@@ -98,7 +98,7 @@ final class ResourceObserver implements ObjectReader.Observer {
     if (firstSync.getCount() > 0) {
       LOG.atWarn()
           .addKeyValue("kind", kind.name())
-          .log("cannot read the objects of a kind; collecting the garbage of other kinds");
+          .log("cannot read the objects of a kind; garbage collection continues for other kinds");
       firstSync.countDown();
     }
   }

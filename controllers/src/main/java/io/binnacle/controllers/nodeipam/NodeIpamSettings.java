@@ -59,11 +59,11 @@ record NodeIpamSettings(
     if (networks.size() > 2
         || (networks.size() == 2 && networks.get(0).isIpv6() == networks.get(1).isIpv6())) {
       throw new IllegalArgumentException(
-          "cluster-cidr must be one network, or one of IPv4 and one of IPv6");
+          "cluster-cidr must be a single CIDR, or one IPv4 and one IPv6 CIDR");
     }
     if (size.isPresent() && (networks.size() == 2 || ipv4.isPresent() || ipv6.isPresent())) {
       throw new IllegalArgumentException(
-          "node-cidr-mask-size is only for clusters with one network and cannot be used with"
+          "node-cidr-mask-size is only for single-stack clusters and cannot be used with"
               + " node-cidr-mask-size-ipv4 and node-cidr-mask-size-ipv6");
     }
     for (Subnet network : networks) {
@@ -76,7 +76,7 @@ record NodeIpamSettings(
                 + network
                 + " cannot be divided into ranges with a prefix of "
                 + prefix
-                + " bits: it must be at least as long as that of the network, and at most "
+                + " bits: the node mask size must be at least the network's prefix length, and at most "
                 + MAX_SUBNET_BITS
                 + " bits longer");
       }

@@ -65,8 +65,8 @@ class NodeIpamControllerTest {
           """
           ""                             |    | cluster-cidr is required
           10.244.0.0                     |    | is not a CIDR
-          10.0.0.0/16,10.1.0.0/16        |    | one of IPv4 and one of IPv6
-          10.0.0.0/16,fd00::/48          | 24 | only for clusters with one network
+          10.0.0.0/16,10.1.0.0/16        |    | one IPv4 and one IPv6 CIDR
+          10.0.0.0/16,fd00::/48          | 24 | only for single-stack clusters
           10.0.0.0/16                    | 12 | cannot be divided
           fd00::/40                      |    | cannot be divided
           """)

@@ -179,7 +179,7 @@ class PeerPortIT {
   @Test
   void whoShowsNoCertificateIsRefused() throws Exception {
     assertRefused(
-        Signer.nobody(), "refused a connection on the peer port", "Empty client certificate chain");
+        Signer.nobody(), "rejected a connection on the peer port", "Empty client certificate chain");
   }
 
   @Test
@@ -190,6 +190,6 @@ class PeerPortIT {
       // At most the alert of TLS that says so.
       assertThat(socket.getInputStream().readNBytes(100)).hasSizeLessThan(10);
     }
-    awaitLogged("refused a connection on the peer port", "SSL message");
+    awaitLogged("rejected a connection on the peer port", "SSL message");
   }
 }

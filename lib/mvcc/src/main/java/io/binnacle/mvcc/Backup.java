@@ -152,7 +152,7 @@ public record Backup(long revision, SortedMap<Long, Long> leases, List<Entry> en
     }
     byte[] bytes = data.readNBytes(length);
     if (bytes.length < length) {
-      throw new IOException("it ends too early");
+      throw new IOException("it is truncated");
     }
     return Bytes.wrap(bytes);
   }

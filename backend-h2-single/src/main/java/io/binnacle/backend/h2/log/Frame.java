@@ -120,7 +120,7 @@ public record Frame(long number, List<StoreMutation> mutations) {
   private static Bytes read(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 0 || length > in.available()) {
-      throw new IOException("a length of " + length + " with " + in.available() + " bytes left");
+      throw new IOException("invalid length " + length + " with " + in.available() + " bytes left");
     }
     byte[] bytes = new byte[length];
     in.readFully(bytes);

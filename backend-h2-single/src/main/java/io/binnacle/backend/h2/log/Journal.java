@@ -263,7 +263,7 @@ public final class Journal implements AutoCloseable {
       }
     }
     if (frames.size() != last - first + 1) {
-      throw new IOException(directory + " lacks some of the frames " + first + " to " + last);
+      throw new IOException(directory + " is missing some of the frames " + first + " to " + last);
     }
     return frames;
   }

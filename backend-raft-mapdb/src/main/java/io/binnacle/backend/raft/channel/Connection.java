@@ -222,7 +222,7 @@ final class Connection {
         }
       }
       case PING -> {}
-      default -> throw new IOException("a frame of unknown type " + frame.type());
+      default -> throw new IOException("unknown frame type " + frame.type());
     }
   }
 
@@ -258,7 +258,7 @@ final class Connection {
       CompletableFuture<byte[]> pendingAnswer = pendingCalls.remove(callId);
       if (pendingAnswer != null) {
         pendingAnswer.completeExceptionally(
-            new IOException("the connection to " + peer + " ended: " + cause.getMessage(), cause));
+            new IOException("the connection to " + peer + " was closed: " + cause.getMessage(), cause));
       }
     }
     whenClosed.run();

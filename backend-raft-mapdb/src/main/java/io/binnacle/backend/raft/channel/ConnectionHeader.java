@@ -30,12 +30,12 @@ record ConnectionHeader(UUID cluster, String from, String to, ConnectionType typ
   /// @throws IOException when it is not a header of a known version
   static ConnectionHeader read(DataInputStream in) throws IOException {
     if (in.readInt() != MAGIC) {
-      throw new IOException("the other end does not use the protocol between members");
+      throw new IOException("the other end does not use Binnacle's peer protocol");
     }
     byte version = in.readByte();
     if (version != VERSION) {
       throw new IOException(
-          "unsupported protocol version " + version + "; supported is " + VERSION);
+          "unsupported protocol version " + version + "; this release supports version " + VERSION);
     }
     UUID cluster = new UUID(in.readLong(), in.readLong());
     String from = in.readUTF();

@@ -103,7 +103,7 @@ final class Handshake {
       out.flush();
       socket.close();
       throw new IOException(
-          "the member " + header.from() + " was refused: " + refusal.get().reason());
+          "the member " + header.from() + " was rejected: " + refusal.get().reason());
     }
     out.writeByte(ACCEPTED);
     out.flush();
@@ -119,7 +119,7 @@ final class Handshake {
               /* isMemberRemoved= */ true,
               "the cluster of the member "
                   + header.from()
-                  + " was replaced by `binnacle recover` on another node"));
+                  + " was replaced by `binnacle recover` on another server"));
     }
     boolean isMemberRemoved = false;
     if (!header.cluster().equals(cluster)) {

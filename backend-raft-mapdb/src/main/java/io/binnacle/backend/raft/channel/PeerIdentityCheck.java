@@ -18,12 +18,12 @@ public final class PeerIdentityCheck {
   Optional<String> error(String member, Optional<String> certificateId) {
     if (certificateId.isEmpty()) {
       return seen.contains(member)
-          ? Optional.of("its certificate has no id, but that of the member " + member + " has one")
+          ? Optional.of("its certificate has no member ID, but member " + member + " has already used one with an ID")
           : Optional.empty();
     }
     if (!certificateId.get().equals(member)) {
       return Optional.of(
-          "its certificate is that of the member " + certificateId.get() + ", not " + member);
+          "its certificate belongs to member " + certificateId.get() + ", not " + member);
     }
     seen.add(member);
     return Optional.empty();

@@ -100,7 +100,7 @@ public final class PeerListener implements AutoCloseable {
       try {
         plainSocket.close();
       } catch (IOException closing) {
-        LOG.atDebug().setCause(closing).log("failed to close a refused connection");
+        LOG.atDebug().setCause(closing).log("failed to close a rejected connection");
       }
     }
   }

@@ -32,7 +32,7 @@ final class RefusalLog {
       LOG.atWarn()
           .addKeyValue("address", address)
           .addKeyValue("reason", reason)
-          .log("refused a connection on the peer port; the same reason is not logged for an hour");
+          .log("rejected a connection on the peer port; repeats are not logged for an hour");
     }
   }
 

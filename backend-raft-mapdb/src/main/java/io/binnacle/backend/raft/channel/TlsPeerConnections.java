@@ -109,7 +109,7 @@ public final class TlsPeerConnections implements PeerConnections {
         }
         Connection opened = open();
         if (failure != null) {
-          LOG.atInfo().addKeyValue("member", target.member()).log("connected to a member again");
+          LOG.atInfo().addKeyValue("member", target.member()).log("reconnected to a member");
           failure = null;
         }
         current = opened;

@@ -67,7 +67,7 @@ public final class LogEntryCodec {
     byte version = in.readByte();
     if (version != VERSION) {
       throw new IOException(
-          "unsupported log entry version " + version + "; supported is " + VERSION);
+          "unsupported log entry version " + version + "; this release supports version " + VERSION);
     }
     int count = in.readInt();
     List<Operation> operations = new ArrayList<>();
@@ -198,7 +198,7 @@ public final class LogEntryCodec {
       case RESTORE ->
           new Operation.RestorePart(
               id, in.readBoolean(), readBackupEntries(in), readRestoreEnd(in));
-      default -> throw new IOException("an operation of unknown kind " + kind);
+      default -> throw new IOException("unknown operation kind " + kind);
     };
   }
 
@@ -220,7 +220,7 @@ public final class LogEntryCodec {
           switch (kind) {
             case PUT_KEY -> new Change.Put(readBytes(in), readBytes(in), in.readLong());
             case DELETE_KEY -> new Change.Delete(readBytes(in));
-            default -> throw new IOException("a change of unknown kind " + kind);
+            default -> throw new IOException("unknown change kind " + kind);
           });
     }
     return changes;
@@ -260,7 +260,7 @@ public final class LogEntryCodec {
   private static Bytes readBytes(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 0 || length > in.available()) {
-      throw new IOException("a length of " + length + " with " + in.available() + " bytes left");
+      throw new IOException("invalid length " + length + " with " + in.available() + " bytes left");
     }
     return Bytes.wrap(in.readNBytes(length));
   }

@@ -13,7 +13,7 @@ public sealed interface Outcome {
       case AlreadyApplied applied ->
           throw new StorageException(
               StorageException.Code.INDETERMINATE,
-              "the operation was applied before; its outcome is no longer known");
+              "the operation was already applied; its outcome is no longer known");
       case WriteResult result -> result;
       case LeaseGranted granted -> granted;
       case Done done -> done;

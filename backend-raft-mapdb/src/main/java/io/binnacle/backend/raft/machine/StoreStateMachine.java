@@ -143,7 +143,7 @@ public final class StoreStateMachine {
           if (expire.term() != term) {
             throw new StorageException(
                 StorageException.Code.NO_LEADER,
-                "another leader now decides when the lease expires");
+                "the leader changed before the lease could be expired");
           }
           yield endLease(expire.leaseId(), newRevisions);
         }

@@ -104,13 +104,13 @@ final class CorruptionChecker {
             + String.join(", ", different)
             + " differs from the leader's at revision "
             + newest.number()
-            + "; remove the corrupt member and let it join again with an empty directory";
+            + "; remove the corrupt member and rejoin it with an empty data directory";
     LOG.atError()
         .addKeyValue("members", different)
         .addKeyValue("revision", newest.number())
         .log(
-            "the state of members differs from the leader's; remove the corrupt member and"
-                + " let it join again with an empty directory");
+            "a member's state differs from the leader's; remove the corrupt member and"
+                + " rejoin it with an empty data directory");
     alarm = Optional.of(text);
   }
 

@@ -42,7 +42,7 @@ final class HistoryPurge {
         if (System.nanoTime() - end >= 0) {
           throw new StorageException(
               StorageException.Code.TIMEOUT,
-              "the old log is still needed, perhaps by a member that is behind");
+              "cannot delete the old log files yet; a lagging member may still need them");
         }
         if (machine.files().appendsToFileFrom(last)) {
           append(FILLER_BYTES);

@@ -95,7 +95,7 @@ final class LeaderFailureDetector {
       if (isFollowing(leader) && status.term() == term) {
         LOG.atInfo()
             .addKeyValue("leader", leader)
-            .log("the leader's process ended; starting an election");
+            .log("the leader's process exited; starting an election");
         startElection(leader, term);
       }
     } catch (InterruptedException e) {

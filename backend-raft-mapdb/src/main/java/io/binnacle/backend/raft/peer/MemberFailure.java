@@ -41,14 +41,14 @@ final class MemberFailure {
   /// Fails the member because another member reported that it was removed from the cluster. Marks
   /// the directory, so that it is not used again.
   void reportRemoved(String message) {
-    String advice = message + "; to use the node again, empty the data directory and join again";
+    String advice = message + "; to reuse this server, empty the data directory and join again";
     if (reason.compareAndSet(Optional.empty(), Optional.of(advice))) {
       try {
         RemovedMemberMarker.write(directory, message);
       } catch (IOException e) {
         LOG.atError()
             .setCause(e)
-            .log("failed to mark the data directory as that of a removed member");
+            .log("failed to record in the data directory that this member was removed");
       }
       whenFailed.accept(advice, new IOException(advice));
     }

@@ -49,8 +49,7 @@ record MemberLifecycle(
     } else if (!status.isOnlyVoter()) {
       throw new IOException(
           directory
-              + " belongs to a member of a cluster; start it with `binnacle server`, which finds"
-              + " the others");
+              + " belongs to a member of a cluster; start it with `binnacle server`, which connects to the other members");
     }
     if (status.isOnlyVoter()) {
       if (!listener.awaitLeadership(ELECTION_TIMEOUT_SECONDS)) {

@@ -56,7 +56,7 @@ record PeerCallHandler(
   public void handle(String from, byte kind, byte[] body, Answer answer) {
     CallKind callKind = KINDS.get(kind);
     if (callKind == null) {
-      answer.fail("this member does not know calls of kind " + kind);
+      answer.fail("this member does not support calls of kind " + kind);
       return;
     }
     try {

@@ -103,7 +103,7 @@ final class StateMachineListener implements RatisStateMachine.Listener {
         .timeline()
         .close(
             new StorageException(
-                StorageException.Code.NO_LEADER, "this member caught up by a snapshot"));
+                StorageException.Code.NO_LEADER, "this member installed a snapshot from the leader"));
     batcher.onEntriesSkipped();
     members.saveAddresses();
   }

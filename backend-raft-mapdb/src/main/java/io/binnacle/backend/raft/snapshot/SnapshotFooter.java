@@ -92,7 +92,7 @@ final class SnapshotFooter {
   private static void read(FileChannel file, long from, ByteBuffer into) throws IOException {
     while (into.hasRemaining()) {
       if (file.read(into, from + into.position()) < 0) {
-        throw new IOException("it ended while it was read");
+        throw new IOException("unexpected end of file");
       }
     }
     into.flip();

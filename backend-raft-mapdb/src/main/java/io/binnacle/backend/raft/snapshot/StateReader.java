@@ -59,13 +59,13 @@ final class StateReader {
   /// @throws DamagedSnapshotException also when the snapshot has a later format version
   Head readHead() throws IOException {
     if (!table.isIn(SnapshotSection.HEAD)) {
-      throw new DamagedSnapshotException(path, "its head is missing");
+      throw new DamagedSnapshotException(path, "its header is missing");
     }
     ByteBuffer row = currentRow();
     int version = row.getInt();
     if (version != SnapshotSection.VERSION) {
       throw new DamagedSnapshotException(
-          path, "its format version is " + version + "; supported is " + SnapshotSection.VERSION);
+          path, "its format version is " + version + "; this release supports version " + SnapshotSection.VERSION);
     }
     Head head =
         new Head(

@@ -92,7 +92,7 @@ final class TableReader implements AutoCloseable {
   private DamagedSnapshotException damagedTable(RuntimeException e) {
     return new DamagedSnapshotException(
         path,
-        e instanceof NoSuchElementException ? "its last row is missing" : "its table is broken",
+        e instanceof NoSuchElementException ? "its last row is missing" : "its table cannot be decoded",
         e);
   }
 }

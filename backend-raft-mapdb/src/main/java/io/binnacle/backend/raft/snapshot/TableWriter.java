@@ -47,7 +47,7 @@ final class TableWriter implements AutoCloseable {
   void put(byte[] key, byte[] value) throws IOException {
     if (key.length + value.length > MAX_ROW_BYTES) {
       throw new IOException(
-          "a row of " + (key.length + value.length) + " bytes; the limit is " + MAX_ROW_BYTES);
+          "a row of " + (key.length + value.length) + " bytes exceeds the limit of " + MAX_ROW_BYTES);
     }
     checksum.add(key, value);
     append(key, value);
@@ -76,7 +76,7 @@ final class TableWriter implements AutoCloseable {
   /// Converts an exception of MapDB. Its message is in the cause, if there is one.
   static IOException toIoException(Path path, DBException e) {
     Throwable cause = e.getCause() == null ? e : e.getCause();
-    return new IOException("the snapshot " + path + ": " + cause, e);
+    return new IOException("cannot write the snapshot " + path + ": " + cause, e);
   }
 
   @Override

@@ -235,6 +235,6 @@ class LogDirectoryTest {
             },
             (why, cause) -> failures.add(why));
     assertThatThrownBy(() -> broken.forceTerm(1)).hasMessage("the disk is gone");
-    assertThat(failures).singleElement().asString().contains("cannot be forced");
+    assertThat(failures).singleElement().asString().contains("cannot be synced");
   }
 }

@@ -83,7 +83,7 @@ public final class SigningAuthority {
       throws SpiException {
     if (!request.hasValidSignature()) {
       throw new SpiException(
-          ErrorKind.CALLER, "SIGNATURE", "the signature of the certificate request is wrong");
+          ErrorKind.CALLER, "SIGNATURE", "the signature of the certificate request is invalid");
     }
     byte[] serialNumber = new byte[SERIAL_NUMBER_BYTES];
     random.nextBytes(serialNumber);
@@ -103,7 +103,7 @@ public final class SigningAuthority {
           builder.build(new JcaContentSignerBuilder(signatureAlgorithm()).build(key));
       if (!signed.isSignatureValid(new JcaContentVerifierProviderBuilder().build(certificate))) {
         throw SpiException.misconfigured(
-            "the private key of the signing authority does not belong to its certificate");
+            "the private key of the signing CA does not match its certificate");
       }
       String pem = PemBlock.encode(PemBlock.CERTIFICATE, signed.getEncoded());
       checkSubject(pem, request.subject());

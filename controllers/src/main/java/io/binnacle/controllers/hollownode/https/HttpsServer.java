@@ -81,7 +81,7 @@ public final class HttpsServer implements AutoCloseable {
     } catch (Exception e) {
       https.close();
       throw new SpiException(
-          ErrorKind.INTERNAL, "LISTEN", "cannot start the kubelet of the hollow nodes", e);
+          ErrorKind.INTERNAL, "LISTEN", "cannot start the kubelet API for hollow nodes", e);
     }
   }
 

@@ -68,7 +68,7 @@ final class MultiPortConnector extends ServerConnector {
       channel.bind(new InetSocketAddress(InetAddress.getByName(address), port), BACKLOG);
     } catch (IOException e) {
       throw SpiException.misconfigured(
-          "hollow nodes cannot listen at " + address + ":" + port + ": " + e.getMessage());
+          "hollow nodes cannot listen on " + address + ":" + port + ": " + e.getMessage());
     }
   }
 

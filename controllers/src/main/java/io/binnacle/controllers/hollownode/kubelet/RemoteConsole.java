@@ -159,7 +159,7 @@ final class RemoteConsole implements Console {
     }
     byte[] content = message.get();
     if (input.size() + content.length > MAX_WAITING_BYTES) {
-      throw new IOException("the client sends input that the command does not read");
+      throw new IOException("the client sent too much input that the command has not read");
     }
     int channel = content.length == 0 ? -1 : content[0] & 0xff;
     if (channel == STDIN) {

@@ -61,7 +61,7 @@ public final class ServingTls {
       return context;
     } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
       throw new SpiException(
-          ErrorKind.INTERNAL, "TLS", "cannot create the certificate of the hollow nodes", e);
+          ErrorKind.INTERNAL, "TLS", "cannot create the serving certificate for hollow nodes", e);
     }
   }
 

@@ -68,7 +68,7 @@ class SigningAuthorityTest {
     TestRequest.writeAuthority(file("other.crt"), file("ca.key"), "EC", NOW.plusSeconds(1_000_000));
     assertThatThrownBy(() -> sign("CN=jane"))
         .isInstanceOf(SpiException.class)
-        .hasMessageContaining("does not belong to its certificate");
+        .hasMessageContaining("does not match its certificate");
   }
 
   /// As `openssl ecparam -genkey` writes it, with its curve and its public key.

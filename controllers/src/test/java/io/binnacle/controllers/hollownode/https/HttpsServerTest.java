@@ -80,7 +80,7 @@ class HttpsServerTest {
   void aPortInUseIsReported() throws Exception {
     try (HttpsServer server = start(List.of(0), ECHO_PORT, 1)) {
       assertThatThrownBy(() -> start(server.ports(), ECHO_PORT, 1).close())
-          .hasMessageStartingWith("hollow nodes cannot listen at 127.0.0.1:");
+          .hasMessageStartingWith("hollow nodes cannot listen on 127.0.0.1:");
     }
   }
 

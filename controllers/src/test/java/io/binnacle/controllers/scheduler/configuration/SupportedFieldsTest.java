@@ -45,7 +45,7 @@ class SupportedFieldsTest {
           {profiles: [{plugins: {postFilter: {enabled: [{name: Own}]}}}]}                        | the scheduler has no plugin "Own"
           {profiles: [{plugins: {multiPoint: {disabled: [{name: SchedulingGates}]}}}]}           | the scheduler's plugin "SchedulingGates" cannot be disabled
           {profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: 5}}]}]}   | the scheduler does not support the field "bindTimeoutSeconds" of the args of VolumeBinding
-          {profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Most}}}]}]} | the scheduler has no scoringStrategy "Most"
+          {profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Most}}}]}]} | the scheduler does not support the scoringStrategy "Most"
           {profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: RequestedToCapacityRatio}}}]}]} | the scoringStrategy "RequestedToCapacityRatio" needs a shape
           """)
   void refusesWhatHasNone(String configuration, String message) {

@@ -78,6 +78,6 @@ record MemoryMaintenance(MemoryState state, RecentLatencies commitLatencies)
 
   private static StorageException noSnapshots() {
     return new StorageException(
-        StorageException.Code.UNSUPPORTED, "a store in memory has no snapshots");
+        StorageException.Code.UNSUPPORTED, "the memory store does not support snapshots");
   }
 }

@@ -187,7 +187,7 @@ public final class KeySpace {
         return outcome.completion().complete(outcome.applied());
       } catch (StorageException e) {
         // No error may say that nothing was applied.
-        throw new StorageException(StorageException.Code.INDETERMINATE, "the result is lost", e);
+        throw new StorageException(StorageException.Code.INDETERMINATE, "the transaction was applied, but its result cannot be read", e);
       }
     }
 
@@ -304,7 +304,7 @@ public final class KeySpace {
       } catch (StorageException e) {
         LOG.atWarn()
             .addKeyValue("reason", e.getMessage())
-            .log("cannot clean up after a transaction on etcd keys; the next write tries again");
+            .log("cannot clean up after a transaction on etcd keys; retrying on the next write");
       } finally {
         endTurn();
       }

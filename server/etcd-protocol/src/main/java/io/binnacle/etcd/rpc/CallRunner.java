@@ -184,7 +184,7 @@ final class CallRunner {
         return EtcdError.of(e).status();
       } catch (RuntimeException e) {
         LOG.atError().setCause(e).addKeyValue("method", method.name()).log("etcd call failed");
-        return Status.INTERNAL.withDescription("internal error; the server's log has it");
+        return Status.INTERNAL.withDescription("internal error; see the server log for details");
       } finally {
         if (isStream) {
           streams.remove(call);

@@ -63,7 +63,7 @@ public final class ClusterMembers {
           return;
         }
       } catch (StorageException e) {
-        LOG.atDebug().setCause(e).log("cannot publish the URL for etcd clients; trying again");
+        LOG.atDebug().setCause(e).log("cannot publish the URL for etcd clients; retrying");
       }
       Thread.sleep(PUBLISH_INTERVAL);
     }

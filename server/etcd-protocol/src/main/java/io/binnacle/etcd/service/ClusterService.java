@@ -52,15 +52,14 @@ public record ClusterService(KeySpace keySpace, ClusterMembers members, Response
             Empty.getDefaultInstance(),
             (_, _) -> {
               throw EtcdException.unimplemented(
-                  "a node joins by itself: get a token with \"binnacle member token\", and start"
-                      + " the node with \"binnacle server --join\"");
+                  "members cannot be added through the etcd API: get a token with \"binnacle member token\", and start the new server with \"binnacle server --join\"");
             })
         .unary(
             "MemberUpdate",
             Empty.getDefaultInstance(),
             (_, _) -> {
               throw EtcdException.unimplemented(
-                  "a member keeps its address: remove it, and let it join with the new one");
+                  "a member's address cannot be updated through the etcd API: remove the member, and rejoin it with the new address");
             });
   }
 

@@ -87,7 +87,7 @@ public record MaintenanceService(
             "Downgrade",
             Empty.getDefaultInstance(),
             (_, _) -> {
-              throw EtcdException.unimplemented("the store has no format of etcd's to downgrade");
+              throw EtcdException.unimplemented("downgrade is not supported: Binnacle does not use etcd's storage format");
             });
   }
 

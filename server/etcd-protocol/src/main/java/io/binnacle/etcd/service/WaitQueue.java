@@ -166,7 +166,7 @@ final class WaitQueue {
     } catch (EtcdException | StorageException e) {
       LOG.atDebug()
           .setCause(e)
-          .log("cannot delete the key of a waiter for a lock; it expires with its lease");
+          .log("cannot delete the key of a lock waiter; it expires with its lease");
     }
   }
 

@@ -72,7 +72,7 @@ final class BoltReader {
     }
     if (newest.pages() < 0
         || newest.pages() > Math.min(Integer.MAX_VALUE, file.byteSize() / newest.pageSize())) {
-      throw SnapshotException.damaged("it ends before its last page: it was cut off");
+      throw SnapshotException.damaged("it is truncated before its last page");
     }
     BoltReader reader = new BoltReader(file, newest);
     reader
@@ -84,7 +84,7 @@ final class BoltReader {
 
   private static Meta meta(MemorySegment file, long offset) throws SnapshotException {
     if (file.byteSize() < offset + META_PAGE_BYTES) {
-      throw SnapshotException.damaged("it ends within its meta pages: it was cut off");
+      throw SnapshotException.damaged("it is truncated within its meta pages");
     }
     MemorySegment meta = file.asSlice(offset + PAGE_HEADER_BYTES);
     long checksum = BoltFormat.metaChecksum(meta.asSlice(0, META_BYTES).toArray(JAVA_BYTE));
@@ -92,7 +92,7 @@ final class BoltReader {
       throw SnapshotException.damaged("a meta page has a wrong checksum");
     }
     if (meta.get(U32, 4) != BoltFormat.VERSION) {
-      throw SnapshotException.notASnapshot("its version of bbolt is " + unsigned(meta, 4));
+      throw SnapshotException.notASnapshot("unsupported bbolt version " + unsigned(meta, 4));
     }
     long pageSize = unsigned(meta, 8);
     if (pageSize < META_PAGE_BYTES) {
@@ -217,7 +217,7 @@ final class BoltReader {
     private static void requireDataAt(MemorySegment page, long start, long expected, String name)
         throws SnapshotException {
       if (start != expected || start > page.byteSize()) {
-        throw SnapshotException.damaged(name + " has an element at a wrong place");
+        throw SnapshotException.damaged(name + " has an element at an invalid offset");
       }
     }
   }

@@ -16,7 +16,7 @@ public final class SnapshotException extends SpiException {
   }
 
   static SnapshotException notASnapshot(String why) {
-    return new SnapshotException(ErrorKind.CALLER, "it is not a snapshot of etcd: " + why);
+    return new SnapshotException(ErrorKind.CALLER, "it is not an etcd snapshot: " + why);
   }
 
   /// The snapshot has something that a store cannot hold.

@@ -45,10 +45,10 @@ public final class SnapshotReader implements AutoCloseable {
   /// What people have instead of a snapshot, by the first bytes in hexadecimal.
   private static final Map<String, String> OTHER_FILES =
       Map.of(
-          "1f8b", "it is compressed by gzip; unpack it first",
+          "1f8b", "it is compressed with gzip; decompress it first",
           "504b0304", "it is a zip archive; unpack it first",
-          "28b52ffd", "it is compressed by zstd; unpack it first",
-          "424e434c424b5550", "it is a backup of Binnacle, which the command restore takes");
+          "28b52ffd", "it is compressed with zstd; decompress it first",
+          "424e434c424b5550", "it is a Binnacle backup; use `binnacle restore` instead");
 
   private final Arena mapping;
   private final boolean hasChecksum;
@@ -65,7 +65,7 @@ public final class SnapshotReader implements AutoCloseable {
     if (hasChecksum) {
       verify(pages, file.asSlice(pages.byteSize()));
     } else if (rest != 0) {
-      throw SnapshotException.damaged("it ends within a page: it was cut off, or changed as text");
+      throw SnapshotException.damaged("it ends within a page: it was truncated, or transferred in text mode");
     }
     Buckets buckets = new Buckets();
     BoltReader.read(pages, buckets::open);
@@ -80,8 +80,8 @@ public final class SnapshotReader implements AutoCloseable {
     if (!attributes.isRegularFile()) {
       throw SnapshotException.notASnapshot(
           attributes.isDirectory()
-              ? "it is a directory; that of a member has its data in member/snap/db"
-              : "it is no regular file");
+              ? "it is a directory; for an etcd data directory, specify its member/snap/db file"
+              : "it is not a regular file");
     }
     Arena mapping = Arena.ofConfined();
     try (FileChannel channel = FileChannel.open(file)) {
@@ -120,7 +120,7 @@ public final class SnapshotReader implements AutoCloseable {
         .filter(other -> start.startsWith(other.getKey()))
         .map(Map.Entry::getValue)
         .findAny()
-        .orElse(start.isEmpty() ? "it is empty" : "it does not begin as a file of bbolt does");
+        .orElse(start.isEmpty() ? "it is empty" : "it does not start with a bbolt header");
   }
 
   private static void verify(MemorySegment pages, MemorySegment expected) throws SnapshotException {
@@ -131,7 +131,7 @@ public final class SnapshotReader implements AutoCloseable {
           pages.asSlice(done, Math.min(step, pages.byteSize() - done)).toArray(JAVA_BYTE));
     }
     if (!MessageDigest.isEqual(checksum.digest(), expected.toArray(JAVA_BYTE))) {
-      throw SnapshotException.damaged("its SHA-256 is wrong");
+      throw SnapshotException.damaged("its SHA-256 checksum does not match");
     }
   }
 
@@ -250,7 +250,7 @@ public final class SnapshotReader implements AutoCloseable {
       if (!lease.getField(EtcdSchema.LEASE_ID).getVarintList().equals(List.of(id))
           || ttl.size() != 1
           || ttl.getFirst() < 1) {
-        throw SnapshotException.damaged(name + " has a wrong id or time to live");
+        throw SnapshotException.damaged(name + " has an invalid ID or TTL");
       }
       leases.put(id, ttl.getFirst());
     }
@@ -260,7 +260,7 @@ public final class SnapshotReader implements AutoCloseable {
         case EtcdSchema.AUTH_ENABLED -> {
           // Damage must not turn authentication off.
           if (value.byteSize() != 1 || (value.get(JAVA_BYTE, 0) & ~1) != 0) {
-            throw SnapshotException.damaged("it does not say whether authentication is on");
+            throw SnapshotException.damaged("it does not record whether authentication is enabled");
           }
           isAuthEnabled = value.get(JAVA_BYTE, 0) == 1;
         }
@@ -281,7 +281,7 @@ public final class SnapshotReader implements AutoCloseable {
 
     private static void requireName(Bytes key, ByteString name) throws SnapshotException {
       if (!copy(name).equals(key)) {
-        throw SnapshotException.damaged("the user or role " + key + " has another name");
+        throw SnapshotException.damaged("the user or role " + key + " is stored under a key that does not match its name");
       }
     }
 

@@ -81,16 +81,16 @@ class SnapshotFileTest {
   @ParameterizedTest
   @CsvSource({
     "'', it is empty",
-    "1f8b0800, compressed by gzip",
-    "424e434c424b55500001, a backup of Binnacle",
-    "7b7d, does not begin as a file of bbolt does"
+    "1f8b0800, compressed with gzip",
+    "424e434c424b55500001, a Binnacle backup",
+    "7b7d, does not start with a bbolt header"
   })
   void otherFilesAreNamed(String content, String reason) throws Exception {
     Path file = Files.write(folder.resolve("other"), HexFormat.of().parseHex(content));
 
     assertThatThrownBy(() -> SnapshotReader.open(file).close())
         .isInstanceOf(SnapshotException.class)
-        .hasMessageContainingAll("not a snapshot of etcd", reason);
+        .hasMessageContainingAll("not an etcd snapshot", reason);
   }
 
   private static Row put(long main, long sub, String key, long created, long version) {

@@ -483,6 +483,6 @@ class OidcAuthenticatorTest {
             () -> start("claimMapping: {username: {claim: sub}}\nclaimMappings: {groups: 7}"))
         .hasMessageEndingWith(
             "strict decoding error: unknown field \"jwt[0].claimMapping\", field"
-                + " \"jwt[0].claimMappings.groups\" must be keys and values");
+                + " \"jwt[0].claimMappings.groups\" must be a map");
   }
 }

@@ -43,7 +43,7 @@ public final class RatisSnapshotStorage implements StateMachineStorage {
   public SnapshotStore store() {
     SnapshotStore opened = store;
     if (opened == null) {
-      throw new IllegalStateException("the directory is not known before the start");
+      throw new IllegalStateException("the directory is not known before startup");
     }
     return opened;
   }

@@ -143,8 +143,7 @@ public final class RatisStateMachine extends BaseStateMachine {
                 LOG.atWarn()
                     .addKeyValue("reason", reason)
                     .log(
-                        "large values stay in the heap until the disk has space; free some, or"
-                            + " enlarge it"));
+                        "not enough disk space, so large values stay in the heap; free up space or enlarge the disk"));
     store = new StoreStateMachine(StoreStateMachine.emptyState(), largeValues);
     getLifeCycle().startAndTransition(this::loadNewestSnapshot, IOException.class);
     snapshots.deleteCoveredLogFiles();
@@ -156,7 +155,7 @@ public final class RatisStateMachine extends BaseStateMachine {
     try {
       snapshots.forceReceivedSnapshot();
     } catch (IOException e) {
-      throw new UncheckedIOException("the received snapshot cannot be forced to the disk", e);
+      throw new UncheckedIOException("the received snapshot cannot be synced to disk", e);
     }
     isLoadingSnapshot = true;
     getLifeCycle().transition(LifeCycle.State.PAUSING);
@@ -239,7 +238,7 @@ public final class RatisStateMachine extends BaseStateMachine {
       LOG.atError()
           .setCause(e)
           .addKeyValue("index", entry.getIndex())
-          .log("failed to apply a log entry; the member stops");
+          .log("failed to apply a log entry; stopping the member");
       return CompletableFuture.failedFuture(e);
     }
   }

@@ -129,7 +129,7 @@ final class SnapshotWriter {
       LOG.atError()
           .setCause(e)
           .addKeyValue("index", index)
-          .log("failed to write a snapshot; trying again later");
+          .log("failed to write a snapshot; retrying later");
     } finally {
       busy.set(false);
       if (!thread.isShutdown()) {

@@ -88,7 +88,7 @@ public final class LeaderCalls {
       if (!call.leader.equals(leader)) {
         call.answer.completeExceptionally(
             new IOException(
-                "another member became the leader before " + call.leader + " answered"));
+                "another member became the leader before " + call.leader + " responded"));
       }
     }
   }

@@ -115,7 +115,7 @@ public final class LeaseManager {
             > TimeUnit.MILLISECONDS.toNanos(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS)) {
           throw new StorageException(
               StorageException.Code.NO_LEADER,
-              "no leader answered the request for the lease: " + e.getMessage());
+              "no leader responded to the lease request: " + e.getMessage());
         }
       }
       try {
@@ -142,7 +142,7 @@ public final class LeaseManager {
       Thread.currentThread().interrupt();
       throw new IOException("the wait was interrupted", e);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the leader did not answer", e);
+      throw new IOException("the leader did not respond", e);
     }
   }
 
@@ -168,14 +168,14 @@ public final class LeaseManager {
     try {
       long _ = readIndex.findAsLeader().get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
       if (status.term() != current.term()) {
-        throw new NoQuorumException("leadership was lost meanwhile");
+        throw new NoQuorumException("leadership was lost during the request");
       }
       return timeToLive;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the wait was interrupted", e);
     } catch (ExecutionException | TimeoutException e) {
-      throw new NoQuorumException("this member cannot prove that it is the leader");
+      throw new NoQuorumException("this member cannot confirm that it is still the leader");
     }
   }
 

@@ -21,9 +21,7 @@ public final class DiskSpace {
     if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < NEEDED_BYTES) {
       throw new StorageException(
           StorageException.Code.NO_SPACE,
-          "the disk of "
-              + directory
-              + " is full: a start needs "
+          "the disk of " + directory + " is full: startup requires "
               + (NEEDED_BYTES >> 20)
               + " MB of free space");
     }

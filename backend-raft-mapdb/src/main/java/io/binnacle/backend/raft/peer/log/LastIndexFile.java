@@ -43,7 +43,7 @@ public final class LastIndexFile {
     try {
       return OptionalLong.of(Long.parseLong(Files.readString(file).strip()));
     } catch (NumberFormatException e) {
-      throw new IOException(file + " does not hold the index of a log entry", e);
+      throw new IOException(file + " does not contain a log index", e);
     }
   }
 
@@ -75,7 +75,7 @@ public final class LastIndexFile {
       DurableFile.writePrivate(file, index + "\n");
       savedIndex = index;
     } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("failed to save the index of the last log entry; trying again");
+      LOG.atWarn().setCause(e).log("failed to save the index of the last log entry; retrying");
     }
   }
 }

@@ -121,7 +121,7 @@ public final class LogDirectory {
       }
     } catch (IOException e) {
       whenFailed.accept(
-          "the directory " + path + " cannot be forced to the disk: " + e.getMessage(), e);
+          "the directory " + path + " cannot be synced to disk: " + e.getMessage(), e);
       throw e;
     } finally {
       if (interrupted) {

@@ -152,7 +152,7 @@ final class RaftLogVerifier {
   private String gapOrOverlap(LogFile file) {
     return file.first() > next
         ? "the entries " + next + " to " + (file.first() - 1) + " before it are missing"
-        : "the entries from " + file.first() + " on are in the file before it, too";
+        : "the entries from " + file.first() + " onward are also in the previous file";
   }
 
   private void verifyEntries(LogFile file, boolean isNewest) throws IOException {
@@ -176,7 +176,7 @@ final class RaftLogVerifier {
       case LogFile.DamagedFile(int position) -> {
         findings.add(
             FileCorruption.fatal(
-                file.path(), "the data from byte " + position + " on is not what was written"));
+                file.path(), "the data from byte " + position + " onward does not match what was written"));
         next = file.last().map(last -> last + 1).orElse(-1L);
       }
     }
@@ -261,7 +261,7 @@ final class RaftLogVerifier {
     Path conf = logDirectory.resolve("raft-meta.conf");
     if (!Files.exists(meta)) {
       if (first >= 0 || next > 0 || Files.exists(conf)) {
-        findings.add(FileCorruption.fatal(meta, "it is missing, and with it the member's vote"));
+        findings.add(FileCorruption.fatal(meta, "it is missing, so the member's vote is lost"));
       }
       return;
     }
@@ -285,8 +285,8 @@ final class RaftLogVerifier {
     } else if (first > 0) {
       findings.add(
           FileCorruption.recoverable(
-              "the file " + conf + ", which names the members, is missing",
-              "the member learns them when it starts"));
+              "the file " + conf + ", which lists the members, is missing",
+              "the member restores the list when it starts"));
     }
   }
 
@@ -309,7 +309,7 @@ final class RaftLogVerifier {
             + Math.max(next, 0)
             + ", though entry "
             + lastKnownIndex
-            + " was once in it: its newest file is missing or cut short");
+            + " was written to it: its newest file is missing or truncated");
   }
 
   private static Optional<Long> term(Path meta) throws IOException {
@@ -335,7 +335,7 @@ final class RaftLogVerifier {
       return;
     }
     if (!entry.hasConfigurationEntry() || entry.getConfigurationEntry().getPeersCount() == 0) {
-      findings.add(FileCorruption.fatal(conf, "it names no members"));
+      findings.add(FileCorruption.fatal(conf, "it lists no members"));
       return;
     }
     configuration = Optional.of(entry);

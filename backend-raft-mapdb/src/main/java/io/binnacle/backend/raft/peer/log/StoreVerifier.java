@@ -66,7 +66,7 @@ public final class StoreVerifier {
     }
     Optional<Identity> identity = readIdentity(file);
     if (identity.isEmpty()) {
-      return List.of(FileCorruption.fatal(file, "it does not name a group and a member"));
+      return List.of(FileCorruption.fatal(file, "it does not contain a group ID and a member ID"));
     }
     UUID group = identity.get().group();
     return groups.isEmpty() || groups.contains(group)
@@ -74,7 +74,7 @@ public final class StoreVerifier {
         : List.of(
             FileCorruption.fatal(
                 file,
-                "it names the group "
+                "it specifies the group "
                     + group
                     + ", and "
                     + logDirectory(directory)
@@ -99,9 +99,9 @@ public final class StoreVerifier {
         : List.of(
             FileCorruption.fatal(
                 file,
-                "it names the member "
+                "it specifies the member "
                     + member
-                    + ", which the group does not have (it may have been removed)"));
+                    + ", which is not in the group (it may have been removed)"));
   }
 
   /// The first two lines of the identity file.

@@ -51,7 +51,7 @@ public record MemberIdentity(UUID cluster, String member, Origin origin) {
         return createJoining(
             directory, UUID.fromString(join.cluster()), name(network), join.learner());
       } catch (IllegalArgumentException e) {
-        throw new IOException("\"" + join.cluster() + "\" is not the id of a cluster", e);
+        throw new IOException("\"" + join.cluster() + "\" is not a valid cluster ID", e);
       }
     }
     return createFounder(directory, name(network));
@@ -92,7 +92,7 @@ public record MemberIdentity(UUID cluster, String member, Origin origin) {
   }
 
   private static IOException damaged(Path file) {
-    return new IOException(file + " does not name a cluster and a member");
+    return new IOException(file + " does not contain a cluster ID and a member ID");
   }
 
   /// Creates the identity of a cluster's first member.

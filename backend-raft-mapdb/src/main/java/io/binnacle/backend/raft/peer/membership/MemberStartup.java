@@ -155,7 +155,7 @@ public final class MemberStartup {
               .propose(id -> new Operation.PutMember(id, identity.member(), self), Deadline.usual())
               .orThrow();
         } catch (StorageException e) {
-          LOG.atDebug().setCause(e).log("failed to register this member's address; trying again");
+          LOG.atDebug().setCause(e).log("failed to register this member's address; retrying");
         }
         if (closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
           return;

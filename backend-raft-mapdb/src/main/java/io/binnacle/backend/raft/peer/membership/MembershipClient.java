@@ -152,7 +152,7 @@ public final class MembershipClient {
           StorageException.Code.INDETERMINATE, "the wait for the change was interrupted", e);
     } catch (TimeoutException e) {
       throw new StorageException(
-          StorageException.Code.INDETERMINATE, "the leader did not answer in time", e);
+          StorageException.Code.INDETERMINATE, "the leader did not respond in time", e);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
     }

@@ -154,9 +154,7 @@ public final class MembershipCoordinator {
     for (Map.Entry<String, RegisteredMember> entry : registry.get().members().entrySet()) {
       if (entry.getValue().name().equals(add.name()) && !entry.getKey().equals(add.id())) {
         throw refusal(
-            "there is a member "
-                + add.name()
-                + "; remove it first, or give the new member another name");
+            "a member named " + add.name() + " already exists; remove it first, or give the new member another name");
       }
     }
     batcher
@@ -209,7 +207,7 @@ public final class MembershipCoordinator {
         .filter(id -> !id.equals(status.self()))
         .filter(indexes::containsKey)
         .max(Comparator.comparing(indexes::get))
-        .orElseThrow(() -> refusal("no other voter can be reached to become the leader instead"));
+        .orElseThrow(() -> refusal("no other voter is reachable to take over as the leader"));
   }
 
   private void transferLeadership(String id) throws StorageException, IOException {

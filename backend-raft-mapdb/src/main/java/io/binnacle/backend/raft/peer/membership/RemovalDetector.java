@@ -79,7 +79,7 @@ public final class RemovalDetector {
           .call(member, ConnectionType.REQUESTS, CallKind.PROGRESS.code(), new byte[0])
           .get(POLL_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.atDebug().setCause(e).log("no answer from a member while there is no leader");
+      LOG.atDebug().setCause(e).log("no response from a member while there is no leader");
     }
   }
 }

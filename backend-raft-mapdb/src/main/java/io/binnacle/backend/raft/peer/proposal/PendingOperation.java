@@ -126,9 +126,9 @@ final class PendingOperation {
       if (e.getCause() instanceof StorageException failure) {
         throw failure;
       }
-      throw new StorageException(StorageException.Code.INDETERMINATE, "the log failed", e);
+      throw new StorageException(StorageException.Code.INDETERMINATE, "the write to the Raft log failed", e);
     } catch (TimeoutException e) {
-      fail(StorageException.Code.TIMEOUT, "no quorum answered before the deadline");
+      fail(StorageException.Code.TIMEOUT, "no quorum responded before the deadline");
       return outcomeAfterWait();
     } catch (InterruptedException e) {
       fail(StorageException.Code.TIMEOUT, "the wait was interrupted");

@@ -150,7 +150,7 @@ public final class ProposalBatcher {
     for (PendingOperation pending : unapplied.values()) {
       if (pending.mayBeInLog()) {
         pending.fail(
-            StorageException.Code.INDETERMINATE, "this member caught up by a snapshot meanwhile");
+            StorageException.Code.INDETERMINATE, "this member installed a snapshot from the leader while the write was in progress");
       }
     }
   }
@@ -186,7 +186,7 @@ public final class ProposalBatcher {
     for (PendingOperation next = first; next != null; next = nextFitting(entry, bytes)) {
       if (next.hasExpired()) {
         // Without this, a follower that forwarded the operation would never get a result.
-        next.fail(StorageException.Code.TIMEOUT, "the deadline passed before the log was free");
+        next.fail(StorageException.Code.TIMEOUT, "the deadline passed while the write was queued for the Raft log");
       } else {
         entry.add(next);
         bytes += next.size();

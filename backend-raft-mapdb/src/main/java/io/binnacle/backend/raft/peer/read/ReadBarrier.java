@@ -39,11 +39,11 @@ public final class ReadBarrier {
       } catch (ExecutionException e) {
         failure =
             e.getCause() instanceof TimeoutException
-                ? "a majority of the members did not answer"
+                ? "a majority of the members did not respond"
                 : String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
       } catch (TimeoutException e) {
         throw new StorageException(
-            StorageException.Code.TIMEOUT, "no quorum answered before the deadline", e);
+            StorageException.Code.TIMEOUT, "no quorum responded before the deadline", e);
       } catch (InterruptedException e) {
         throw interrupted(e);
       }

@@ -95,7 +95,7 @@ public final class ReadIndex {
               // The answers are about `term`, and prove nothing if it has ended.
               if (!status.isLeader() || status.term() != term) {
                 throw new CompletionException(
-                    new NoQuorumException("leadership was lost meanwhile"));
+                    new NoQuorumException("leadership was lost during the request"));
               }
               return confirmed;
             });
@@ -112,7 +112,7 @@ public final class ReadIndex {
                 confirmations.add(member);
               } else if (failure == null) {
                 confirmations.result.completeExceptionally(
-                    new NoQuorumException("there is a later leader"));
+                    new NoQuorumException("a newer leader has been elected"));
               }
             });
   }

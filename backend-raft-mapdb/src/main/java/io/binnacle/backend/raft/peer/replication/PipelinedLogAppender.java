@@ -385,7 +385,7 @@ final class PipelinedLogAppender extends LogAppenderBase {
       LOG.atWarn()
           .addKeyValue("member", getFollowerId())
           .addKeyValue("reason", String.valueOf(e))
-          .log("failed to send a snapshot; trying again");
+          .log("failed to send a snapshot; retrying");
       getServer().properties().rpcSleepTime().sleep();
       return;
     }

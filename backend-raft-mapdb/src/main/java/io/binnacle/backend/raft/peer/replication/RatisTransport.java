@@ -130,7 +130,7 @@ record RatisTransport(RpcType type, PeerConnections connections, LogDirectory lo
       throw (InterruptedIOException)
           new InterruptedIOException("the call was interrupted").initCause(e);
     } catch (TimeoutException e) {
-      throw new TimeoutIOException("no answer within " + ANSWER_TIMEOUT_SECONDS + " s", e);
+      throw new TimeoutIOException("no response within " + ANSWER_TIMEOUT_SECONDS + " s", e);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
     }

@@ -63,8 +63,7 @@ public final class LeaderMonitor {
     if (polls == ELECTION_POLLS) {
       LOG.atWarn()
           .log(
-              "there is no leader: writes and consistent reads fail until more than half of the"
-                  + " voters run and reach each other");
+              "there is no leader: writes and consistent reads fail until a majority of the voters are running and can reach each other");
     }
   }
 

@@ -88,7 +88,7 @@ public record ReceivedSnapshotFiles(Path group) {
   }
 
   private static void delete(Path root) throws IOException {
-    LOG.atInfo().addKeyValue("file", root).log("removing the remains of an interrupted snapshot");
+    LOG.atInfo().addKeyValue("file", root).log("removing the files of an interrupted snapshot transfer");
     for (Path path : filesIn(root)) {
       Files.deleteIfExists(path);
     }

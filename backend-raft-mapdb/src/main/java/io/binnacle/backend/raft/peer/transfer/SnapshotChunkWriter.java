@@ -81,7 +81,7 @@ public final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
       checksum.verify(file);
     } catch (DamagedSnapshotException e) {
       throw new IOException(
-          e.getMessage() + "; run `binnacle defragment` at the leader for a new snapshot", e);
+          e.getMessage() + "; run `binnacle defragment` on the leader to create a new snapshot", e);
     }
   }
 }

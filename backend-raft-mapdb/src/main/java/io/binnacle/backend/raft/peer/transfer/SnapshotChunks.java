@@ -161,7 +161,7 @@ final class SnapshotChunks implements Closeable {
     long offset = (long) index * CHUNK_BYTES;
     byte[] data = new byte[(int) Math.min(CHUNK_BYTES, size() - offset)];
     if (in.readNBytes(data, 0, data.length) < data.length) {
-      throw new EOFException(file.getPath() + " ended while it was read");
+      throw new EOFException(file.getPath() + " ended unexpectedly");
     }
     boolean isLast = offset + data.length == size();
     FileChunkProto.Builder chunk =

@@ -98,7 +98,7 @@ public final class SnapshotReceiver {
     return transfer == null || transfer.isComplete
         ? Optional.empty()
         : Optional.of(
-            "this member receives a snapshot of the store: "
+            "this member is receiving a snapshot of the store: "
                 + Megabytes.format(transfer.receivedBytes, transfer.size));
   }
 
@@ -223,7 +223,7 @@ public final class SnapshotReceiver {
       if (current == transfer && !transfer.isComplete) {
         LOG.atWarn()
             .setCause(e)
-            .log("failed to force a received part of a snapshot to the disk; trying again later");
+            .log("failed to sync a received snapshot chunk to disk; retrying later");
       }
     } finally {
       transfer.isForcing.set(false);
@@ -270,7 +270,7 @@ public final class SnapshotReceiver {
     LOG.atWarn()
         .addKeyValue("received", Megabytes.format(transfer.receivedBytes, transfer.size))
         .addKeyValue("reason", reason)
-        .log("receiving the snapshot was interrupted; the leader sends it again");
+        .log("the snapshot transfer was interrupted; the leader will retry");
     clear();
   }
 

@@ -309,7 +309,7 @@ public final class SnapshotSender implements AutoCloseable {
               ? new Progress(/* known= */ true, answer.getLong())
               : new Progress(/* known= */ false, 0));
     } catch (ExecutionException | TimeoutException e) {
-      LOG.atDebug().setCause(e).log("no answer from a member about its progress with a snapshot");
+      LOG.atDebug().setCause(e).log("no response from a member about its progress with a snapshot");
       return Optional.empty();
     }
   }

@@ -228,7 +228,7 @@ class LogRepairTest {
         .isInstanceOfSatisfying(
             StorageException.class,
             e -> assertThat(e.reason()).isEqualTo(StorageException.Code.CORRUPT))
-        .hasMessageContaining("though entry " + beyond + " was once in it");
+        .hasMessageContaining("though entry " + beyond + " was written to it");
     Files.writeString(note, reached + "\n");
     start(LogLimits.DEFAULT).close();
   }
