@@ -74,8 +74,11 @@ public final class AdmissionMetrics {
     webhookRequests =
         registry.counter(
             "apiserver_admission_webhook_request_total",
-            "Admission webhook request total, identified by name and broken out for each admission"
-                + " type (validating or admit) and operation.",
+            "Admission webhook request total, identified by name and broken out for each"
+                + " admission type (validating or admit) and operation. Additional labels"
+                + " specify whether the request was rejected or not and an HTTP status code."
+                + " Codes greater than 600 are truncated to 600, to keep the metrics cardinality"
+                + " bounded.",
             "name",
             "type",
             "operation",
@@ -85,8 +88,13 @@ public final class AdmissionMetrics {
     webhookRejections =
         registry.gauge(
             "apiserver_admission_webhook_rejection_count",
-            "Admission webhook rejection count, identified by name and broken out for each"
-                + " admission type (validating or admit) and operation.",
+            "Admission webhook rejection count, identified by name and broken out for"
+                + " each admission type (validating or admit) and operation. Additional labels"
+                + " specify an error type (calling_webhook_error or apiserver_internal_error if"
+                + " an error occurred; no_error otherwise) and optionally a non-zero rejection"
+                + " code if the webhook rejects the request with an HTTP status code (honored by"
+                + " the apiserver when the code is greater or equal to 400). Codes greater than"
+                + " 600 are truncated to 600, to keep the metrics cardinality bounded.",
             "name",
             "type",
             "operation",
@@ -102,8 +110,10 @@ public final class AdmissionMetrics {
     conditionErrors =
         registry.counter(
             "apiserver_admission_match_condition_evaluation_errors_total",
-            "Admission match condition evaluation errors count, identified by name of resource"
-                + " containing the match condition.",
+            "Admission match condition evaluation errors count, identified by name of"
+                + " resource containing the match condition and broken out for each kind"
+                + " containing matchConditions (webhook or policy), operation and admission type"
+                + " (validate or admit).",
             "name",
             "kind",
             "type",
@@ -111,8 +121,10 @@ public final class AdmissionMetrics {
     conditionExclusions =
         registry.counter(
             "apiserver_admission_match_condition_exclusions_total",
-            "Admission match condition evaluation exclusions count, identified by name of resource"
-                + " containing the match condition.",
+            "Admission match condition evaluation exclusions count, identified by name of"
+                + " resource containing the match condition and broken out for each kind"
+                + " containing matchConditions (webhook or policy), operation and admission type"
+                + " (validate or admit).",
             "name",
             "kind",
             "type",

@@ -23,7 +23,8 @@ public final class InflightMetrics {
     TimingHistogram utilization =
         registry.timingHistogram(
             "apiserver_flowcontrol_read_vs_write_current_requests",
-            "Nanoseconds by the requests that read or write, as a part of their limit.",
+            "Observations, at the end of every nanosecond, of the number of requests (as"
+                + " a fraction of the relevant limit) waiting or in regular stage of execution",
             new double[] {
               0, 0.001, 0.01, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1
             },
@@ -40,7 +41,8 @@ public final class InflightMetrics {
     registerHighest(
         registry,
         "apiserver_current_inqueue_requests",
-        "The most requests that waited in queues in the last second.",
+        "Maximal number of queued requests in this apiserver per request kind in last"
+            + " second.",
         waiting);
   }
 

@@ -28,6 +28,9 @@ import java.util.stream.LongStream;
 
 /// The kernel's metrics, and the registry behind `/metrics`. Thread-safe.
 public final class Metrics implements AutoCloseable {
+  /// The help text of a metric that the server does not know, because [Meters] takes none.
+  public static final String PLUGIN_HELP = "Exported by a plugin. See the plugin's documentation.";
+
   /// The default buckets of Prometheus' client library for Go.
   private static final Duration[] DEFAULT_BUCKETS =
       LongStream.of(5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000)
@@ -60,7 +63,16 @@ public final class Metrics implements AutoCloseable {
   /// Keeps the suppliers of counters, to which Micrometer has only weak references.
   private final Collection<DoubleSupplier> totals = new ConcurrentLinkedQueue<>();
 
+  private final Map<String, String> helpTexts;
+
+  /// Creates metrics without help texts for [Meters], for callers that serve no `/metrics`.
   public Metrics() {
+    this(Map.of());
+  }
+
+  /// @param helpTexts the help texts of the metrics created through [Meters], by exported name
+  public Metrics(Map<String, String> helpTexts) {
+    this.helpTexts = Map.copyOf(helpTexts);
     new JvmMemoryMetrics().bindTo(micrometer);
     new ProcessorMetrics().bindTo(micrometer);
     garbageCollections.bindTo(micrometer);
@@ -152,8 +164,16 @@ public final class Metrics implements AutoCloseable {
     return new PrefixedMeters("", DEFAULT_BUCKETS);
   }
 
+  private String helpOf(String exportedName) {
+    return helpTexts.getOrDefault(exportedName, PLUGIN_HELP);
+  }
+
   private Timer timerOf(String name, Duration[] buckets, String... tags) {
-    return Timer.builder(name).tags(tags).serviceLevelObjectives(buckets).register(micrometer);
+    return Timer.builder(name)
+        .description(helpOf(name + "_seconds"))
+        .tags(tags)
+        .serviceLevelObjectives(buckets)
+        .register(micrometer);
   }
 
   private final class PrefixedMeters implements Meters {
@@ -167,7 +187,12 @@ public final class Metrics implements AutoCloseable {
 
     @Override
     public Counter counter(String name, String... tags) {
-      return micrometer.counter(prefix + name, tags)::increment;
+      var counter =
+          io.micrometer.core.instrument.Counter.builder(prefix + name)
+              .description(helpOf(prefix + name + "_total"))
+              .tags(tags)
+              .register(micrometer);
+      return counter::increment;
     }
 
     @Override
@@ -184,13 +209,17 @@ public final class Metrics implements AutoCloseable {
     public void counter(String name, DoubleSupplier total, String... tags) {
       totals.add(total);
       FunctionCounter.builder(prefix + name, total, DoubleSupplier::getAsDouble)
+          .description(helpOf(prefix + name + "_total"))
           .tags(tags)
           .register(micrometer);
     }
 
     @Override
     public void gauge(String name, DoubleSupplier value, String... tags) {
-      Gauge.builder(prefix + name, value::getAsDouble).tags(tags).register(micrometer);
+      Gauge.builder(prefix + name, value::getAsDouble)
+          .description(helpOf(prefix + name))
+          .tags(tags)
+          .register(micrometer);
     }
 
     @Override
@@ -208,6 +237,7 @@ public final class Metrics implements AutoCloseable {
               full ->
                   io.prometheus.metrics.core.metrics.Info.builder()
                       .name(full)
+                      .help(helpOf(full + "_info"))
                       .labelNames(labels.toArray(String[]::new))
                       .register(registry.prometheus()));
       return new SingleRowInfo(metric, values);

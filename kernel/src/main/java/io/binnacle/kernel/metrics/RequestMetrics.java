@@ -130,7 +130,8 @@ public final class RequestMetrics {
     deprecated =
         registry.gauge(
             "apiserver_requested_deprecated_apis",
-            "1 for each deprecated API that was requested.",
+            "Gauge of deprecated APIs that have been requested, broken out by API group,"
+                + " version, resource, subresource, and removed_release.",
             "group",
             "removed_release",
             "resource",

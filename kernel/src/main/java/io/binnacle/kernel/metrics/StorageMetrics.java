@@ -122,23 +122,25 @@ public final class StorageMetrics {
             "Number of objects returned for a LIST request from watch cache");
     storeLists =
         byResource(
-            registry, "apiserver_storage_list_total", "Lists that were read from the store.");
+            registry, "apiserver_storage_list_total", "Number of LIST requests served from storage");
     fetchedObjects =
         byResource(
             registry,
             "apiserver_storage_list_fetched_objects_total",
-            "Objects that lists have read from the store.");
+            "Number of objects read from storage in the course of serving a LIST request");
     initialEvents =
         byResource(
-            registry, "apiserver_init_events_total", "Events with which watches have begun.");
+            registry, "apiserver_init_events_total", "Counter of init events processed in watch cache broken by resource type.");
     terminatedWatchers =
         byResource(
             registry,
             "apiserver_terminated_watchers_total",
-            "Watches that were ended because their clients read too slowly.");
+            "Counter of watchers closed due to unresponsiveness broken by resource type.");
     registry.gaugesFrom(
         "apiserver_storage_objects",
-        "Number of stored objects.",
+        "[DEPRECATED, consider using apiserver_resource_objects instead] Number of stored"
+            + " objects at the time of last check split by kind. In case of a fetching error,"
+            + " the value will be -1.",
         series ->
             caches
                 .get()
@@ -146,11 +148,13 @@ public final class StorageMetrics {
                     cache -> series.call(cache.objects(), cache.resource().qualifiedResource())),
         "resource");
     registerState(
-        registry, "apiserver_resource_objects", "Number of stored objects.", CacheState::objects);
+        registry, "apiserver_resource_objects", "Number of stored objects at the time of last check split by kind. In case of"
+                + " a fetching error, the value will be -1.", CacheState::objects);
     registerState(
         registry,
         "apiserver_watch_cache_resource_version",
-        "Current resource version of watch cache broken by resource type.",
+        "Current resource version of watch cache broken by resource type. This is"
+            + " truncated to the 15 least significant digits.",
         CacheState::revision);
   }
 

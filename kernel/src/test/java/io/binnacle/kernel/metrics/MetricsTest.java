@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -114,6 +115,24 @@ class MetricsTest {
     assertThat(scrape()).contains("# HELP g Help.\n# TYPE g gauge\ng{name=\"\\\"a\"} 255.0\n");
     values.clear();
     assertThat(scrape()).doesNotContain("# TYPE g ");
+  }
+
+  @Test
+  void metersGetTheHelpTextOfTheirExportedName() {
+    Map<String, String> help =
+        Map.of("a_total", "A.", "b_total", "B.", "c_seconds", "C.", "d", "D.", "e_info", "E.");
+    try (Metrics described = new Metrics(help)) {
+      Meters meters = described.kubernetesMeters();
+      meters.counter("a").increment();
+      meters.counter("b", () -> 1);
+      meters.timer("c").record(Duration.ZERO);
+      meters.gauge("d", () -> 1);
+      meters.info("e", "hash").set("1");
+      meters.gauge("unknown", () -> 1);
+      List<String> lines = new String(described.scrape(), StandardCharsets.UTF_8).lines().toList();
+      help.forEach((name, text) -> assertThat(lines).contains("# HELP " + name + " " + text));
+      assertThat(lines).contains("# HELP unknown " + Metrics.PLUGIN_HELP);
+    }
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.server.context.FeatureMetrics;
 import io.binnacle.server.context.MemoryShortage;
+import io.binnacle.server.context.MetricHelp;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.health.HealthAndMetricsHandler;
 import io.binnacle.server.health.ServerHealthChecks;
@@ -75,7 +76,7 @@ final class StoreOnlyServer implements NodeServer {
   private final ServerEnvironment environment = ServerEnvironment.ofProcess();
   private final Clock clock = environment.time().clock();
   private final RandomGenerator random = new SecureRandom();
-  private final Metrics metrics = new Metrics();
+  private final Metrics metrics = new Metrics(MetricHelp.load());
   private final FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
   private final BackgroundTasks background = new BackgroundTasks();
   private final List<AutoCloseable> runningParts = new CopyOnWriteArrayList<>();

@@ -89,8 +89,9 @@ public final class WorkQueueMetrics {
     registerState(
         registry,
         "workqueue_unfinished_work_seconds",
-        "How many seconds of work has done that is in progress and hasn't been observed by"
-            + " work_duration. Large values indicate stuck threads.",
+        "How many seconds of work has done that is in progress and hasn't been observed"
+            + " by work_duration. Large values indicate stuck threads. One can deduce the number"
+            + " of stuck threads by observing the rate at which this increases.",
         QueueState::unfinishedSeconds);
     registerState(
         registry,
@@ -99,8 +100,9 @@ public final class WorkQueueMetrics {
         QueueState::longestSeconds);
     registry.gaugesFrom(
         "leader_election_master_status",
-        "Gauge of if the reporting system is master of the relevant lease, 0 indicates backup,"
-            + " 1 indicates master.",
+        "Gauge of if the reporting system is master of the relevant lease, 0 indicates"
+            + " backup, 1 indicates master. 'name' is the string used to identify the lease."
+            + " Please make sure to group by name.",
         series -> leases.forEach((name, held) -> series.call(held ? 1 : 0, name)),
         "name");
   }

@@ -49,7 +49,13 @@ public final class EncryptionMetrics {
     operations =
         registry.counter(
             "apiserver_storage_transformation_operations_total",
-            "Total number of transformations, with the status OK if they succeeded.",
+            "Total number of transformations. Successful transformation will have a"
+                + " status 'OK' and a varied status string when the transformation fails. The"
+                + " status, resource, and transformation_type fields can be used for alerting"
+                + " purposes. For example, you can monitor for encryption/decryption failures"
+                + " using the transformation_type (e.g., from_storage for decryption and"
+                + " to_storage for encryption). Additionally, these fields can be used to ensure"
+                + " that the correct transformers are applied to each resource.",
             "resource",
             "transformation_type",
             "transformer_prefix",
@@ -64,7 +70,7 @@ public final class EncryptionMetrics {
     cacheMisses =
         registry.counter(
             "apiserver_storage_envelope_transformation_cache_misses_total",
-            "Total number of data keys that a key provider had to decrypt.");
+            "Total number of cache misses while accessing key decryption key(KEK).");
     providerCalls =
         registry.histogram(
             "apiserver_envelope_encryption_kms_operations_latency_seconds",

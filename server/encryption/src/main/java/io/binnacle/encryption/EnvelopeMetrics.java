@@ -43,28 +43,32 @@ public final class EnvelopeMetrics {
     uses =
         registry.counter(
             PREFIX + "key_id_hash_total",
-            "Values that were encrypted or decrypted, by key.",
+            "Number of times a keyID is used split by transformation type, provider, and"
+                + " apiserver identity.",
             USE_LABELS);
     lastUses =
         registry.gauge(
-            PREFIX + "key_id_hash_last_timestamp_seconds", "When a key was last used.", USE_LABELS);
+            PREFIX + "key_id_hash_last_timestamp_seconds", "The last time in seconds when a keyID was used.", USE_LABELS);
     lastStatuses =
         registry.gauge(
             PREFIX + "key_id_hash_status_last_timestamp_seconds",
-            "When a provider last named a key as its current one.",
+            "The last time in seconds when a keyID was returned by the Status RPC call.",
             PROVIDER,
             KEY,
             SERVER);
     invalidIds =
         registry.counter(
             PREFIX + "invalid_key_id_from_status_total",
-            "Ids of current keys that were not valid.",
+            "Number of times an invalid keyID is returned by the Status RPC call split by"
+                + " error.",
             PROVIDER,
             "error");
     cacheSizes =
         registry.gauge(
             PREFIX + "dek_source_cache_size",
-            "Data keys in memory, which a start asks the provider for.",
+            "Number of records in data encryption key (DEK) source cache. On a restart,"
+                + " this value is an approximation of the number of decrypt RPC calls the server"
+                + " will make to the KMS plugin.",
             PROVIDER);
   }
 

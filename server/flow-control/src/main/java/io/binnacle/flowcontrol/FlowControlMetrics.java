@@ -152,21 +152,25 @@ public final class FlowControlMetrics {
     levelSeats =
         registry.timingHistogram(
             PREFIX + "priority_level_seat_utilization",
-            "Nanoseconds by the part of a priority level's seats that was in use.",
+            "Observations, at the end of every nanosecond, of utilization of seats for"
+                + " any stage of execution (but only initial stage for WATCHes)",
             new double[] {0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1},
             "phase",
             LEVEL);
     levelRequests =
         registry.timingHistogram(
             PREFIX + "priority_level_request_utilization",
-            "Nanoseconds by the requests of a priority level, as a part of its queues or seats.",
+            "Observations, at the end of every nanosecond, of number of requests (as a"
+                + " fraction of the relevant limit) waiting or in any stage of execution (but"
+                + " only initial stage for WATCHes)",
             new double[] {0, 0.001, 0.003, 0.01, 0.03, 0.1, 0.25, 0.5, 0.75, 1},
             "phase",
             LEVEL);
     levelDemand =
         registry.timingHistogram(
             PREFIX + "demand_seats",
-            "Nanoseconds by the seats that a priority level could use, as a part of those it has.",
+            "Observations, at the end of every nanosecond, of (the number of seats each"
+                + " priority level could use) / (nominal number of seats for that level)",
             new double[] {0.2, 0.4, 0.6, 0.8, 1, 1.2, 1.4, 1.7, 2, 2.8, 4, 6},
             LEVEL);
   }
@@ -255,16 +259,17 @@ public final class FlowControlMetrics {
     register("current_r", "R(time of last change)", level -> level.turns().progress());
     register(
         "dispatch_r",
-        "The progress of the queues when a request last got seats.",
+        "R(time of last dispatch)",
         level -> level.turns().latestProgress());
     register(
         "latest_s",
-        "The turn of the request that got seats last.",
+        "S(most recently dispatched request)",
         level -> level.turns().latestTurn());
-    registerBounds("next_s_bounds", "The turns of the queues in which requests wait.", Turns::next);
+    registerBounds("next_s_bounds", "min and max, over queues, of S(oldest waiting request in queue)", Turns::next);
     registerBounds(
         "next_discounted_s_bounds",
-        "The turns of the queues in which requests wait, without the work under way.",
+        "min and max, over queues, of S(oldest waiting request in queue) - estimated work"
+            + " in progress",
         Turns::nextDiscounted);
     registry.gaugeFrom(
         PREFIX + "seat_fair_frac",

@@ -56,7 +56,7 @@ public record ServerContext(
       ServerEnvironment environment,
       ServerLifecycle lifecycle) {
     RandomGenerator random = new SecureRandom();
-    Metrics metrics = new Metrics();
+    Metrics metrics = new Metrics(MetricHelp.load());
     metrics.showVersion(ServerVersion.labels());
     FileWatcher fileWatcher = new FileWatcher(metrics.meters("file"));
     LiveCatalog catalog = new LiveCatalog(BuiltInApis.catalog());

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ClientException;
+import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.server.context.MetricHelp;
 import io.binnacle.testing.Checkout;
+import io.binnacle.testing.GeneratedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the metrics of a server with what `docs/operations/monitoring.md`, the alert rules and
-/// the dashboard say of them.
+/// the dashboard say of them, and generates `docs/reference/metrics.md`.
 class MonitoringTest {
   private static final Path DOCS = Checkout.resolve("docs");
   private static final Pattern ROW =
@@ -61,6 +64,8 @@ class MonitoringTest {
   /// The labels of each metric.
   private static final Map<String, Set<String>> METRICS = new HashMap<>();
 
+  private static final Map<String, MetricFamily> FAMILIES = new HashMap<>();
+
   @BeforeAll
   static void start() throws Exception {
     server =
@@ -68,6 +73,8 @@ class MonitoringTest {
             folder.resolve("data"),
             "--backup-dir",
             folder.resolve("backups").toString(),
+            "--etcd-port",
+            "0",
             "--controllers",
             "deployment-controller",
             "--scheduler=false",
@@ -77,10 +84,9 @@ class MonitoringTest {
     get(
         "/api/v1/namespaces?watch=true&timeoutSeconds=1&sendInitialEvents=true"
             + "&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true");
-    scrapeWithControllers()
-        .lines()
-        .filter(line -> !line.startsWith("#"))
-        .forEach(MonitoringTest::add);
+    String scrape = scrapeWithControllers();
+    scrape.lines().filter(line -> !line.startsWith("#")).forEach(MonitoringTest::add);
+    FAMILIES.putAll(MetricFamily.parse(scrape + get("/metrics/slis")));
   }
 
   /// Waits for the metrics that come late. The scrape that first has them may have passed others of
@@ -196,6 +202,41 @@ class MonitoringTest {
 
   private static int send(String method, String path, String body) throws ClientException {
     return server.admin().send(method, path, "application/json", body).status();
+  }
+
+  @Test
+  void everyScrapedMetricHasHelp() {
+    assertThat(FAMILIES)
+        .hasSizeGreaterThan(100)
+        .allSatisfy(
+            (name, family) ->
+                assertThat(family.help()).as(name).isNotBlank().isNotEqualTo(Metrics.PLUGIN_HELP));
+  }
+
+  @Test
+  void everyMeterInMainCodeHasHelp() throws IOException {
+    Set<String> described = MetricHelp.load().keySet();
+    assertThat(MeterNames.inMainCode())
+        .hasSizeGreaterThan(60)
+        .allSatisfy(
+            name ->
+                assertThat(described)
+                    .withFailMessage("add the metric %s to metric-help.txt", name)
+                    .anyMatch(
+                        Pattern.compile("(.+_)?" + name + "(_total|_seconds|_info)?")
+                            .asMatchPredicate()));
+  }
+
+  @Test
+  void theReferenceListsEveryScrapedMetric() {
+    assertThat(MetricsPage.names())
+        .as("the names in metric-help.txt and registered-metrics.txt")
+        .containsAll(FAMILIES.keySet().stream().map(n -> n.replaceFirst("_max$", "")).toList());
+  }
+
+  @Test
+  void theReferenceIsCurrent() throws IOException {
+    GeneratedPage.assertCurrent("docs/reference/metrics.md", MetricsPage.render(FAMILIES));
   }
 
   @Test
