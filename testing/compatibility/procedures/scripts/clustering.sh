@@ -23,13 +23,13 @@ read -r token hash < "$OUTPUT"
 
 page operations/troubleshooting
 join=(server --data-dir tmp/d --secure-port 6446 --peer-port 2383 --join https://127.0.0.1:6443)
-explained 'there already is a member "NAME"' binnacle "${join[@]}" --name b --token "$token" --ca-hash "$hash"
+explained 'there is already a member "NAME"' binnacle "${join[@]}" --name b --token "$token" --ca-hash "$hash"
 explained '--ca-hash: expected a CA with the hash X, but HOST:PORT presents Y' \
   binnacle "${join[@]}" --name d --token "$token" --ca-hash "sha256:$(printf '%064d' 0)"
 explained '--token: URL refuses it' binnacle "${join[@]}" --name d --token abcdef.0123456789abcdef --ca-hash "$hash"
 read -r token hash < <(binnacle member token --data-dir DATA)
 quietly binnacle "${join[@]}" --name d --token "$token" --ca-hash "$hash" --learner
-explained 'the token was used by node "NAME" already' binnacle server --name e --data-dir tmp/e --secure-port 0 \
+explained 'the token was already used by server "NAME"' binnacle server --name e --data-dir tmp/e --secure-port 0 \
   --peer-port 2384 --join https://127.0.0.1:6443 --token "$token" --ca-hash "$hash"
 
 page operations/high-availability

@@ -91,7 +91,7 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs, as during the offline
   ///   maintenance of a store
   default ControllerClient client() {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Checks permissions of users with all authorizers of the server, for admission plugins whose
@@ -134,7 +134,7 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs
   /// @since 1.2
   default ReviewClient reviewClient(Path kubeconfig) throws SpiException {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Like [#reviewClient(Path)], with another pause before a failed review is sent again.
@@ -164,7 +164,7 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs
   /// @since 1.2
   default ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Compiles a CEL selector of devices, for schedulers. That takes milliseconds: keep the result.
@@ -173,7 +173,7 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs
   /// @since 1.2
   default DeviceSelector deviceSelector(String expression) throws SpiException {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Returns the informer of a resource, for controllers. While the resource is not served, it has
@@ -213,7 +213,7 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs
   /// @since 1.2
   default ObjectValue readFile(Path file) throws SpiException {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Reads a text file that people write: in UTF-8, or in UTF-16 with its byte-order mark.
@@ -224,7 +224,7 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs
   /// @since 1.2
   default String readText(Path file) throws SpiException {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Parses an object in YAML or JSON, for files that contain several objects or other text.
@@ -234,7 +234,7 @@ public interface PluginContext {
   /// @throws UnsupportedOperationException when no API server runs
   /// @since 1.2
   default ObjectValue parseObject(String source, String text) throws SpiException {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// Loads a value from files, and loads it again within seconds whenever the content of one of
@@ -269,7 +269,7 @@ public interface PluginContext {
   /// @since 1.2
   default ClientCertificateVerifier clientCertificateVerifier(Path authorities)
       throws SpiException {
-    throw new UnsupportedOperationException("no API server runs here");
+    throw new UnsupportedOperationException("no API server is available in this context");
   }
 
   /// The issuers, audiences and keys of the service account tokens that the server issues; empty

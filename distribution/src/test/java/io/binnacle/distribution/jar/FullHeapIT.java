@@ -59,7 +59,7 @@ class FullHeapIT {
       HttpResponse<String> refusal = fill(admin, acknowledged);
       assertThat(refusal.statusCode()).as(refusal.body()).isEqualTo(429);
       assertThat(refusal.headers().firstValue("Retry-After")).isPresent();
-      assertThat(refusal.body()).contains("short of memory", "-Xmx");
+      assertThat(refusal.body()).contains("low on memory", "-Xmx");
       String last = acknowledged.removeLast();
       assertThat(admin.get(CONFIG_MAPS + "/" + last).statusCode()).isEqualTo(200);
       assertThat(
@@ -76,7 +76,7 @@ class FullHeapIT {
     }
     try (JarProcess server = JarProcess.ready(folder);
         AdminClient admin = server.admin()) {
-      assertThat(server.complaints()).contains("storage quota was chosen by the size of the heap");
+      assertThat(server.complaints()).contains("storage quota is based on the heap size");
       assertThat(
               NAME.matcher(admin.get(CONFIG_MAPS).body())
                   .results()

@@ -285,7 +285,7 @@ class OperationsIT {
     Files.write(folder.resolve("flipped"), flipped);
     Files.write(folder.resolve("short"), Arrays.copyOf(good, good.length - 40));
     refused(1, "flipped: chunk 0 is damaged", "verify", "flipped", "--key-file", "key");
-    refused(1, "short: it ends within .*: it was cut off", "verify", "short", "--key-file", "key");
+    refused(1, "short: it ends within .*: the file is truncated", "verify", "short", "--key-file", "key");
     refused(
         1,
         "flipped: chunk 0 is damaged",
@@ -296,16 +296,16 @@ class OperationsIT {
         "--key-file",
         "key");
     assertThat(folder.resolve("restored")).doesNotExist();
-    refused(2, "b: it is encrypted; its key is needed", "verify", "b");
+    refused(2, "b: it is encrypted; specify its key", "verify", "b");
     refused(
         2,
-        "b: the key is not the one that it was encrypted with",
+        "b: it was encrypted with a different key",
         "verify",
         "b",
         "--key-file",
         "other");
     refused(2, "--key-file: none: is not a key: .*", "verify", "b", "--key-file", "none");
-    refused(2, "gone: there is no such file or folder", "verify", "gone");
+    refused(2, "gone: there is no such file or directory", "verify", "gone");
   }
 
   private void refused(int status, String complaint, String... arguments) throws Exception {
@@ -432,6 +432,6 @@ class OperationsIT {
       assertThat(folder.resolve("b")).doesNotExist();
       assertThat(server.stop()).isZero();
     }
-    refused(2, "nothing: there is no such file or folder", "verify", "nothing");
+    refused(2, "nothing: there is no such file or directory", "verify", "nothing");
   }
 }

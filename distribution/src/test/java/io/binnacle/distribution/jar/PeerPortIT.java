@@ -130,7 +130,7 @@ class PeerPortIT {
   }
 
   private void refused(SSLContext client, String who, String why) throws Exception {
-    assertRefused(client, "refused a peer", who, why);
+    assertRefused(client, "rejected a peer", who, why);
   }
 
   private void assertRefused(SSLContext client, String message, String... words) throws Exception {

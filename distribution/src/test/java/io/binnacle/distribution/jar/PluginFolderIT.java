@@ -202,7 +202,7 @@ class PluginFolderIT {
         .contains("not loaded: plugins/garbage.jar: cannot be read as a jar")
         .contains("not loaded: plugins/missing-plugin.jar: cannot be loaded")
         .contains(
-            "not loaded: plugins/newer.jar: is built for SPI 2.0, this server has SPI "
+            "not loaded: plugins/newer.jar: is built for SPI 2.0, but this server has SPI "
                 + SpiVersion.CURRENT)
         .contains("not loaded: plugins/x-twin.jar: the plugin name \"required-label\" is taken by");
     try (JarProcess server =

@@ -228,11 +228,11 @@ class PostgresStoreIT {
     List<String> join = joinFlags(start("a", List.of("--init")));
 
     assertThat(complaint(server("c", List.of("--init"), "--config", "binnacle.yaml")))
-        .contains("the server \"a\" runs on this store with another authority");
+        .contains("the server \"a\" uses this store with a different CA");
     assertThat(complaint(server("b", join)))
-        .contains("\"raft-mapdb\" is not the one that the servers of the cluster share");
+        .contains("\"raft-mapdb\" is not the cluster's shared store");
     assertThat(complaint(server("b", join, "--config", "other-database.yaml")))
-        .contains("\"postgres\" has other data than the cluster that this node has joined");
+        .contains("\"postgres\" does not contain the data of the cluster that this server joined");
     assertThat(admin(start("b", join)).get("/readyz").body()).isEqualTo("ok");
   }
 

@@ -100,7 +100,7 @@ class RotationIT {
 
     killC();
     assertThat(failure("start")).contains("started, but not yet on these nodes: c (");
-    assertThat(failure("switch")).contains("do not trust the new authorities yet: c (");
+    assertThat(failure("switch")).contains("do not trust the new CAs yet: c (");
     restart("c");
     assertThat(rotate("start")).contains("all nodes trust");
     assertThat(AuthorityHash.ofAll(file("c", "ca.crt"))).hasSize(2);
@@ -109,7 +109,7 @@ class RotationIT {
 
     killC();
     assertThat(failure("switch")).contains("switched, but not yet on these nodes: c (");
-    assertThat(failure("finish")).contains("do not use the new authorities yet: c (");
+    assertThat(failure("finish")).contains("do not use the new CAs yet: c (");
     joinByOldHash.add("--learner");
     startNode("d", joinByOldHash);
     restart("c");
@@ -137,7 +137,7 @@ class RotationIT {
       assertThat(file(name, "peer-ca.crt")).isEqualTo(file("a", "peer-ca.crt"));
       assertThat(file(name, "etcd/ca.crt")).isEqualTo(etcdAuthority);
       assertThat(folder.resolve(name).resolve("pki/rotation.json")).doesNotExist();
-      assertThat(node(name).complaints()).as(name).doesNotContain("refused a peer", "ERROR");
+      assertThat(node(name).complaints()).as(name).doesNotContain("rejected a peer", "ERROR");
     }
     try (ApiClient pod = ApiClient.of(oldPod)) {
       assertThatThrownBy(() -> pod.get(ROOT_CA)).hasMessageContaining("certification path");

@@ -59,7 +59,7 @@ class StoreOnlyIT {
       }
 
       assertThat(JarProcess.run(folder, server("b", join)).errorLine())
-          .endsWith("the nodes of this cluster serve the store alone: join with --store-only");
+          .endsWith("the servers of this cluster are store-only: join with --store-only");
 
       try (JarProcess second = startStoreOnly("b", join)) {
         awaitReady(second);

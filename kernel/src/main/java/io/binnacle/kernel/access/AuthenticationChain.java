@@ -84,7 +84,7 @@ public final class AuthenticationChain {
         return found.get().user();
       }
       if (rejections.isEmpty() && token.isPresent()) {
-        logRejection("no authenticator knows the bearer token");
+        logRejection("no authenticator recognizes the bearer token");
       }
     }
     if (verdict instanceof CertificateVerifier.Refused(String reason)) {

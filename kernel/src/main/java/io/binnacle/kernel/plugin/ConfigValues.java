@@ -53,7 +53,7 @@ final class ConfigValues {
     return switch (value) {
       case ObjectValue object -> object;
       case NullValue absent -> ObjectValue.empty();
-      default -> throw wrongType(path, "keys and values", value);
+      default -> throw wrongType(path, "a map", value);
     };
   }
 
@@ -171,7 +171,7 @@ final class ConfigValues {
       case BoolValue flag -> Boolean.toString(flag.flag());
       case NullValue absent -> "null";
       case ListValue list -> "a list";
-      case ObjectValue object -> "keys and values";
+      case ObjectValue object -> "a map";
     };
   }
 }

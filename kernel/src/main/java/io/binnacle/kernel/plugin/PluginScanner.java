@@ -67,8 +67,8 @@ final class PluginScanner {
           problem(
               entry,
               pluginJars.isEmpty()
-                  ? "is not a Binnacle plugin: no manifest names " + NAME
-                  : "holds several plugins: " + fileNames(pluginJars)));
+                  ? "is not a Binnacle plugin: no manifest has the entry " + NAME
+                  : "contains more than one plugin: " + fileNames(pluginJars)));
       return Optional.empty();
     }
     Path main = pluginJars.getFirst();
@@ -104,7 +104,7 @@ final class PluginScanner {
           new PluginProblem(
               name,
               entry.toString(),
-              "is built for SPI " + spi + ", this server has SPI " + SpiVersion.CURRENT));
+              "is built for SPI " + spi + ", but this server has SPI " + SpiVersion.CURRENT));
       return Optional.empty();
     }
     String version = attributes.getValue(VERSION);

@@ -238,7 +238,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
             LOG.atError()
                 .setCause(defect)
                 .addKeyValue("resource", resource.qualifiedResource())
-                .log("an observer of objects failed; reporting all objects to it again");
+                .log("an object observer failed; resending all objects to it");
             failures++;
             pause(failures);
           }
@@ -365,7 +365,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
             .addKeyValue("resource", resource.qualifiedResource())
             .addKeyValue("revision", revision)
             .log(
-                "an observer of objects is slow; acknowledging a write before the observer has"
+                "an object observer is slow; acknowledging a write before the observer has"
                     + " received it");
       }
     }

@@ -225,7 +225,7 @@ final class ConversionQueue {
         if (remaining <= 0) {
           throw new StorageException(
               StorageException.Code.TIMEOUT,
-              "the objects of " + resource + " have not been converted in time");
+              "the objects of " + resource + " were not converted in time");
         }
         var _ = changed.awaitNanos(remaining);
       }
@@ -308,7 +308,7 @@ final class ConversionQueue {
         LOG.atWarn()
             .addKeyValue("resource", resource)
             .addKeyValue("cause", cause.getMessage())
-            .log("cannot convert stored objects; trying again");
+            .log("cannot convert stored objects; retrying");
       }
       failure =
           cause instanceof ApiException apiException

@@ -54,7 +54,7 @@ final class LatestRevisionReader {
     try {
       if (!readLock.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) {
         throw new StorageException(
-            StorageException.Code.TIMEOUT, "timed out reading the newest revision");
+            StorageException.Code.TIMEOUT, "timed out reading the latest revision");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -23,10 +23,10 @@ public final class StorageErrors {
       case FUTURE_REVISION -> tooLargeVersion(0, failure.revision());
       case NO_LEADER, CLOSED -> unavailable(failure);
       case TIMEOUT ->
-          ApiErrors.timeout("the store did not answer in time: " + message, RETRY_SECONDS);
+          ApiErrors.timeout("the store did not respond in time: " + message, RETRY_SECONDS);
       case INDETERMINATE ->
           ApiErrors.outcomeUnknown(
-              "it is not known whether the request was carried out: " + message);
+              "the outcome of the request is unknown: " + message);
       case SLOW_CONSUMER -> ApiErrors.expired("the watch could not keep up: " + message);
       case NO_SPACE ->
           new ApiException(

@@ -175,7 +175,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         LOG.atError()
             .setCause(unreadable)
             .addKeyValue("key", entry.key().utf8())
-            .log("cannot decode a stored object; leaving it out");
+            .log("cannot decode a stored object; skipping it");
       }
     }
     for (ResourceCache cache : caches) {
@@ -224,7 +224,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       LOG.atDebug()
           .addKeyValue("prefix", prefix)
           .addKeyValue("cause", unavailable.getMessage())
-          .log("cannot read the objects of a resource again");
+          .log("cannot reload the objects of a resource");
     } finally {
       loading.unlock();
     }
@@ -324,7 +324,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         if (remaining <= 0) {
           throw new StorageException(
               StorageException.Code.TIMEOUT,
-              "the cache is at revision " + appliedRevision + " and waits for " + revision);
+              "the cache is at revision " + appliedRevision + " and is waiting for " + revision);
         }
         if (advanced.awaitNanos(Math.min(remaining, PROGRESS_REQUEST_NANOS)) <= 0) {
           // The revision may have reached this member of the store only now.
@@ -418,7 +418,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       LOG.atError()
           .setCause(unreadable)
           .addKeyValue("key", entry.key().utf8())
-          .log("cannot decode a stored object; leaving it out");
+          .log("cannot decode a stored object; skipping it");
       return Optional.empty();
     }
   }
@@ -576,7 +576,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         LOG.atWarn()
             .addKeyValue("cause", cause.getMessage())
             .addKeyValue("revision", appliedRevision)
-            .log("cannot watch the store; trying again");
+            .log("cannot watch the store; retrying");
       }
       try {
         TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);

@@ -76,7 +76,7 @@ final class WorkCount {
   @Override
   public String toString() {
     return (begun.get() - ended.get())
-        + " tasks, among them "
+        + " tasks, including "
         + busy.stream().map(Thread::getName).sorted().toList();
   }
 }

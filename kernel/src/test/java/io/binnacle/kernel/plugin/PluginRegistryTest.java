@@ -190,17 +190,16 @@ class PluginRegistryTest {
               line ->
                   assertThat(line)
                       .isEqualTo(
-                          "library.jar: is not a Binnacle plugin: no manifest names"
-                              + " Binnacle-Plugin"),
+                          "library.jar: is not a Binnacle plugin: no manifest has the entry Binnacle-Plugin"),
               line ->
                   assertThat(line)
                       .isEqualTo(
-                          "newer.jar: is built for SPI 1.7, this server has SPI "
+                          "newer.jar: is built for SPI 1.7, but this server has SPI "
                               + SpiVersion.CURRENT),
               line -> assertThat(line).isEqualTo("nospi.jar: the manifest lacks Binnacle-Spi"),
               line ->
                   assertThat(line)
-                      .isEqualTo("empty.jar: META-INF/services names no io.binnacle.spi.Plugin"),
+                      .isEqualTo("empty.jar: META-INF/services has no entry for io.binnacle.spi.Plugin"),
               line -> assertThat(line).startsWith("absent.jar: ").contains("acme.Nowhere"),
               line -> assertThat(line).startsWith("lacking.jar: ").contains("acme.Missing"));
       assertThat(make(plugins, choice("gate")).authenticate(nobody()))
@@ -209,7 +208,7 @@ class PluginRegistryTest {
           .isInstanceOf(PluginException.class)
           .hasMessageContainingAll(
               "--authenticators: unknown authenticator \"newer\"",
-              "newer.jar: is built for SPI 1.7, this server has SPI " + SpiVersion.CURRENT);
+              "newer.jar: is built for SPI 1.7, but this server has SPI " + SpiVersion.CURRENT);
     }
   }
 

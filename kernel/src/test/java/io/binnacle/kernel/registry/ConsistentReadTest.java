@@ -83,7 +83,7 @@ class ConsistentReadTest {
     fixture.backend.releaseFeed();
     assertThat(status.code()).isEqualTo(504);
     assertThat(status.reason()).isEqualTo("Timeout");
-    assertThat(status.message()).startsWith("Timeout: the store did not answer in time");
+    assertThat(status.message()).startsWith("Timeout: the store did not respond in time");
   }
 
   @Test

@@ -279,13 +279,13 @@ class RequestPipelineTest {
   void anOperationThatTakesTooLongIsATimeout() {
     operations =
         request -> {
-          throw ApiErrors.timeout("the store did not answer in time", 1);
+          throw ApiErrors.timeout("the store did not respond in time", 1);
         };
     Response response = pipeline().handle(request("/api/v1/gizmos?timeout=1ms"));
     assertThat(response.status()).isEqualTo(504);
     assertThat(status(response).text("reason")).contains("Timeout");
     assertThat(status(response).text("message"))
-        .contains("Timeout: the store did not answer in time");
+        .contains("Timeout: the store did not respond in time");
     assertThat(header(response, "Retry-After")).contains("1");
   }
 

@@ -21,7 +21,7 @@ public final class FileErrors {
       case AccessDeniedException _ -> "permission denied";
       case FileAlreadyExistsException _ -> "a file with this name already exists";
       case NotDirectoryException _ -> "it is not a directory";
-      case CharacterCodingException _ -> "it is not text in UTF-8";
+      case CharacterCodingException _ -> "it is not UTF-8 text";
       case FileSystemException system when system.getReason() != null ->
           lowerFirst(system.getReason());
       default ->

@@ -39,7 +39,7 @@ public final class PathParser {
           : path;
     } catch (InvalidPathException e) {
       throw text.chars().allMatch(letter -> letter < 0x80)
-          ? new IllegalArgumentException("\"" + text + "\" cannot be a file's name", e)
+          ? new IllegalArgumentException("\"" + text + "\" is not a valid file name", e)
           : notEncodable(text);
     }
   }
@@ -63,12 +63,12 @@ public final class PathParser {
     try {
       return kubeconfig.resolveSibling(text);
     } catch (InvalidPathException e) {
-      throw error.apply(field + " is not the path of a file");
+      throw error.apply(field + " is not a file path");
     }
   }
 
   private static IllegalArgumentException notEncodable(String text) {
     return new IllegalArgumentException(
-        "\"" + text + "\" has characters that this locale lacks; start with LC_ALL=C.UTF-8");
+        "\"" + text + "\" has characters that the current locale cannot encode; set LC_ALL=C.UTF-8");
   }
 }

@@ -110,7 +110,7 @@ final class WatchedFiles<T> implements Supplier<T> {
       LOG.atError()
           .addKeyValue("files", files)
           .addKeyValue("reason", failure.get())
-          .log("changed files cannot be used; their earlier content remains in force");
+          .log("cannot reload changed files; keeping their previous content");
     }
   }
 
@@ -125,7 +125,7 @@ final class WatchedFiles<T> implements Supplier<T> {
     } catch (SpiException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      LOG.atDebug().setCause(e).log("a file's loader threw an unexpected exception");
+      LOG.atDebug().setCause(e).log("a file loader threw an unexpected exception");
       return Optional.of(e.toString());
     } finally {
       thread.setContextClassLoader(before);

@@ -35,7 +35,7 @@ class PathParserTest {
     assertThatThrownBy(() -> PathParser.parse("d\uFFFD\uFFFDt"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("LC_ALL=C.UTF-8");
-    assertThatThrownBy(() -> PathParser.parse("a\0b")).hasMessageContaining("cannot be a file");
+    assertThatThrownBy(() -> PathParser.parse("a\0b")).hasMessageContaining("is not a valid file");
     assertThatThrownBy(() -> PathParser.parse("")).hasMessage("the path is empty");
   }
 

@@ -72,7 +72,7 @@ enum CelJsonConversion {
         yield members.build();
       }
       case CreatedObject object -> toJson(object);
-      default -> throw new PolicyFailure("a " + value.typeName() + " has no form in JSON");
+      default -> throw new PolicyFailure("a " + value.typeName() + " cannot be converted to JSON");
     };
   }
 

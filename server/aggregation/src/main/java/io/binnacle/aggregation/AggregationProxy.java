@@ -59,7 +59,7 @@ final class AggregationProxy implements AggregatedApiFinder {
       return Optional.empty();
     }
     if (!apiServices.isComplete() && !isBuiltIn.test(path.substring(APIS.length(), endOfGroup))) {
-      throw ApiErrors.unavailable("the server is starting: the APIServices are not known yet", 1);
+      throw ApiErrors.unavailable("the server is starting: the APIServices are not loaded yet", 1);
     }
     int endOfVersion = path.indexOf('/', endOfGroup + 1);
     String apiPath = endOfVersion < 0 ? path : path.substring(0, endOfVersion);
@@ -84,7 +84,7 @@ final class AggregationProxy implements AggregatedApiFinder {
       LOG.atWarn()
           .addKeyValue("apiservice", apiService.name())
           .addKeyValue("reason", e.message())
-          .log("cannot find an endpoint for an APIService; answering the request with 503");
+          .log("cannot find an endpoint for an APIService; responding with 503");
       return error(503, "service unavailable");
     }
     RawRequest request = request(call.raw());

@@ -100,6 +100,6 @@ final class ApiDocumentController implements ServerController {
     LOG.atDebug()
         .addKeyValue("apiservice", apiService.name())
         .addKeyValue("reason", failure.getMessage())
-        .log("cannot fetch discovery or OpenAPI of an aggregated API; trying again");
+        .log("cannot fetch discovery or OpenAPI of an aggregated API; retrying");
   }
 }

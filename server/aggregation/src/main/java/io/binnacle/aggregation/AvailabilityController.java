@@ -145,7 +145,7 @@ final class AvailabilityController implements ServerController {
         LOG.atLevel(ShutdownLogging.failureLevel())
             .addKeyValue("apiservice", name)
             .addKeyValue("cause", e.getMessage())
-            .log("cannot set the condition of an APIService; trying again");
+            .log("cannot set the condition of an APIService; retrying");
       }
       return false;
     }

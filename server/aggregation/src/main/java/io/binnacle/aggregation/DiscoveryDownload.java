@@ -59,7 +59,7 @@ final class DiscoveryDownload {
     }
     cached = Optional.empty();
     if (response.status() == UNAVAILABLE) {
-      throw unusable("the server responds with status 503");
+      throw unusable("the server responded with status 503");
     }
     String type = response.header("Content-Type").orElse("").replace(" ", "");
     if (response.status() != 200 || !type.contains(";g=apidiscovery.k8s.io;v=v2")) {
@@ -149,7 +149,7 @@ final class DiscoveryDownload {
     headers.add(new Header("Accept", "application/json"));
     CompleteResponse response = get(apiService, apiService.path(), headers);
     if (response.status() != 200) {
-      throw unusable(apiService.path() + " responds with status " + response.status());
+      throw unusable(apiService.path() + " responded with status " + response.status());
     }
     ObjectValue converted = ResourceListConverter.toAggregated(read(response).items("resources"));
     ObjectValue group = ObjectValue.of("versions", ListValue.of(converted));

@@ -49,7 +49,7 @@ final class DiscoveryProbe {
     Runnable attempt =
         () -> {
           // Even an attempt that ends by an exception has a result, for which the caller waits.
-          Optional<String> result = Optional.of("the check of the server failed");
+          Optional<String> result = Optional.of("the availability check failed");
           try {
             result = attempt(apiService);
           } finally {

@@ -52,7 +52,7 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
   @Override
   public Remaining delete(String namespace, UserInfo user) {
     if (!apiServices.isComplete()) {
-      return new Remaining(Map.of(), List.of("the APIServices are not known yet"), List.of());
+      return new Remaining(Map.of(), List.of("the APIServices are not loaded yet"), List.of());
     }
     Map<GroupVersionResource, List<ObjectValue>> objects = new HashMap<>();
     List<String> failures = new ArrayList<>();
@@ -166,7 +166,7 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
         throw failure(
             read(response)
                 .text("message")
-                .orElse(apiService.name() + " responds with status " + response.status()));
+                .orElse(apiService.name() + " responded with status " + response.status()));
       }
       return Optional.of(response);
     }
@@ -180,7 +180,7 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
         // Reported below.
       }
       throw failure(
-          apiService.name() + " responds with status " + response.status() + " and no JSON object");
+          apiService.name() + " responded with status " + response.status() + " and no JSON object");
     }
   }
 

@@ -132,6 +132,6 @@ class DiscoveryDownloadTest {
         .hasMessageStartingWith("the response is not JSON: ");
     server.answerBy((_, client) -> client.write(503, "", ""));
     assertThatThrownBy(() -> download().resources(apiService))
-        .hasMessage("the server responds with status 503");
+        .hasMessage("the server responded with status 503");
   }
 }

@@ -174,7 +174,7 @@ class NamespaceCleanerTest {
   @Test
   void anApiThatIsNotKnownMayHaveObjects() {
     assertThat(cleaner.delete("ns", USER).failures())
-        .containsExactly("the APIServices are not known yet");
+        .containsExactly("the APIServices are not loaded yet");
     observer.synced();
     assertThat(cleaner.delete("ns", USER).staleVersions()).containsExactly("toys.example.com/v1");
     assertThat(server.received).isEmpty();

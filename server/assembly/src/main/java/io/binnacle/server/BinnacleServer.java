@@ -67,7 +67,7 @@ public final class BinnacleServer implements NodeServer {
       throw e;
     }
     throw new StartException(
-        ErrorKind.UNAVAILABLE, "the server stopped while it was starting; its log says why");
+        ErrorKind.UNAVAILABLE, "the server stopped during startup; see its log for the reason");
   }
 
   /// Starts another server with the same options, keys and objects, and returns when it is ready.

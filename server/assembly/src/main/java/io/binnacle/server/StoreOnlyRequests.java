@@ -81,7 +81,7 @@ final class StoreOnlyRequests implements RequestHandler {
               : Optional.of(
                   new ApiException(
                       Status.failure(
-                          403, "Forbidden", "a store-only node answers only " + UserInfo.MASTERS)));
+                          403, "Forbidden", "a store-only server accepts requests only from " + UserInfo.MASTERS)));
     };
   }
 
@@ -114,7 +114,7 @@ final class StoreOnlyRequests implements RequestHandler {
       }
     }
     throw new ApiException(
-        Status.failure(404, "NotFound", "this node runs with --store-only: it has no such path"));
+        Status.failure(404, "NotFound", "this server runs with --store-only and does not serve this path"));
   }
 
   private Response failure(ApiException error, RawRequest request) {

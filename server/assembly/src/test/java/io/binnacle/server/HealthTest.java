@@ -111,6 +111,6 @@ class HealthTest {
         .allSatisfy(
             check ->
                 assertThat(check.failure().get())
-                    .isEqualTo(Optional.of("the background task has ended")));
+                    .isEqualTo(Optional.of("the background task has stopped")));
   }
 }

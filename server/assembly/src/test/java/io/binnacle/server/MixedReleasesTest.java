@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class MixedReleasesTest {
   private static final String REFUSAL =
-      " cannot be used until all members know it; upgrade b (first-release) first";
+      " cannot be used until all members support it; upgrade b (first-release) first";
 
   private final SharedStore store = new SharedStore();
   private final ClusterFeatures features = new ClusterFeatures(store.member("a"));
@@ -94,7 +94,7 @@ class MixedReleasesTest {
     var _ = store.state.commit(new Commit(List.of(), List.of(record), Deadline.usual()));
     try (Node node = new Node(store.member("a"), directory)) {
       assertThatThrownBy(node::ready)
-          .hasMessageContaining("the store uses features that this release does not know (sails)");
+          .hasMessageContaining("the store uses features that this release does not support (sails)");
     }
   }
 

@@ -85,7 +85,7 @@ class StoreWithoutMembersTest {
 
     assertThatThrownBy(() -> start("b"))
         .isInstanceOf(StartException.class)
-        .hasMessageContaining("ca.crt: the server \"a\" runs on this store with another authority");
+        .hasMessageContaining("ca.crt: the server \"a\" uses this store with a different CA");
 
     a.close();
     store.leader = Optional.of("b");

@@ -150,7 +150,7 @@ class WithoutQuorumTest {
       assertThat(answer.retryAfter()).isEmpty();
       assertThat(answer.body().text("reason")).contains("Timeout");
       assertThat(answer.body().text("message").orElse(""))
-          .contains("it is not known whether the request was carried out");
+          .contains("the outcome of the request is unknown");
       assertThat(node.get(MAPS + "/m").code()).isEqualTo(200);
     }
   }

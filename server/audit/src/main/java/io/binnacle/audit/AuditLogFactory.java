@@ -90,7 +90,7 @@ public record AuditLogFactory(
       return lines -> {
         standardOutput.write(lines);
         if (standardOutput.checkError()) {
-          throw new IOException("standard output cannot be written");
+          throw new IOException("cannot write to standard output");
         }
       };
     }

@@ -28,8 +28,7 @@ final class LostEvents {
           .addKeyValue("backend", plugin)
           .addKeyValue("reason", reason)
           .log(
-              "audit events are lost; apiserver_audit_error_total counts them until this is"
-                  + " mended");
+              "audit events are being lost; apiserver_audit_error_total counts them until the problem is fixed");
     }
   }
 
@@ -43,7 +42,7 @@ final class LostEvents {
       LOG.atInfo()
           .addKeyValue("backend", plugin)
           .addKeyValue("lost", before)
-          .log("audit events are recorded again");
+          .log("audit events are being recorded again");
     }
   }
 }

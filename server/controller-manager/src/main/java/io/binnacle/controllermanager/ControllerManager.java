@@ -79,7 +79,7 @@ public final class ControllerManager {
           if (System.nanoTime() - deadline >= 0) {
             LOG.atInfo()
                 .addKeyValue("controller", controller.name())
-                .log("a controller is still at its first work; no longer waiting for it");
+                .log("a controller has not finished its initial work; no longer waiting for it");
             return;
           }
           Thread.sleep(IDLE_POLL_INTERVAL);
@@ -196,7 +196,7 @@ public final class ControllerManager {
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("lease", lease.name())
           .addKeyValue("cause", e.getMessage())
-          .log("cannot ask for the release of a Lease; trying again at its next read");
+          .log("cannot request the release of a Lease; retrying on the next read");
     }
   }
 }

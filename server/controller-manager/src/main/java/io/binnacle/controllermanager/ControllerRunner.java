@@ -74,7 +74,7 @@ final class ControllerRunner {
         LOG.atLevel(ShutdownLogging.failureLevel())
             .addKeyValue("controller", enabled.name())
             .addKeyValue("cause", e.toString())
-            .log("a controller cannot start; trying again");
+            .log("cannot start a controller; retrying");
       }
       dependencies.time().pause(RESTART_DELAY);
     }
@@ -134,7 +134,7 @@ final class ControllerRunner {
       LOG.atWarn()
           .setCause(defect)
           .addKeyValue("controller", enabled.name())
-          .log("a controller cannot be closed");
+          .log("cannot close a controller");
     }
   }
 
@@ -238,7 +238,7 @@ final class ControllerRunner {
     if (workers.stream().anyMatch(Thread::isAlive)) {
       LOG.atWarn()
           .addKeyValue("controller", enabled.name())
-          .log("a controller did not stop its reconciliations in time; refusing their writes");
+          .log("a controller did not stop its reconciliations in time; rejecting their writes");
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
@@ -293,7 +293,7 @@ final class ControllerRunner {
               .addKeyValue("controller", enabled.name())
               .addKeyValue("key", key)
               .addKeyValue("reason", why)
-              .log("a controller has given up an object until something changes");
+              .log("a controller stopped retrying an object until something changes");
     }
   }
 
@@ -308,14 +308,14 @@ final class ControllerRunner {
           .setCause(failure)
           .addKeyValue("controller", controller)
           .addKeyValue("key", key)
-          .log("a controller failed to reconcile an object; trying again");
+          .log("a controller failed to reconcile an object; retrying");
     } else if (count >= FAILURES_TO_LOG && Integer.bitCount(count) == 1) {
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("controller", controller)
           .addKeyValue("key", key)
           .addKeyValue("attempts", count)
           .addKeyValue("cause", failure.getMessage())
-          .log("a controller cannot reconcile an object; trying again");
+          .log("a controller cannot reconcile an object; retrying");
     }
   }
 }

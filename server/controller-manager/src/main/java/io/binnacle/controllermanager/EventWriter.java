@@ -96,7 +96,7 @@ final class EventWriter {
       if (pending.size() == MAX_PENDING) {
         LOG.atDebug()
             .addKeyValue("component", component)
-            .log("too many Events are waiting; dropped one");
+            .log("too many Events are queued; dropped one");
         return;
       }
       pending.add(new PendingEvent(client, component, occurrence, clock.instant()));

@@ -73,7 +73,7 @@ final class LeaderElection {
           LOG.atLevel(ShutdownLogging.failureLevel())
               .addKeyValue("lease", lease.name())
               .addKeyValue("cause", e.toString())
-              .log("cannot read or write the Lease of controllers; trying again");
+              .log("cannot read or write a controller Lease; retrying");
           endIfExpiring();
         }
         time.pause(POLL_INTERVAL);
@@ -114,9 +114,9 @@ final class LeaderElection {
     if (!isLeader) {
       end("another server leads the store");
     } else if (!lease.isOwn(state) && now - renewedAt > HANDOVER.toNanos()) {
-      end("somebody else has taken the Lease");
+      end("another holder has acquired the Lease");
     } else if (lease.isReserved(state)) {
-      end("another program has asked for the Lease");
+      end("another process has requested the Lease");
       lease.release();
     } else if (now - renewedAt >= RENEWAL_INTERVAL.toNanos() && lease.renew(state)) {
       renewedAt = now;
@@ -148,7 +148,7 @@ final class LeaderElection {
       LOG.atDebug()
           .addKeyValue("lease", lease.name())
           .addKeyValue("cause", e.getMessage())
-          .log("cannot release a Lease; it expires");
+          .log("cannot release a Lease; it will expire");
     }
   }
 

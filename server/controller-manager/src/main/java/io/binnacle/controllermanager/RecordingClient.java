@@ -49,7 +49,7 @@ final class RecordingClient implements ControllerClient {
     if (writesEnded) {
       throw new ApiFailure(
           ErrorKind.UNAVAILABLE,
-          Status.failure(503, "ServiceUnavailable", "the controller no longer runs here"));
+          Status.failure(503, "ServiceUnavailable", "the controller no longer runs on this server"));
     }
   }
 

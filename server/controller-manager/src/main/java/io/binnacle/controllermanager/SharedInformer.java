@@ -67,7 +67,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       } catch (RuntimeException defect) {
         LOG.atError()
             .setCause(defect)
-            .log("the trigger of a controller failed; the change is not reconciled");
+            .log("a controller's trigger failed; the change is not reconciled");
       }
     }
   }
@@ -90,7 +90,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       } catch (RuntimeException defect) {
         LOG.atError()
             .setCause(defect)
-            .log("the index function of a controller failed; the index lacks an object");
+            .log("a controller's index function failed; an object is missing from the index");
         return Set.of();
       }
     }

@@ -210,7 +210,7 @@ public final class ServedDefinitions {
       } catch (StorageException | RuntimeException failed) {
         LOG.atLevel(ShutdownLogging.failureLevel())
             .addKeyValue("cause", failed.getMessage())
-            .log("cannot serve the custom resources; trying again");
+            .log("cannot serve the custom resources; retrying");
         TimeUnit.SECONDS.sleep(RETRY_SECONDS);
       }
     }

@@ -104,7 +104,7 @@ public record EncryptionConfiguration(List<Rule> rules) {
     return switch (value) {
       case ObjectValue object -> object;
       case NullValue _ -> ObjectValue.empty();
-      default -> throw SpiException.misconfigured(path + " must be keys and values");
+      default -> throw SpiException.misconfigured(path + " must be a map");
     };
   }
 
@@ -112,7 +112,7 @@ public record EncryptionConfiguration(List<Rule> rules) {
     List<String> texts = new ArrayList<>();
     for (Value value : items(rule, "resources")) {
       if (!(value instanceof TextValue(String text))) {
-        throw SpiException.misconfigured(path + ".resources must be texts");
+        throw SpiException.misconfigured(path + ".resources must be strings");
       }
       texts.add(text);
     }

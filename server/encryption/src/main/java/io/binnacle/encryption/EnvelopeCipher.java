@@ -129,7 +129,7 @@ final class EnvelopeCipher implements ValueCipher {
     if (length == 0 || length > MAX_KEY_ID_BYTES) {
       keyMetrics.countInvalidKeyId(name, length == 0 ? "empty" : "too_long");
       throw new EncryptionException(
-          "the id of its key has " + length + " bytes, not 1 to " + MAX_KEY_ID_BYTES);
+          "its key ID has " + length + " bytes, but must have 1 to " + MAX_KEY_ID_BYTES);
     }
     keyMetrics.recordCurrentKey(name, keyId);
     return keyId;
@@ -141,7 +141,7 @@ final class EnvelopeCipher implements ValueCipher {
     Bytes seed = Bytes.wrap(bytes);
     EncryptedKey wrapped = service.wrap(seed);
     if (wrapped.keyId().isEmpty() || wrapped.ciphertext().length() == 0) {
-      throw new EncryptionException("the key service returned no key id or no encrypted key");
+      throw new EncryptionException("the KMS plugin returned no key ID or no encrypted key");
     }
     remember(wrapped, seed);
     return new Seed(seed, wrapped, expiry);
@@ -162,7 +162,7 @@ final class EnvelopeCipher implements ValueCipher {
       check();
       seed = current;
       if (seed == null || System.nanoTime() - seed.expiry() > 0) {
-        throw new EncryptionException(problem.orElse("the key service " + name + " has no key"));
+        throw new EncryptionException(problem.orElse("the KMS plugin " + name + " has no key"));
       }
     }
     byte[] info = new byte[INFO_BYTES];
@@ -233,7 +233,7 @@ final class EnvelopeCipher implements ValueCipher {
     try {
       Bytes seed = service.unwrap(wrapped);
       if (seed.length() == 0) {
-        throw new EncryptionException("the key service returned an empty key");
+        throw new EncryptionException("the KMS plugin returned an empty key");
       }
       hangs = false;
       remember(wrapped, seed);
@@ -254,7 +254,7 @@ final class EnvelopeCipher implements ValueCipher {
       if (wait.isPositive()) {
         hangs = true;
       }
-      throw rememberFailure(wrapped, "the key service has not answered yet", e).cause();
+      throw rememberFailure(wrapped, "the KMS plugin has not responded yet", e).cause();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof SpiException failure
           ? failure

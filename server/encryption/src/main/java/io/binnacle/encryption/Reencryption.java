@@ -53,7 +53,7 @@ public final class Reencryption {
   public Pass run() throws SpiException {
     if (encryption.get().isOff()) {
       throw ApiErrors.badRequest(
-          "this server encrypts nothing; start it with --encrypt-secrets or"
+          "encryption at rest is disabled on this server; start it with --encrypt-secrets or"
               + " --encryption-provider-config");
     }
     Deadline deadline = Deadline.after(LONGEST);

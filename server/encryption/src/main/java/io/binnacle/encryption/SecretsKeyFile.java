@@ -48,12 +48,12 @@ public final class SecretsKeyFile {
       DurableFile.write(file, ReadAccess.OWNER, content(key));
     } catch (IOException e) {
       throw SpiException.misconfigured(
-          "--encrypt-secrets: cannot make " + file + ": " + FileErrors.reason(e));
+          "--encrypt-secrets: cannot create " + file + ": " + FileErrors.reason(e));
     }
     LOG.atInfo()
         .addKeyValue("file", file)
         .log(
-            "encrypting Secrets with a new key; keep a copy of the file apart from the backups,"
+            "encrypting Secrets with a new key; store a copy of the file separately from the backups,"
                 + " which cannot be read without it");
   }
 

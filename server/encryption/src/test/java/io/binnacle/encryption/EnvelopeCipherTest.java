@@ -96,7 +96,7 @@ class EnvelopeCipherTest {
     keys.answers = new CountDownLatch(1);
     assertThat(UnreadableValue.reasonOf(other.decryptChange(stored).value()))
         .hasValue(
-            "failed to decrypt DEK, error: the key service has not answered yet" + NEEDED_KEY);
+            "failed to decrypt DEK, error: the KMS plugin has not responded yet" + NEEDED_KEY);
 
     keys.answers.countDown();
     while (!other.decrypt(stored).value().equals(PLAIN)) {

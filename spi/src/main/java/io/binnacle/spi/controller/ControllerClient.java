@@ -58,7 +58,7 @@ public interface ControllerClient extends ObjectReader {
   default ObjectValue create(
       GroupVersionResource resource, ObjectKey key, String subresource, ObjectValue object)
       throws ApiFailure {
-    throw new UnsupportedOperationException("this client creates no subresources");
+    throw new UnsupportedOperationException("this client cannot create subresources");
   }
 
   /// Changes an object.
@@ -68,7 +68,7 @@ public interface ControllerClient extends ObjectReader {
   default ObjectValue patch(
       GroupVersionResource resource, ObjectKey key, String subresource, Patch patch)
       throws ApiFailure {
-    throw new UnsupportedOperationException("this client patches no objects");
+    throw new UnsupportedOperationException("this client cannot patch objects");
   }
 
   /// Reads the newest state of an object by a request to the API, for what is not in the cache: a

@@ -20,7 +20,7 @@ public record Commit(List<Condition> conditions, List<Change> changes, Deadline 
       Set<Bytes> keys = new HashSet<>();
       for (Change change : changes) {
         if (!keys.add(change.key())) {
-          throw new IllegalArgumentException("two changes of " + change.key() + " in one commit");
+          throw new IllegalArgumentException("two changes to " + change.key() + " in one commit");
         }
       }
     }

@@ -217,7 +217,7 @@ class UpgradeIT {
       a.start(newJar);
       b.joinBy(a);
       b.start(oldJar);
-      String refusal = " cannot be used until all members know it; upgrade b (first-release) first";
+      String refusal = " cannot be used until all members support it; upgrade b (first-release) first";
       succeeded(a.kubectl(DEFINITION, "create", "-f", "-"));
       assertThat(a.kubectl(BOAT, "create", "--raw", BOATS, "-f", "-").err())
           .contains("the feature custom-resources" + refusal);
@@ -239,7 +239,7 @@ class UpgradeIT {
 
       c.joinBy(a);
       assertThat(c.failedStart(oldJar))
-          .contains("the release of this node does not know (custom-resources, encryption)");
+          .contains("this server's release does not support (custom-resources, encryption)");
     }
   }
 

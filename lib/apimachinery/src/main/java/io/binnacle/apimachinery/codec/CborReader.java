@@ -97,7 +97,7 @@ public final class CborReader {
     ObjectValue.Builder members = ObjectValue.builder();
     for (long i = 0; i < size; i++) {
       if (!(value(depth + 1) instanceof TextValue(String name))) {
-        throw malformed("a key is no string");
+        throw malformed("a key is not a string");
       }
       members.put(name, value(depth + 1));
     }

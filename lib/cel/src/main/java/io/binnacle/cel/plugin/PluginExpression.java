@@ -78,7 +78,7 @@ record PluginExpression(
         yield members.build();
       }
       case CelError(String error) -> throw failure(error);
-      default -> throw failure("a result of type " + value.typeName() + " has no form in JSON");
+      default -> throw failure("a result of type " + value.typeName() + " cannot be converted to JSON");
     };
   }
 

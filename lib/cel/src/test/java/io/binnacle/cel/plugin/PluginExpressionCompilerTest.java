@@ -94,8 +94,8 @@ class PluginExpressionCompilerTest {
       textBlock =
           """
           claims.hd               | no such key: hd
-          timestamp(claims.at)    | a result of type google.protobuf.Timestamp has no form in JSON
-          claims.?hd              | a result of type optional_type has no form in JSON
+          timestamp(claims.at)    | a result of type google.protobuf.Timestamp cannot be converted to JSON
+          claims.?hd              | a result of type optional_type cannot be converted to JSON
           dyn(claims.l).all(a, dyn(claims.l).all(b, dyn(claims.l).all(c, a + b + c > 0))) | operation cancelled: actual cost limit exceeded
           """)
   void failsToEvaluate(String text, String reason) throws Exception {

@@ -73,6 +73,6 @@ public record SystemObjectUpkeep(
     LOG.atWarn()
         .addKeyValue("cause", cause)
         .log(
-            "cannot restore the system namespaces and the Service kubernetes; trying again; if it goes on failing, look for a webhook or policy that refuses them");
+            "cannot restore the system namespaces and the kubernetes Service; retrying; if this keeps failing, look for a webhook or policy that rejects them");
   }
 }

@@ -61,7 +61,7 @@ public record DefaultServiceCidr(List<ServiceIpRange> ranges) implements Bootstr
         .addKeyValue("ServiceCIDR", storedCidrs)
         .addKeyValue("service-cluster-ip-range", ranges)
         .log(
-            "the ServiceCIDR kubernetes differs from --service-cluster-ip-range and is kept; create"
+            "the kubernetes ServiceCIDR differs from --service-cluster-ip-range and is kept; create"
                 + " another ServiceCIDR for more addresses");
     return existing;
   }

@@ -126,7 +126,7 @@ public final class ServiceCidrController implements ServerController {
           reason ->
               LOG.atWarn()
                   .addKeyValue("cause", reason)
-                  .log("cannot create the ServiceCIDR kubernetes again"));
+                  .log("cannot recreate the kubernetes ServiceCIDR"));
     }
     for (ObjectValue cidr : all) {
       try {

@@ -39,7 +39,7 @@ public final class TokenSigner {
       signature.update(signingInput.getBytes(StandardCharsets.US_ASCII));
       return signingInput + "." + BASE64.encodeToString(signature.sign());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a token cannot be signed", e);
+      throw new IllegalStateException("cannot sign a token", e);
     }
   }
 

@@ -57,7 +57,7 @@ public final class ClientAuthorityPublisher {
         } catch (SpiException e) {
           LOG.atWarn()
               .addKeyValue("reason", e.getMessage())
-              .log("cannot publish the changed CAs of client certificates; trying again");
+              .log("cannot publish the changed client CAs; retrying");
         }
       }
     }

@@ -59,7 +59,7 @@ final class ControllerManagerFactory {
     } else if (!options.byDefault().isEmpty()) {
       LOG.atWarn()
           .log(
-              "the data was written by a release without controllers, so none run; enable them with"
+              "the data was written by a release without controllers, so controllers are disabled; enable them with"
                   + " --controllers, --scheduler and --nodes");
     }
     return choices.isEmpty()

@@ -27,7 +27,7 @@ final class KeyServiceChecks {
           why ->
               LOG.atWarn()
                   .addKeyValue("reason", why)
-                  .log("a key service does not work; trying again"));
+                  .log("a KMS plugin is unhealthy; retrying"));
       Thread.sleep(problem.isPresent() ? INTERVAL_AFTER_FAILURE : INTERVAL);
       encryption.get().checkKeyServices();
     }

@@ -158,14 +158,13 @@ public final class Extensions implements AutoCloseable {
   /// Starts the store of a node that has joined a cluster, and checks that it is that cluster's.
   private void startJoinedStore(StorageBackend store, Entrance.Join join) throws SpiException {
     if (join.members().isEmpty() && store.capabilities().contains(Capability.REPLICATED)) {
-      throw wrongStore("is not the one that the servers of the cluster share; name it by --store");
+      throw wrongStore("is not the cluster's shared store; specify that store with --store");
     }
     store.start();
     Leadership leadership = store.leadership().orElseThrow(() -> wrongStore("is not replicated"));
     if (store.membership().isEmpty() && !leadership.cluster().equals(join.cluster())) {
       throw wrongStore(
-          "has other data than the cluster that this node has joined; configure it as on the"
-              + " other nodes, or join again with an empty --data-dir");
+          "does not contain the data of the cluster that this server joined; configure it as on the other servers, or join again with an empty --data-dir");
     }
   }
 

@@ -53,7 +53,7 @@ public final class PostStartHooks {
           }
           return running.getAsBoolean()
               ? Optional.empty()
-              : Optional.of("the background task has ended");
+              : Optional.of("the background task has stopped");
         };
     return new HealthCheck(hook.checkName(), endpoints, failure);
   }

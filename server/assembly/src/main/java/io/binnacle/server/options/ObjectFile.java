@@ -32,12 +32,12 @@ public final class ObjectFile {
       ParsedDocument parsed = YamlReader.parseFile(text);
       if (!parsed.duplicates().isEmpty()) {
         throw SpiException.misconfigured(
-            source + ": " + parsed.duplicates().getFirst() + " is written twice");
+            source + ": " + parsed.duplicates().getFirst() + " is specified twice");
       }
       if (parsed.value() instanceof ObjectValue object) {
         return object;
       }
-      throw SpiException.misconfigured(source + ": must be keys and values");
+      throw SpiException.misconfigured(source + ": must be a map");
     } catch (MalformedException e) {
       throw SpiException.misconfigured(source + ": " + e.getMessage());
     }

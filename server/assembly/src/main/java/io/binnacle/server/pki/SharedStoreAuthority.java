@@ -91,8 +91,7 @@ public final class SharedStoreAuthority {
             file
                 + ": the server \""
                 + ofLeader.get().server()
-                + "\" runs on this store with another authority; get its keys by --join, with an"
-                + " empty --data-dir");
+                + "\" uses this store with a different CA; to get its keys, start with --join and an empty --data-dir");
       }
       return ofLeader.isPresent();
     } catch (StorageException e) {
@@ -112,7 +111,7 @@ public final class SharedStoreAuthority {
           publish(own(leadership));
         }
       } catch (SpiException e) {
-        LOG.atDebug().setCause(e).log("cannot publish the authority of the leader; trying again");
+        LOG.atDebug().setCause(e).log("cannot publish the leader's CA; retrying");
       }
     }
   }
@@ -128,7 +127,7 @@ public final class SharedStoreAuthority {
       LOG.atWarn()
           .addKeyValue("formerLeader", before.get().server())
           .addKeyValue("file", file)
-          .log("the store was used with another authority; servers that have it must join again");
+          .log("the store was used with a different CA; servers that have that CA must join again");
     }
   }
 

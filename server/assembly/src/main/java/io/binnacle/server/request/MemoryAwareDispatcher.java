@@ -61,7 +61,7 @@ public record MemoryAwareDispatcher(
 
   private static ApiException shortOfMemory() {
     return ApiErrors.tooManyRequests(
-        "the server is short of memory: delete objects, or start it with a larger Java heap"
+        "the server is low on memory: delete objects, or start it with a larger Java heap"
             + " (-Xmx)",
         RETRY_SECONDS);
   }

@@ -56,7 +56,7 @@ final class CustomResourceGate implements OperationDispatcher {
       } catch (StorageException e) {
         LOG.atDebug()
             .setCause(e)
-            .log("cannot record that custom resources are in use; trying again at the next write");
+            .log("cannot record that custom resources are in use; retrying on the next write");
       }
     }
     return response;
@@ -74,7 +74,7 @@ final class CustomResourceGate implements OperationDispatcher {
         isOpen = true;
       }
     } catch (StorageException e) {
-      LOG.atDebug().setCause(e).log("cannot read the features in use; asking the members");
+      LOG.atDebug().setCause(e).log("cannot read the features in use; querying the members");
     }
     return isOpen;
   }

@@ -39,9 +39,9 @@ public final class FeatureCheck {
     if (!unknown.isEmpty()) {
       throw new StartException(
           ErrorKind.CALLER,
-          "--data-dir: the store uses features that this release does not know ("
+          "--data-dir: the store uses features that this release does not support ("
               + String.join(", ", unknown)
-              + "); start the later release again, or restore a backup from before the upgrade");
+              + "); start the newer release again, or restore a backup from before the upgrade");
     }
   }
 
@@ -74,7 +74,7 @@ public final class FeatureCheck {
           source
               + ": waiting to learn the release of "
               + String.join(", ", obstacles.silent())
-              + "; start or remove the member, or start this node without the feature "
+              + "; start or remove the member, or start this server without the feature "
               + feature.id());
       Thread.sleep(PAUSE);
     }

@@ -45,7 +45,7 @@ public record FeatureSettings(ServerOptions options, Path keyFile, boolean makes
       return "--encryption-provider-config";
     }
     if (encryption.keyProvider().isPresent()) {
-      return "the section encryption";
+      return "the encryption section";
     }
     return encryption.encryptsSecrets() ? "--encrypt-secrets" : keyFile.toString();
   }

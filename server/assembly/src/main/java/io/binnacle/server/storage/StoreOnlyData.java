@@ -65,9 +65,9 @@ public final class StoreOnlyData {
   public static StartException needsStoreOnly(Path data) {
     return new StartException(
         ErrorKind.CALLER,
-        "--store-only: must be given: "
+        "--store-only: must be set: "
             + data
-            + " holds the data of a store-only node; the Kubernetes API needs another --data-dir");
+            + " contains the data of a store-only server; the Kubernetes API needs another --data-dir");
   }
 
   /// Whether this member of a started store has objects of the API. Needs no quorum.
@@ -84,8 +84,7 @@ public final class StoreOnlyData {
           ErrorKind.CALLER,
           "--store-only: "
               + data
-              + " holds the objects of a Kubernetes API; use --etcd-port for the endpoint beside"
-              + " it, or another --data-dir");
+              + " contains Kubernetes objects; use --etcd-port to serve the etcd API alongside them, or use another --data-dir");
     }
   }
 

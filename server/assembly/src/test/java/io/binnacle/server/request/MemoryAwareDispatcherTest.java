@@ -74,7 +74,7 @@ class MemoryAwareDispatcherTest {
       assertThatThrownBy(() -> dispatch(user, verb, resource, subresource, length, true))
           .isInstanceOfSatisfying(
               ApiException.class, e -> assertThat(e.status().code()).isEqualTo(429))
-          .hasMessageStartingWith("the server is short of memory");
+          .hasMessageStartingWith("the server is low on memory");
     }
   }
 }

@@ -177,7 +177,7 @@ class OutputFilesTest {
   void etcdClientCertificateRejectsDanglingSymlink() throws Exception {
     Path link = link("ann.key", Path.of("target"));
     assertThat(fail("certs etcd-client ann --data-dir DATA --out-dir FILE", directory))
-        .contains("ann.key: exists");
+        .contains("ann.key: already exists");
     assertThat(link).isSymbolicLink();
   }
 

@@ -46,7 +46,7 @@ public final class BackupException extends SpiException {
     return switch (failure) {
       case NoSuchFileException missing ->
           new BackupException(
-              ErrorKind.CALLER, name + ": there is no such file or folder", missing);
+              ErrorKind.CALLER, name + ": there is no such file or directory", missing);
       case AccessDeniedException denied ->
           new BackupException(ErrorKind.CALLER, name + ": permission denied", denied);
       default ->

@@ -80,7 +80,7 @@ public record BackupHeader(
     byte[] fixed = in.readNBytes(FIXED_BYTES);
     if (fixed.length < FIXED_BYTES
         || !Arrays.equals(fixed, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-      throw BackupException.damaged("it is not a backup of Binnacle");
+      throw BackupException.damaged("it is not a Binnacle backup");
     }
     ByteBuffer numbers = ByteBuffer.wrap(fixed, MAGIC.length, 4);
     int formatVersion = Short.toUnsignedInt(numbers.getShort());
@@ -97,7 +97,7 @@ public record BackupHeader(
     }
     byte[] whole = Arrays.copyOf(fixed, FIXED_BYTES + length);
     if (in.readNBytes(whole, FIXED_BYTES, length) < length) {
-      throw BackupException.damaged("it ends within its header");
+      throw BackupException.damaged("it is truncated in its header");
     }
     int sum = ByteBuffer.wrap(whole).getInt(whole.length - Integer.BYTES);
     if (sum != crc(whole, whole.length - Integer.BYTES)) {
@@ -116,7 +116,7 @@ public record BackupHeader(
     String store = readText(data);
     String version = readText(data);
     if (encryptionKind != PLAIN && encryptionKind != ENCRYPTED) {
-      throw BackupException.damaged("its kind of encryption is unknown to this version");
+      throw BackupException.damaged("this version of Binnacle does not support its encryption type");
     }
     Optional<KeyCheck> keyCheck =
         encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyCheck.read(data));

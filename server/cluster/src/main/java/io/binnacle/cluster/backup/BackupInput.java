@@ -51,18 +51,18 @@ public final class BackupInput extends InputStream {
       if (key.isPresent()) {
         // Otherwise an attacker could replace the file by one that is not encrypted.
         throw BackupException.asIoException(
-            BackupException.keyError("it is not encrypted, and a key was given"));
+            BackupException.keyError("it is not encrypted, but a key was specified"));
       }
       return new FrameSeal.Plain(parsed.digest());
     }
     KeyCheck keyCheck = parsed.encryption().get();
     if (key.isEmpty()) {
       throw BackupException.asIoException(
-          BackupException.keyError("it is encrypted; its key is needed"));
+          BackupException.keyError("it is encrypted; specify its key"));
     }
     if (!key.get().matches(keyCheck)) {
       throw BackupException.asIoException(
-          BackupException.keyError("the key is not the one that it was encrypted with"));
+          BackupException.keyError("it was encrypted with a different key"));
     }
     return new FrameSeal.Encrypted(parsed.digest(), key.get().contentKey(keyCheck.salt()));
   }
@@ -124,7 +124,7 @@ public final class BackupInput extends InputStream {
     String name = "chunk " + index;
     byte[] frameHeader = in.readNBytes(1 + Integer.BYTES);
     if (frameHeader.length == 0) {
-      throw BackupException.damaged("it ends before its last chunk: it was cut off");
+      throw BackupException.damaged("it ends before its last chunk: the file is truncated");
     }
     byte[] sealed = readSealed(name, frameHeader);
     int kind = frameHeader[0];
@@ -161,7 +161,7 @@ public final class BackupInput extends InputStream {
   }
 
   private static IOException cutOff(String name) {
-    return BackupException.damaged("it ends within " + name + ": it was cut off");
+    return BackupException.damaged("it ends within " + name + ": the file is truncated");
   }
 
   private void verifyEnd(byte[] content) throws IOException {
@@ -175,13 +175,13 @@ public final class BackupInput extends InputStream {
     }
     byte[] sum = in.readNBytes(Sha256Checksum.LENGTH);
     if (sum.length < Sha256Checksum.LENGTH) {
-      throw BackupException.damaged("it ends within its checksum: it was cut off");
+      throw BackupException.damaged("it ends within its checksum: the file is truncated");
     }
     if (!Arrays.equals(sum, checksum.sum())) {
       throw BackupException.damaged("its checksum is wrong");
     }
     if (in.read() >= 0) {
-      throw BackupException.damaged("something follows its end");
+      throw BackupException.damaged("it has unexpected data after its end");
     }
     revision = endRevision;
   }

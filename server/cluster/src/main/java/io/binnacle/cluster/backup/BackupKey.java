@@ -69,10 +69,9 @@ public final class BackupKey {
             .or(() -> decodeBase64(text).map(bytes -> bytes.length + " bytes in base64"))
             .orElse(content.length + " bytes");
     return BackupException.keyError(
-        "is not a key: it holds "
+        "is not a key: it contains "
             + (text.isEmpty() ? "nothing" : found)
-            + ", but a key has 32 bytes, raw or in base64 or hexadecimal;"
-            + " openssl rand -base64 32 makes them");
+            + ", but a key has 32 bytes, raw or in base64 or hexadecimal; generate one with openssl rand -base64 32");
   }
 
   /// Returns the text of a key file without byte order mark, white space and quotes.

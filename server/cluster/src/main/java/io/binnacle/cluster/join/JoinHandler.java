@@ -130,7 +130,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
     if (!request.method().equals("POST")) {
       throw new ApiException(
           Status.failure(
-              405, "MethodNotAllowed", PATH + " accepts only POST, from a joining node"));
+              405, "MethodNotAllowed", PATH + " accepts only POST, from a joining server"));
     }
     // Read first, so that a client that sends slowly does not hold up other joins.
     byte[] body = request.body().read(LARGEST_BODY);
@@ -166,7 +166,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
       requireFeatures(join);
       return admit(join, clusterId, request);
     } catch (StorageException e) {
-      throw ApiErrors.unavailable("cannot read the members now: " + e.getMessage(), RETRY_SECONDS);
+      throw ApiErrors.unavailable("cannot read the members: " + e.getMessage(), RETRY_SECONDS);
     } catch (SpiException e) {
       throw ApiErrors.internal(String.valueOf(e.getMessage()), e);
     }
@@ -180,17 +180,17 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
           Status.failure(
               409,
               "Conflict",
-              "the cluster uses features that the release of this node does not know ("
+              "the cluster uses features that this server's release does not support ("
                   + String.join(", ", unknown)
-                  + "): join with the release of the other nodes"));
+                  + "): join with the same release as the other servers"));
     }
   }
 
   /// Returns why a node cannot join a cluster of the other sort.
   public static String otherSort(boolean clusterIsStoreOnly) {
     return clusterIsStoreOnly
-        ? "the nodes of this cluster serve the store alone: join with --store-only"
-        : "the nodes of this cluster serve the Kubernetes API: join without --store-only";
+        ? "the servers of this cluster are store-only: join with --store-only"
+        : "the servers of this cluster serve the Kubernetes API: join without --store-only";
   }
 
   private JoinTokenSecrets.ValidToken authenticate(JoinRequest join, RawRequest request) {
@@ -198,7 +198,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
     try {
       result = tokens.verify(join.token(), store);
     } catch (SpiException e) {
-      throw ApiErrors.unavailable("cannot verify the token now: " + e.getMessage(), RETRY_SECONDS);
+      throw ApiErrors.unavailable("cannot verify the token: " + e.getMessage(), RETRY_SECONDS);
     }
     return switch (result) {
       case JoinTokenSecrets.ValidToken valid -> valid;
@@ -214,7 +214,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
         .addKeyValue("address", request.remoteAddress().getHostAddress())
         .addKeyValue("name", MemberName.isWellFormed(join.name()) ? join.name() : "?")
         .addKeyValue("reason", reason)
-        .log("refused a joining node");
+        .log("rejected a joining server");
   }
 
   /// Binds the token to the joining node.
@@ -228,11 +228,11 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
         return;
       }
       if (!node.isEmpty()) {
-        logRefusal(join, request, "the token was used by node \"" + node + "\"");
+        logRefusal(join, request, "the token was already used by server \"" + node + "\"");
         throw conflict(
-            "the token was used by node \""
+            "the token was already used by server \""
                 + node
-                + "\" already; it is for one node: make another with \"binnacle member token\"");
+                + "\"; a token is valid for one server, so create another with \"binnacle member token\"");
       }
       try {
         if (store.replace(JoinTokenSecrets.bindToNode(token, join))) {
@@ -240,7 +240,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
         }
       } catch (ControllerClient.ApiFailure | StorageException e) {
         throw ApiErrors.unavailable(
-            "cannot mark the token as used now: " + e.getMessage(), RETRY_SECONDS);
+            "cannot mark the token as used: " + e.getMessage(), RETRY_SECONDS);
       }
     }
     throw ApiErrors.unavailable("too many conflicting updates of the token", RETRY_SECONDS);
@@ -253,7 +253,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
     for (Member member : members) {
       if (member.id().equals(join.name())) {
         throw conflict(
-            "there already is a member \""
+            "there is already a member \""
                 + member.id()
                 + "\" at "
                 + member.address()
@@ -278,7 +278,7 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
     LOG.atInfo()
         .addKeyValue("name", join.name())
         .addKeyValue("peerAddress", join.peerAddress())
-        .log("admitted a joining node");
+        .log("admitted a joining server");
     return new Response.Content(
         200,
         "application/json",

@@ -65,7 +65,7 @@ final class JoinTokenSecrets {
       return Optional.of(
           "token "
               + id
-              + " was made by an earlier release: make another with \"binnacle member"
+              + " was created by an earlier release: create another with \"binnacle member"
               + " token\" of this release");
     }
     if (!token.hasHash(value(secret, JoinToken.HASH))) {

@@ -48,7 +48,7 @@ public final class JoinTokenWriteCheck {
           secret.text("metadata", "name").orElse(""),
           "a Secret with "
               + JoinToken.USAGE
-              + " lets a node join the control plane and get its keys: user "
+              + " lets a server join the control plane and get its keys: user "
               + FieldError.quote(request.user().name())
               + " needs the verb \""
               + VERB

@@ -79,7 +79,7 @@ public final class StoredJoinTokens implements JoinTokenStore {
     deleteExpired();
     if (store.commit(Commit.create(key(id), Bytes.wrap(stored))) instanceof CommitResult.Conflict) {
       throw new ApiException(
-          Status.failure(409, "AlreadyExists", "there already is a token " + id));
+          Status.failure(409, "AlreadyExists", "there is already a token " + id));
     }
     return new Response.Content(201, "application/json", stored);
   }

@@ -62,7 +62,7 @@ public final class EncryptionKeyConsistencyCheck {
       ObjectValue keys = awaitKeys(server, request, deadline);
       if (!keys.equals(own)) {
         throw conflict(
-            ("node %s encrypts %s, but node %s encrypts %s; put the same key first on all nodes,"
+            ("server %s encrypts %s, but server %s encrypts %s; put the same key first on all servers,"
                     + " then run the command again")
                 .formatted(server, describe(keys), node, describe(own)));
       }
@@ -77,7 +77,7 @@ public final class EncryptionKeyConsistencyCheck {
     List<String> servers = storage.leadership().map(Leadership::servers).orElse(List.of(node));
     if (servers.isEmpty()) {
       throw conflict(
-          "the store does not list its servers now, so their encryption keys are unknown; try"
+          "the store cannot list its servers right now, so their encryption keys are unknown; try"
               + " again later");
     }
     return servers;
@@ -92,7 +92,7 @@ public final class EncryptionKeyConsistencyCheck {
       }
       if (deadline.passed()) {
         throw conflict(
-            "node "
+            "server "
                 + server
                 + " does not report its encryption keys, so it may still write with an old"
                 + " key: it is down, unreachable, or runs release 0.2.0 or earlier. Start,"
@@ -108,7 +108,7 @@ public final class EncryptionKeyConsistencyCheck {
       try {
         respondIfRequested();
       } catch (StorageException | RuntimeException e) {
-        LOG.atDebug().setCause(e).log("cannot report the encryption keys; trying again");
+        LOG.atDebug().setCause(e).log("cannot report the encryption keys; retrying");
       }
       Thread.sleep(REQUEST_POLL_INTERVAL);
     }

@@ -79,7 +79,7 @@ public final class HistoryPurge {
       } catch (StorageException | RuntimeException e) {
         LOG.atWarn()
             .addKeyValue("cause", e.getMessage())
-            .log("cannot remove the history from the files of the store; trying again");
+            .log("cannot remove the history from the store's files; retrying");
         Thread.sleep(RETRY_DELAY);
       }
     }
@@ -98,11 +98,11 @@ public final class HistoryPurge {
       }
       storage.maintenance().defragment();
       write(triedBy(node), request);
-      LOG.atWarn().log("defragmented the store, but its files may still have the history");
+      LOG.atWarn().log("defragmented the store, but its files may still contain the history");
       return;
     }
     write(doneBy(node), request);
-    LOG.atInfo().log("removed the history from the files of the store");
+    LOG.atInfo().log("removed the history from the store's files");
   }
 
   private static Bytes triedBy(String server) {

@@ -62,7 +62,7 @@ public final class ReencryptionHandler {
 
   private Response progress(String number) throws StorageException {
     if (!number.matches("\\d{1,18}")) {
-      throw ApiErrors.badRequest("not the number of a purge: " + number);
+      throw ApiErrors.badRequest("invalid purge number: " + number);
     }
     HistoryPurge.Progress progress = purge.progress(Long.parseLong(number));
     return JsonResponses.of(

@@ -121,7 +121,7 @@ public final class ScheduledBackups {
         .addKeyValue("file", file)
         .addKeyValue("revision", revision[0])
         .addKeyValue("bytes", Files.size(file))
-        .log("made a backup");
+        .log("created a backup");
   }
 
   /// Returns the time of the newest backup. Ignores times in the future, which come from a clock

@@ -149,7 +149,7 @@ public final class StorageQuota {
           .addKeyValue("bytesInUse", usedBytes(status))
           .addKeyValue("heapBytes", heapBytes)
           .log(
-              "the storage quota was chosen by the size of the heap; --storage-quota sets another");
+              "the storage quota is based on the heap size; set --storage-quota to override it");
     }
   }
 

@@ -161,7 +161,7 @@ public final class StoreMaintenanceHandler {
     long revision = requested.orElse(newest);
     if (revision < 1 || revision > newest) {
       throw ApiErrors.badRequest(
-          "the revision " + revision + " does not exist; the newest is " + newest);
+          "the revision " + revision + " does not exist; the latest is " + newest);
     }
     storage.maintenance().compact(revision);
     return JsonResponses.success();

@@ -82,6 +82,6 @@ final class ImportValidation {
       }
     }
     return List.of(
-        FieldError.invalid("apiVersion", apiVersion, "the definition has no such version"));
+        FieldError.invalid("apiVersion", apiVersion, "the CRD has no such version"));
   }
 }

@@ -77,7 +77,7 @@ final class UpstreamDecoder {
     if (read instanceof ObjectValue object && object.object("metadata").isPresent()) {
       return withoutStoreFields(object);
     }
-    throw new MalformedException("it is no object with metadata");
+    throw new MalformedException("it is not an object with metadata");
   }
 
   /// @param resource any version of the resource at whose keys the value is
@@ -148,7 +148,7 @@ final class UpstreamDecoder {
   }
 
   private static String notServed(Type type) {
-    return "it is stored as " + type + ", which is not served here";
+    return "it is stored as " + type + ", which this server does not serve";
   }
 
   private static ObjectValue withoutStoreFields(ObjectValue object) {

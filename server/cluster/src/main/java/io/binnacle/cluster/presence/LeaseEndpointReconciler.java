@@ -44,7 +44,7 @@ public final class LeaseEndpointReconciler {
     RenewalLoop.run(
         time,
         INTERVAL,
-        "cannot reconcile the endpoints of the Service kubernetes",
+        "cannot reconcile the endpoints of the kubernetes Service",
         this::reconcile,
         this::release);
   }
@@ -70,7 +70,7 @@ public final class LeaseEndpointReconciler {
     if (refusal.isPresent()) {
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("cause", refusal.get())
-          .log("cannot write the endpoints of the Service kubernetes");
+          .log("cannot write the endpoints of the kubernetes Service");
       return;
     }
     List<String> names = wanted.sliceNames();

@@ -44,7 +44,7 @@ public final class ClusterFeatures {
           : Optional.of(
               "the feature "
                   + feature.id()
-                  + " cannot be used until all members know it; upgrade "
+                  + " cannot be used until all members support it; upgrade "
                   + String.join(", ", older)
                   + " first");
     }

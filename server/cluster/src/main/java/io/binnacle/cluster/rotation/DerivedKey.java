@@ -56,7 +56,7 @@ public enum DerivedKey {
             .isPresent()) {
       throw SpiException.misconfigured(
           flag
-              + ": cannot be turned on while the authorities are being rotated; start without it,"
+              + ": cannot be enabled during a CA rotation; start without it,"
               + " and add it after \"binnacle certs rotate switch\" or \"cancel\"");
     }
   }

@@ -95,8 +95,7 @@ public final class RotationHandler {
   private void order(RotationPhase wanted, RawRequest request) throws SpiException {
     if (store.hasUnknownServers()) {
       throw refusal(
-          "authorities cannot be rotated on a shared store: it does not tell which servers must"
-              + " have the new ones");
+          "CAs cannot be rotated on a shared store, because the store does not report which servers need the new CAs");
     }
     RotationStore.Stored stored = store.read();
     Optional<RotationProgress> progress = RotationProgress.read(store, stored.record());
@@ -111,19 +110,19 @@ public final class RotationHandler {
           case CANCELED -> cancel(inProgress(progress));
         };
     if (!store.replace(stored, next)) {
-      throw refusal("somebody else has just changed the rotation");
+      throw refusal("another request has just changed the rotation; check its status and try again");
     }
   }
 
   private RotationRecord start(Optional<RotationProgress> earlier) throws SpiException {
     if (pki.current().isPresent() && earlier.isEmpty()) {
-      throw refusal("this node's DATA/pki is in a rotation that the cluster does not know");
+      throw refusal("this server's DATA/pki is in a rotation that the cluster has no record of");
     }
     if (earlier.isPresent()) {
       if (!earlier.get().phase().hasEnded()) {
-        throw refusal("the last rotation has not ended: \"binnacle certs rotate finish\" ends it");
+        throw refusal("the previous rotation is not finished: run \"binnacle certs rotate finish\" first");
       }
-      requireAllNodes(earlier.get(), "these nodes have not ended the last rotation");
+      requireAllNodes(earlier.get(), "these servers have not finished the previous rotation");
     }
     return RotationRecord.of(pki.prepare(random), pki, clock.instant());
   }
@@ -132,24 +131,23 @@ public final class RotationHandler {
     return progress
         .filter(current -> !current.phase().hasEnded())
         .orElseThrow(
-            () -> refusal("there is no rotation: \"binnacle certs rotate start\" begins one"));
+            () -> refusal("no rotation is in progress: start one with \"binnacle certs rotate start\""));
   }
 
   private RotationRecord switchOver(RotationProgress started) {
-    requireAllNodes(started, "these nodes do not trust the new authorities yet");
+    requireAllNodes(started, "these servers do not trust the new CAs yet");
     return started.record().next(RotationPhase.SWITCHED, clock.instant(), started.derivedKeys());
   }
 
   private RotationRecord finish(RotationProgress progress, RawRequest request) {
     Duration unusedFor = unusedFor(request);
     if (progress.phase() != RotationPhase.SWITCHED) {
-      throw refusal("the old authorities still sign: run \"binnacle certs rotate switch\" first");
+      throw refusal("the old CAs still sign certificates: run \"binnacle certs rotate switch\" first");
     }
-    requireAllNodes(progress, "these nodes do not use the new authorities yet");
+    requireAllNodes(progress, "these servers do not use the new CAs yet");
     if (oldClients.isOld(request.clientCertificates())) {
       throw refusal(
-          "your own certificate is of the old authority, and would be refused from then on; use"
-              + " the DATA/admin.kubeconfig that a node has now");
+          "your client certificate was issued by the old CA and would be rejected afterward; use a server's current DATA/admin.kubeconfig");
     }
     if (unusedFor.isPositive()) {
       requireNoOldClients(progress, unusedFor);
@@ -172,22 +170,22 @@ public final class RotationHandler {
       throw refusal(
           "the switch was "
               + sinceSwitch.toSeconds()
-              + " s ago, too short to know that no client needs the old authority; wait for "
+              + " s ago, too recently to know that no client needs the old CA; wait until "
               + unusedFor.toSeconds()
-              + " s after it, or lower --unused-for");
+              + " s after the switch, or lower --unused-for");
     }
     List<String> clients = progress.oldClientsSince(now.minus(unusedFor));
     if (!clients.isEmpty()) {
       throw refusal(
-          "these clients still show certificates of the old authority: "
+          "these clients still present certificates from the old CA: "
               + String.join("; ", clients)
-              + "; give them new ones, or lock them out by --unused-for 0s");
+              + "; issue new certificates to them, or lock them out with --unused-for 0s");
     }
   }
 
   private RotationRecord cancel(RotationProgress progress) {
     if (progress.phase() != RotationPhase.STARTED) {
-      throw refusal("the old keys are gone since the switch: the rotation can only be finished");
+      throw refusal("the switch deleted the old keys, so the rotation can only be finished");
     }
     return progress.record().next(RotationPhase.CANCELED, clock.instant(), Set.of());
   }
@@ -199,7 +197,7 @@ public final class RotationHandler {
           what
               + ": "
               + String.join(", ", unready)
-              + "; wait for them, or remove a node that is lost by \"binnacle member remove\"");
+              + "; wait for them, or remove a lost member with \"binnacle member remove\"");
     }
   }
 

@@ -88,7 +88,7 @@ public final class RotationParticipant {
         if (!isExpected && !failure.equals(loggedFailure)) {
           LOG.atWarn()
               .addKeyValue("reason", failure)
-              .log("cannot follow the rotation of the authorities; trying again");
+              .log("cannot apply the CA rotation; retrying");
         }
         loggedFailure = failure;
       }
@@ -181,7 +181,7 @@ public final class RotationParticipant {
     LOG.atInfo()
         .addKeyValue("rotation", record.id())
         .addKeyValue("phase", record.phase().text())
-        .log("entered a phase of the rotation of the authorities");
+        .log("entered a new phase of the CA rotation");
   }
 
   /// Keeps the clients that this node has reported before a restart.

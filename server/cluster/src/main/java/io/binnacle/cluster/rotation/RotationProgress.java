@@ -30,7 +30,7 @@ record RotationProgress(RotationRecord record, List<NodeProgress> nodes) {
       }
       return Optional.of(
           node.reachable()
-              ? "it has not confirmed yet, or runs a release without rotation"
+              ? "it has not confirmed yet, or runs a release without CA rotation"
               : "it cannot be reached");
     }
 

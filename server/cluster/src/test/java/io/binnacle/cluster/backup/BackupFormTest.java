@@ -192,7 +192,7 @@ class BackupFormTest {
   void whatFollowsTheEndIsFound() throws IOException {
     byte[] good = backup(content(SMALL), Optional.empty());
     assertThat(refused(Arrays.copyOf(good, good.length + 1), Optional.empty()))
-        .hasMessage("b: something follows its end");
+        .hasMessage("b: it has unexpected data after its end");
   }
 
   @Test
@@ -201,7 +201,7 @@ class BackupFormTest {
     BackupOutput backup = new BackupOutput(out, HEAD, Optional.empty(), new Random(3));
     backup.write(content(BackupOutput.CHUNK_BYTES));
     assertThat(refused(out.toByteArray(), Optional.empty()))
-        .hasMessage("b: it ends before its last chunk: it was cut off");
+        .hasMessage("b: it ends before its last chunk: the file is truncated");
   }
 
   @Test
@@ -215,16 +215,16 @@ class BackupFormTest {
   @Test
   void theWrongKeyIsNotTakenForDamage() throws IOException {
     BackupException refused = refused(backup(content(SMALL), key(true)), Optional.of(key(2)));
-    assertThat(refused).hasMessage("b: the key is not the one that it was encrypted with");
+    assertThat(refused).hasMessage("b: it was encrypted with a different key");
     assertThat(refused.kind()).isEqualTo(ErrorKind.CALLER);
   }
 
   @Test
   void aKeyIsNeededExactlyWhenItIsEncrypted() throws IOException {
     assertThat(refused(backup(content(SMALL), key(true)), Optional.empty()))
-        .hasMessage("b: it is encrypted; its key is needed");
+        .hasMessage("b: it is encrypted; specify its key");
     assertThat(refused(backup(content(SMALL), Optional.empty()), key(true)))
-        .hasMessage("b: it is not encrypted, and a key was given");
+        .hasMessage("b: it is not encrypted, but a key was specified");
   }
 
   @Test
@@ -292,10 +292,9 @@ class BackupFormTest {
         .isInstanceOf(BackupException.class)
         .hasMessage(
             file
-                + ": is not a key: it holds "
+                + ": is not a key: it contains "
                 + found
-                + ", but a key has 32 bytes, raw or in base64 or hexadecimal;"
-                + " openssl rand -base64 32 makes them");
+                + ", but a key has 32 bytes, raw or in base64 or hexadecimal; generate one with openssl rand -base64 32");
     assertThatThrownBy(() -> BackupKey.read(folder.resolve("none")))
         .hasMessage(folder.resolve("none") + ": there is no such key file");
   }

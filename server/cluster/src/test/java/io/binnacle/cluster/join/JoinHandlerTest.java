@@ -126,7 +126,7 @@ class JoinHandlerTest {
     assertThat(
             catchThrowableOfType(
                 ApiException.class, () -> handler.answer(join(GOOD, "b", "127.0.0.1:2381"))))
-        .hasMessageContaining("the release of this node does not know (encryption)");
+        .hasMessageContaining("this server's release does not support (encryption)");
     String newer =
         """
         {"token": "%s", "name": "c", "peerAddress": "127.0.0.1:2382", "features": ["encryption"]}
@@ -211,7 +211,7 @@ class JoinHandlerTest {
             catchThrowableOfType(
                 ApiException.class, () -> handler.answer(join(GOOD, "c", "127.0.0.1:2382"))))
         .satisfies(failure -> assertThat(failure.status().code()).isEqualTo(409))
-        .hasMessageContaining("was used by node \"b\"")
+        .hasMessageContaining("was already used by server \"b\"")
         .hasMessageContaining("binnacle member token");
   }
 
@@ -327,7 +327,7 @@ class JoinHandlerTest {
             catchThrowableOfType(
                 ApiException.class, () -> handler.answer(join(GOOD, "a", "127.0.0.1:2381"))))
         .satisfies(failure -> assertThat(failure.status().code()).isEqualTo(409))
-        .hasMessageContaining("already is a member \"a\" at 127.0.0.1:2380")
+        .hasMessageContaining("is already a member \"a\" at 127.0.0.1:2380")
         .hasMessageContaining("binnacle member remove a");
     assertThat(
             catchThrowableOfType(

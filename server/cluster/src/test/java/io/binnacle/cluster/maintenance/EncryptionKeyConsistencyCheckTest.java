@@ -104,14 +104,14 @@ class EncryptionKeyConsistencyCheckTest {
   @ValueSource(strings = {SAME_NAME, OTHER_NAME + ", " + KEY})
   void aNodeWithAnotherKeyIsNamed(String keys) {
     assertThatThrownBy(() -> compareWith(keys))
-        .hasMessageContaining("node c encrypts secrets with the aesgcm key");
+        .hasMessageContaining("server c encrypts secrets with the aesgcm key");
   }
 
   @Test
   void anEarlierResponseDoesNotCount() throws Exception {
     var _ = compareWith(KEY);
     assertThatThrownBy(node("a", KEY, Duration.ZERO)::requireSame)
-        .hasMessageContaining("node b does not report its encryption keys");
+        .hasMessageContaining("server b does not report its encryption keys");
   }
 
   @Test
@@ -121,8 +121,8 @@ class EncryptionKeyConsistencyCheckTest {
     assertThat(a.requireSame().names()).containsExactly("secrets");
 
     storage.shared = Optional.of(new Leadership("db", "a", Optional.of("a"), List.of("a", "b")));
-    assertThatThrownBy(a::requireSame).hasMessageContaining("node b does not report");
+    assertThatThrownBy(a::requireSame).hasMessageContaining("server b does not report");
     storage.shared = Optional.of(new Leadership("db", "a", Optional.empty(), List.of()));
-    assertThatThrownBy(a::requireSame).hasMessageContaining("does not list its servers");
+    assertThatThrownBy(a::requireSame).hasMessageContaining("cannot list its servers");
   }
 }

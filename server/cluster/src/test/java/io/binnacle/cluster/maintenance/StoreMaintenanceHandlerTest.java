@@ -291,7 +291,7 @@ class StoreMaintenanceHandlerTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{\"revision\": 7} | the revision 7 does not exist; the newest is 1",
+        "{\"revision\": 7} | the revision 7 does not exist; the latest is 1",
         "{\"revision\": \"1\"} | the body must be empty or {\"revision\": NUMBER}",
         "{\"revison\": 1} | the body must be empty or {\"revision\": NUMBER}",
         "[] | the body must be empty or {\"revision\": NUMBER}"

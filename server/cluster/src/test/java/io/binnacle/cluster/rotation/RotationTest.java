@@ -153,7 +153,7 @@ class RotationTest {
 
   @Test
   void aPhaseWaitsForEveryNodeAndNamesIt() throws Exception {
-    assertRefused(() -> a.order("switch"), "there is no rotation");
+    assertRefused(() -> a.order("switch"), "no rotation is in progress");
     running.put("b", false);
     var _ = a.order("start");
     a.step();
@@ -166,14 +166,14 @@ class RotationTest {
     start("b").catchUp();
     var _ = a.order("switch");
     a.catchUp();
-    assertRefused(() -> a.order("finish"), "do not use the new authorities yet: b (");
-    assertRefused(() -> a.order("start"), "has not ended");
+    assertRefused(() -> a.order("finish"), "do not use the new CAs yet: b (");
+    assertRefused(() -> a.order("start"), "is not finished");
     assertRefused(() -> a.order("cancel"), "can only be finished");
 
     start("b").catchUp();
     var _ = a.order("finish");
     a.catchUp();
-    assertRefused(() -> a.order("start"), "have not ended the last rotation: b (");
+    assertRefused(() -> a.order("start"), "have not finished the previous rotation: b (");
   }
 
   @Test
@@ -243,14 +243,14 @@ class RotationTest {
     ThrowingCallable finish = () -> a.send("POST", "/finish", "", List.of());
     allEnter("start", "switch");
     assertRefused(finish, "the switch was 0 s ago");
-    assertRefused(() -> a.send("POST", "/finish", "unusedFor=0s", old), "your own certificate");
+    assertRefused(() -> a.send("POST", "/finish", "unusedFor=0s", old), "your client certificate");
 
     clock.set(clock.instant().plus(Duration.ofMinutes(11)));
     assertThat(b.accepts(old)).isTrue();
     assertThat(b.accepts(a.certificates("apiserver-kubelet-client"))).isTrue();
     b.catchUp();
     start("b").catchUp();
-    assertRefused(finish, "old authority: CN=kubernetes-admin,O=system:masters; give them");
+    assertRefused(finish, "old CA: CN=kubernetes-admin,O=system:masters; issue new");
 
     clock.set(clock.instant().plus(Duration.ofMinutes(11)));
     assertThat(a.send("POST", "/finish", "", List.of()).text("phase")).contains("finished");
@@ -265,7 +265,7 @@ class RotationTest {
     allEnter("start");
     DerivedKey.ETCD_AUTHORITY.requireAvailable(a.pki);
     assertThatThrownBy(() -> DerivedKey.ETCD_AUTHORITY.requireAvailable(b.pki))
-        .hasMessageStartingWith("--etcd-port: cannot be turned on");
+        .hasMessageStartingWith("--etcd-port: cannot be enabled");
 
     allEnter("switch", "finish");
     assertThat(etcd).hasContent(before);

@@ -76,9 +76,9 @@ public final class SpanExporter {
       LOG.atWarn()
           .addKeyValue("collector", url)
           .addKeyValue("reason", failure.get())
-          .log("cannot send traces to the collector; dropping them until it takes them");
+          .log("cannot send traces to the collector; dropping traces until it recovers");
     } else if (failure.isEmpty() && isFailing) {
-      LOG.atInfo().addKeyValue("collector", url).log("the collector takes traces again");
+      LOG.atInfo().addKeyValue("collector", url).log("the collector accepts traces again");
     }
     isFailing = failure.isPresent();
   }

@@ -229,8 +229,8 @@ let answered = Date.now();
 
 /** Says why the server was not reached. @param {unknown} error */
 function reasonOf(error) {
-  if (error instanceof DOMException && error.name === 'TimeoutError') return 'no answer in time';
-  if (error instanceof TypeError) return 'nothing answers at this address';
+  if (error instanceof DOMException && error.name === 'TimeoutError') return 'the request timed out';
+  if (error instanceof TypeError) return 'cannot connect to the server';
   return error instanceof Error ? error.message : String(error);
 }
 
@@ -250,10 +250,10 @@ async function repeat(source, seconds, read) {
       if (!(error instanceof Failure)) {
         lost = reasonOf(error);
       } else if (error.status === FORBIDDEN) {
-        explain(source, `You may not see this: ${error.message}`);
+        explain(source, `Access denied: ${error.message}`);
         pause = REFUSED_SECONDS;
       } else {
-        explain(source, `Not available now: ${error.message}`);
+        explain(source, `Unavailable: ${error.message}`);
       }
       if (source === 'status' && !lost) {
         const refused = pause !== seconds;
@@ -319,7 +319,7 @@ function showHealth({health, store, members = []}) {
   const lost = members.filter((member) => !member.reachable).map((member) => member.name);
   const reason = health.message ? `: ${health.message}` : '';
   if (!health.readable) showState(`Not ready${reason}`, 'bad');
-  else if (!health.writable) showState(`Takes no writes${reason}`, 'bad');
+  else if (!health.writable) showState(`Not accepting writes${reason}`, 'bad');
   else if (store.quotaReached) showState('Full: the storage quota is reached', 'bad');
   else if (lost.length) showState(`Serving, ${lost.join(' and ')} unreachable`, 'warning');
   else showState('Serving', 'good');
@@ -331,7 +331,7 @@ function memberRow(member, self) {
   return {
     key: name,
     cells: [
-      name === self ? `${name} (this one)` : name,
+      name === self ? `${name} (this member)` : name,
       {text: role, look: role === 'leader' ? 'strong' : ''},
       reachable ? {text: 'reachable', look: 'good'} : {text: 'unreachable', look: 'bad'},
       reachable ? whole(member.lag) : '',
@@ -380,7 +380,7 @@ const withGaps = (durations) => durations.map((seconds) => seconds || NaN);
 /** @param {Load} now @param {Load} [before] from where to count; else from the start of the process */
 function showRequests(now, before) {
   const seconds = now.process.uptimeSeconds - (before?.process.uptimeSeconds ?? 0);
-  write(element('window'), before ? `in the last ${Math.round(seconds)} seconds` : 'since the start');
+  write(element('window'), before ? `in the last ${Math.round(seconds)} seconds` : 'since startup');
   /** @param {RequestTotal} total */
   const keyOf = (total) => `${total.verb} ${total.resource}`;
   const earlier = new Map(before?.requests.map((total) => [keyOf(total), total]));
@@ -406,7 +406,7 @@ function showRequests(now, before) {
           {text: kind.serverErrors ? whole(kind.serverErrors) : '', look: 'bad'},
         ],
       })),
-    'No requests for objects',
+    'No resource requests',
   );
 }
 
@@ -414,7 +414,7 @@ async function readObjects() {
   /** @type {Objects} */
   const {resources} = await json('objects');
   const total = resources.reduce((sum, {objects}) => sum + objects, 0);
-  write(element('total'), `${whole(total)} in all`);
+  write(element('total'), `${whole(total)} total`);
   fill(
     'objects',
     resources
@@ -469,7 +469,7 @@ function showEvents() {
       const text = cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' ').toLowerCase();
       return words.every((word) => text.includes(word));
     });
-  fill('events', rows, events.size ? 'No event matches' : 'No events');
+  fill('events', rows, events.size ? 'No matching events' : 'No events');
 }
 
 /**

@@ -280,7 +280,7 @@ public final class HttpServer implements AutoCloseable {
           null);
       tls.setSslContext(context);
     } catch (GeneralSecurityException e) {
-      throw new SpiException(ErrorKind.INTERNAL, "TLS", "TLS cannot be set up", e);
+      throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS", e);
     }
     tls.setWantClientAuth(true);
     tls.setEndpointIdentificationAlgorithm(null);

@@ -68,7 +68,7 @@ final class TunnelConnection extends AbstractConnection implements Connection.Up
               } catch (IOException | RuntimeException brokenOff) {
                 LOG.atDebug()
                     .addKeyValue("reason", brokenOff.getMessage())
-                    .log("upgraded connection broke");
+                    .log("upgraded connection failed");
               } finally {
                 getEndPoint().close();
               }

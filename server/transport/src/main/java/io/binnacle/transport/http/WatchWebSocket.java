@@ -179,7 +179,7 @@ final class WatchWebSocket implements ByteTunnel {
     try {
       // The frames that are ready are sent before the answer to the close message.
       if (!finished.await(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IOException("the client does not read the end of the watch");
+        throw new IOException("the client did not read the end of the watch");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

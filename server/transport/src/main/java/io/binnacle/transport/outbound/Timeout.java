@@ -95,7 +95,7 @@ final class Timeout implements AutoCloseable {
         action.run();
       } catch (RuntimeException failed) {
         // The other timeouts must still run.
-        LOG.atWarn().setCause(failed).log("cannot end a request that has timed out");
+        LOG.atWarn().setCause(failed).log("cannot abort a request that has timed out");
       }
     }
   }

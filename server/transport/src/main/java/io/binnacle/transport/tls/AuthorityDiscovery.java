@@ -75,7 +75,7 @@ public final class AuthorityDiscovery {
       throw new SpiException(
           ErrorKind.UNAVAILABLE,
           "UNREACHABLE",
-          "--join: https://" + host + ":" + port + " cannot be reached: " + e.getMessage(),
+          "--join: cannot connect to https://" + host + ":" + port + ": " + e.getMessage(),
           e);
     }
   }

@@ -54,7 +54,7 @@ public final class AuthorityHash {
     return new SpiException(
         ErrorKind.INTERNAL,
         "CERTIFICATE",
-        "cannot hash the certificate authority's public key: " + cause.getMessage(),
+        "cannot hash the CA's public key: " + cause.getMessage(),
         cause);
   }
 }

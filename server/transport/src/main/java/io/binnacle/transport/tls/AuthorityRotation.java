@@ -55,7 +55,7 @@ public final class AuthorityRotation {
       return text.isPresent() ? Optional.of(parse(text.get())) : Optional.empty();
     } catch (GeneralSecurityException | MalformedException e) {
       throw SpiException.misconfigured(
-          file + ": is damaged (" + e.getMessage() + "); copy it from another node");
+          file + ": is damaged (" + e.getMessage() + "); copy it from another server");
     }
   }
 
@@ -67,7 +67,7 @@ public final class AuthorityRotation {
     RotationPhase phase =
         json.text("phase")
             .flatMap(RotationPhase::parse)
-            .orElseThrow(() -> new GeneralSecurityException("it names no phase"));
+            .orElseThrow(() -> new GeneralSecurityException("it has no valid phase"));
     List<AuthorityReplacement> replacements = new ArrayList<>();
     for (String name : List.of(Pki.AUTHORITY, PeerTls.AUTHORITY)) {
       if (name.equals(Pki.AUTHORITY) || json.has(name)) {

@@ -46,7 +46,7 @@ public final class CertificateRenewal {
     } catch (SpiException e) {
       LOG.atWarn()
           .addKeyValue("reason", e.getMessage())
-          .log("cannot renew certificates; trying again in an hour");
+          .log("cannot renew certificates; retrying in an hour");
     }
     expiry.check();
   }

@@ -99,7 +99,7 @@ public final class ClientTls {
           Certificates.parse(credentials.certificate()).toArray(X509Certificate[]::new);
       PrivateKey key = KeyDecoder.privateKey(credentials.key());
       if (!new CertificateAndKey(chain[0], key).keyMatches()) {
-        throw new IOException("the key is not that of the certificate");
+        throw new IOException("the key does not match the certificate");
       }
       KeyStore keyStore =
           InMemoryKeyStores.create(

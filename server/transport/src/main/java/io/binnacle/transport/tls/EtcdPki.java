@@ -117,7 +117,7 @@ public final class EtcdPki {
     if (!authorityFiles.exist()) {
       throw SpiException.misconfigured(
           authorityFiles.certificate()
-              + ": does not exist; a server makes it at its first start with --etcd-port or"
+              + ": does not exist; the server creates it when it first starts with --etcd-port or"
               + " --store-only");
     }
     CertificateAuthority authority = new CertificateAuthority(authorityFiles.readMatching(), clock);
@@ -128,7 +128,7 @@ public final class EtcdPki {
     KeyPairFiles files = KeyPairFiles.of(output, user);
     for (Path file : List.of(files.certificate(), files.key())) {
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        throw SpiException.misconfigured(file + ": exists; remove it, or name another directory");
+        throw SpiException.misconfigured(file + ": already exists; remove it, or specify another directory");
       }
     }
     files.write(authority.issueClient(user, organizations, life));
@@ -155,7 +155,7 @@ public final class EtcdPki {
           new KeyManager[] {new ServingCertificates(identity, List.of(), identity)}, trust(), null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS for etcd's clients", e);
+      throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS for etcd clients", e);
     }
   }
 

@@ -90,7 +90,7 @@ public final class ImportedPki {
             PemFile.read(source.key()).privateKey());
     if (!authority.keyMatches()) {
       throw SpiException.misconfigured(
-          source.key() + ": the private key is not that of " + source.certificate());
+          source.key() + ": the private key does not match " + source.certificate());
     }
     files.put(name + KEY, Pem.privateKey(authority.pair()));
     files.put(name + ".crt", KeyPairFiles.pem(authority.certificate()));
@@ -117,7 +117,7 @@ public final class ImportedPki {
         }
       }
     } catch (CertificateParsingException e) {
-      throw SpiException.misconfigured(file + ": its names cannot be read: " + e.getMessage());
+      throw SpiException.misconfigured(file + ": cannot read its subject alternative names: " + e.getMessage());
     }
     servingNames.removeAll(Pki.servingNames(List.of()));
   }

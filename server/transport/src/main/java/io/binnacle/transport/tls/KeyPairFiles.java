@@ -42,7 +42,7 @@ public record KeyPairFiles(Path certificate, Path key) {
   CertificateAndKey readMatching() throws SpiException {
     CertificateAndKey found = read();
     if (!found.keyMatches()) {
-      throw SpiException.misconfigured(key + ": the private key is not that of " + certificate);
+      throw SpiException.misconfigured(key + ": the private key does not match " + certificate);
     }
     return found;
   }

@@ -126,7 +126,7 @@ public final class OutboundTls {
       context.init(keys, trust, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new SpiException(ErrorKind.INTERNAL, "TLS", "TLS cannot be set up", e);
+      throw new SpiException(ErrorKind.INTERNAL, "TLS", "cannot set up TLS", e);
     }
   }
 }

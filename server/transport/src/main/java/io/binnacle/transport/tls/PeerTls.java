@@ -135,9 +135,9 @@ public final class PeerTls implements PeerNetwork {
         && !PeerCertificateCheck.memberId(peer.certificate()).equals(memberId)) {
       throw SpiException.misconfigured(
           files.certificate()
-              + ": does not have the id of this member, "
+              + ": does not contain the ID of this member, "
               + memberId.get()
-              + "; the next start of the server replaces it");
+              + "; restart the server to replace it");
     }
     context = context(peer, directory, clock);
   }
@@ -170,7 +170,7 @@ public final class PeerTls implements PeerNetwork {
   @Override
   public String peerName(SSLSession session) throws SSLPeerUnverifiedException {
     return PeerCertificateCheck.memberName(peerCertificate(session))
-        .orElseThrow(() -> new SSLPeerUnverifiedException("the certificate names no member"));
+        .orElseThrow(() -> new SSLPeerUnverifiedException("the certificate has no member name"));
   }
 
   @Override
@@ -184,6 +184,6 @@ public final class PeerTls implements PeerNetwork {
         && PeerCertificateCheck.isPeer(certificate)) {
       return certificate;
     }
-    throw new SSLPeerUnverifiedException("the certificate is not that of a peer");
+    throw new SSLPeerUnverifiedException("the certificate is not a peer certificate");
   }
 }

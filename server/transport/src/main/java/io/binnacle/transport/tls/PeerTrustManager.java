@@ -89,7 +89,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
       throw refused(
           certificate.getSubjectX500Principal().getName(),
           session,
-          "it does not speak " + PROTOCOL);
+          "it does not support " + PROTOCOL);
     }
   }
 
@@ -100,9 +100,9 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
           .addKeyValue("certificate", subject)
           .addKeyValue("address", session == null ? "" : String.valueOf(session.getPeerHost()))
           .addKeyValue("reason", reason)
-          .log("refused a peer");
+          .log("rejected a peer");
     }
-    return new CertificateException("refused the peer's certificate: " + reason);
+    return new CertificateException("rejected the peer's certificate: " + reason);
   }
 
   /// Empty, so that clients send their certificate whichever cluster's CA signed it.

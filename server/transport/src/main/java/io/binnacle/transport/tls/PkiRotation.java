@@ -85,7 +85,7 @@ public final class PkiRotation {
     X509Certificate authority = found.getFirst();
     if (!authority.getIssuerX500Principal().equals(authority.getSubjectX500Principal())) {
       throw SpiException.misconfigured(
-          file + ": was issued by another authority, which a rotation would leave out");
+          file + ": was issued by another CA, which a rotation would not replace");
     }
     if (found.size() > 1) {
       throw SpiException.misconfigured(
@@ -95,7 +95,7 @@ public final class PkiRotation {
     }
     if (authority.getBasicConstraints() < 1) {
       throw SpiException.misconfigured(
-          file + ": may not sign other authorities, and so not the one that would replace it");
+          file + ": is not allowed to sign other CAs, so it cannot sign its replacement");
     }
     return authority;
   }
@@ -114,7 +114,7 @@ public final class PkiRotation {
       if (!readReplaceable(replacement.name()).equals(replacement.old())) {
         throw SpiException.misconfigured(
             KeyPairFiles.of(directory, replacement.name()).certificate()
-                + ": is not that of the node on which the rotation was started");
+                + ": differs from the CA of the server that started the rotation");
       }
     }
     return rotation;

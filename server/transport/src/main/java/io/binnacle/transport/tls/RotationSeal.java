@@ -28,7 +28,7 @@ final class RotationSeal {
       return Base64.getEncoder()
           .encodeToString(cipher(Cipher.ENCRYPT_MODE, rotation.id(), oldKey).doFinal(plain));
     } catch (GeneralSecurityException e) {
-      throw failed("cannot encrypt the new authorities", e);
+      throw failed("cannot encrypt the new CAs", e);
     }
   }
 
@@ -38,7 +38,7 @@ final class RotationSeal {
           cipher(Cipher.DECRYPT_MODE, id, oldKey).doFinal(Base64.getDecoder().decode(sealed));
       return AuthorityRotation.parse(new String(plain, StandardCharsets.UTF_8));
     } catch (GeneralSecurityException | MalformedException | IllegalArgumentException e) {
-      throw failed("cannot decrypt the new authorities", e);
+      throw failed("cannot decrypt the new CAs", e);
     }
   }
 

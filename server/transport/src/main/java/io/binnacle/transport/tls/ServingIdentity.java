@@ -21,7 +21,7 @@ public record ServingIdentity(List<X509Certificate> chain, PrivateKey key) {
         new ServingIdentity(
             PemFile.read(certificate).certificates(), PemFile.read(key).privateKey());
     if (!new CertificateAndKey(found.certificate(), found.key()).keyMatches()) {
-      throw SpiException.misconfigured(key + ": the private key is not that of " + certificate);
+      throw SpiException.misconfigured(key + ": the private key does not match " + certificate);
     }
     return found;
   }

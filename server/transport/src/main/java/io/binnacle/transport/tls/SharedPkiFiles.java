@@ -84,7 +84,7 @@ public final class SharedPkiFiles {
     Optional<String> own = Pem.readIfExists(directory.resolve("ca.crt"));
     if (own.isPresent() && !shareAuthority(own.get(), files.getOrDefault(FOLDER + "ca.crt", ""))) {
       throw SpiException.misconfigured(
-          directory + " holds the certificates of another cluster; use an empty --data-dir");
+          directory + " contains the certificates of another cluster; use an empty --data-dir");
     }
     for (String name :
         Stream.of(allNames(), List.of(OPTIONAL_NAME), ETCD_NAMES).flatMap(List::stream).toList()) {

@@ -149,7 +149,7 @@ class AuthorityDiscoveryTest {
     }
     assertThatThrownBy(
             () -> AuthorityDiscovery.fetchAuthority(HOST, port, hash(authority), PATIENCE))
-        .hasMessageStartingWith("--join: https://" + HOST + ":" + port + " cannot be reached: ");
+        .hasMessageStartingWith("--join: cannot connect to https://" + HOST + ":" + port + ": ");
   }
 
   @Test

@@ -137,6 +137,6 @@ class EtcdPkiTest {
         .containsExactly("one", "two");
     assertThatThrownBy(
             () -> EtcdPki.writeClient(pki, "ca", List.of(), day, pki.resolve("etcd"), clock))
-        .hasMessageContaining("ca.crt: exists");
+        .hasMessageContaining("ca.crt: already exists");
   }
 }

@@ -212,7 +212,7 @@ class PeerTlsTest {
     SSLContext other = stranger(Optional.of(identity(joined("b", now), "b")));
     assertThat(meet(member.tls(), other, "TLSv1.2").serverSaw())
         .startsWith("refused")
-        .contains("it does not speak TLSv1.3");
+        .contains("it does not support TLSv1.3");
   }
 
   @Test
@@ -275,7 +275,7 @@ class PeerTlsTest {
           StandardCopyOption.REPLACE_EXISTING);
     }
 
-    assertThatThrownBy(other::reload).hasMessageContaining("does not have the id of this member");
+    assertThatThrownBy(other::reload).hasMessageContaining("does not contain the ID of this member");
     assertThat(idSeenBy(member, other)).contains("b-1");
   }
 

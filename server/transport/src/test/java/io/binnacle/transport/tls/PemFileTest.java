@@ -69,7 +69,7 @@ class PemFileTest {
         "cut | :3: \"-----END CERTIFICATE-----\" is missing",
         "typo | :3: the text of the CERTIFICATE is damaged",
         "other | :3: the CERTIFICATE cannot be read",
-        "encrypted | :3: the key is encrypted; \"openssl pkey -in",
+        "encrypted | :3: the key is encrypted; decrypt it with \"openssl pkey -in",
         "key | : contains no certificate as PEM, only PRIVATE KEY",
         "empty | : contains no certificate as PEM",
       })

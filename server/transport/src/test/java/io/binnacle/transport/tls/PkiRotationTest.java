@@ -155,8 +155,8 @@ class PkiRotationTest {
   void anAuthorityThatCannotBeReplacedWithoutLossIsRefused() throws Exception {
     KeyPairFiles authority = KeyPairFiles.of(directory, Pki.AUTHORITY);
     authority.write(Wish.authority("team", 1).signedBy(Wish.authority("company", 2).selfSigned()));
-    assertThatThrownBy(this::start).hasMessageContaining("was issued by another authority");
+    assertThatThrownBy(this::start).hasMessageContaining("was issued by another CA");
     authority.write(Wish.authority("last", 0).selfSigned());
-    assertThatThrownBy(this::start).hasMessageContaining("may not sign other authorities");
+    assertThatThrownBy(this::start).hasMessageContaining("is not allowed to sign other CAs");
   }
 }

@@ -295,7 +295,7 @@ class PkiTest {
     assertThat(catchThrowableOfType(SpiException.class, this::open))
         .hasMessage(
             directory.resolve("ca.key")
-                + ": the private key is not that of "
+                + ": the private key does not match "
                 + directory.resolve("ca.crt"));
   }
 

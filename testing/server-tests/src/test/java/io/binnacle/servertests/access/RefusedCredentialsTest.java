@@ -140,8 +140,8 @@ class RefusedCredentialsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "unsigned,no authenticator knows the bearer token",
-    "signature removed,no authenticator knows the bearer token",
+    "unsigned,no authenticator recognizes the bearer token",
+    "signature removed,no authenticator recognizes the bearer token",
     "signature of zeros,error in cryptographic primitive",
     "public key as secret,error in cryptographic primitive",
     "other algorithm,error in cryptographic primitive",

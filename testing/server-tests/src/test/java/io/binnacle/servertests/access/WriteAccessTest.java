@@ -212,7 +212,7 @@ class WriteAccessTest {
 
     assertThat(refused.code()).as(refused.message()).isEqualTo(403);
     assertThat(refused.message())
-        .contains("usage-bootstrap-binnacle-member lets a node join the control plane")
+        .contains("usage-bootstrap-binnacle-member lets a server join the control plane")
         .contains("user \"writer\" needs the verb \"create\" on the path /binnacle/join");
     assertThat(api.create("joiner", SECRETS, body).code()).isEqualTo(201);
     assertThat(api.create(ADMIN, SECRETS, body.replace("-token-", "-token-a")).code())

@@ -73,7 +73,7 @@ class CredentialCommandsTest {
       value = {
         "kubeconfig create --data-dir DATA | --user: must be given: the user's name",
         "kubeconfig create --data-dir DATA/x --user a | DATA/x has no admin.kubeconfig;"
-            + " a server makes it at its first start",
+            + " the server creates it when it first starts",
         "kubeconfig create --data-dir DATA --user a --duration 1 | --duration: \"1\" is not a"
             + " duration such as 10m or 720h",
         "kubeconfig create --data-dir DATA --user a --server x:1 | --server: \"x:1\" is not"

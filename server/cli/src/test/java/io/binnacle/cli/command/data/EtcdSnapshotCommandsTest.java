@@ -210,7 +210,7 @@ class EtcdSnapshotCommandsTest {
         .contains("into pki: etcd/ca.crt etcd/ca.key\n", "h2: " + keys(read("snapshot.db")).size())
         .doesNotContain("dropped");
     assertThat(CommandRun.of(folder, "dev", "--data-dir", path("data"), "--store", "h2").err())
-        .contains("--store-only: must be given");
+        .contains("--store-only: must be set");
     assertThat(importSample("--store-only").err()).contains("holds a store");
   }
 

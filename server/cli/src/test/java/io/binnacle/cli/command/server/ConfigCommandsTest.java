@@ -83,7 +83,7 @@ class ConfigCommandsTest {
             "--backup-key-file",
             "none"),
         new RefusedStart(
-            "--backup-key-file: text: is not a key: it holds",
+            "--backup-key-file: text: is not a key: it contains",
             "--backup-dir",
             "backups",
             "--backup-key-file",

@@ -148,7 +148,7 @@ class EtcdNodeTest {
     assertThat(api.printed()).matches("binnacle is ready at .*\\Rbinnacle serves etcd at .*\\R");
 
     try (Node storeOnly = new Node("a", "--store-only")) {
-      assertThat(storeOnly.refusal()).contains("holds the objects of a Kubernetes API");
+      assertThat(storeOnly.refusal()).contains("contains Kubernetes objects");
     }
     assertThat(StoreOnlyData.isMarked(folder.resolve("a"))).isFalse();
   }
@@ -162,13 +162,13 @@ class EtcdNodeTest {
       output("backup", backup.toString(), dataDir("a"));
     }
     try (Node api = new Node("a")) {
-      assertThat(api.refusal()).startsWith("binnacle: --store-only: must be given");
+      assertThat(api.refusal()).startsWith("binnacle: --store-only: must be set");
     }
 
     output("restore", backup.toString(), dataDir("b"));
 
     try (Node api = new Node("b")) {
-      assertThat(api.refusal()).startsWith("binnacle: --store-only: must be given");
+      assertThat(api.refusal()).startsWith("binnacle: --store-only: must be set");
     }
     try (Node node = new Node("b", "--store-only")) {
       var _ = node.server();

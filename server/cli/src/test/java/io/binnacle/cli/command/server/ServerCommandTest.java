@@ -41,7 +41,7 @@ class ServerCommandTest {
   static List<Mistake> mistakes() {
     return List.of(
         mistake("--name: must be given: the node's name in the cluster", "--init"),
-        mistake("--name: a member's name is at most 63", "--init", "--name", "Node_1"),
+        mistake("--name: a member name must have at most 63", "--init", "--name", "Node_1"),
         mistake(
             "--ephemeral: not allowed: a cluster node keeps its data",
             "--init",
