@@ -41,7 +41,7 @@ class ServerCommandTest {
   static List<Mistake> mistakes() {
     return List.of(
         mistake("--name: is required; specify this member's name in the cluster", "--init"),
-        mistake("--name: a member's name is at most 63", "--init", "--name", "Node_1"),
+        mistake("--name: a member name must have at most 63", "--init", "--name", "Node_1"),
         mistake(
             "--ephemeral: not allowed: a cluster member must keep its data",
             "--init",
