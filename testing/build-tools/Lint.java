@@ -19,7 +19,8 @@ record SourceSet(Path module, String release, List<Path> files) {}
 /// Runs javac's warnings, Error Prone and NullAway on compiled modules. All modules share this JVM,
 /// because Error Prone needs about ten seconds to warm up.
 ///
-/// Arguments: a module's directory or `all`, and comma-separated globs for the end of a file's path.
+/// Arguments: a module's directory or `all`, and comma-separated globs for the end of a file's
+/// path.
 void main(String[] args) throws IOException {
   List<PathMatcher> includes =
       Stream.of(args[1].split(","))
@@ -33,7 +34,10 @@ void main(String[] args) throws IOException {
   sourceSets.sort(Comparator.comparingInt(set -> -set.files().size()));
   List<String> findings;
   try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-    var runs = sourceSets.stream().map(set -> CompletableFuture.supplyAsync(() -> lint(set), threads)).toList();
+    var runs =
+        sourceSets.stream()
+            .map(set -> CompletableFuture.supplyAsync(() -> lint(set), threads))
+            .toList();
     findings = runs.stream().flatMap(run -> run.join().stream()).toList();
   }
   findings.forEach(IO::println);

@@ -37,7 +37,12 @@ record ImagePolicySettings(ImagePolicy imagePolicy) {
     private static void check(String key, long value, long longest, String unit) {
       if (value < DISABLED || value > longest) {
         throw new IllegalArgumentException(
-            key + ": must be from 1 to " + longest + " " + unit + ", 0 for the default, or -1 to disable");
+            key
+                + ": must be from 1 to "
+                + longest
+                + " "
+                + unit
+                + ", 0 for the default, or -1 to disable");
       }
     }
 

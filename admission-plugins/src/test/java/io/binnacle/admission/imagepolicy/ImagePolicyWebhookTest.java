@@ -104,7 +104,8 @@ class ImagePolicyWebhookTest {
   @Test
   void aTimeThatIsTooLongIsRefused() {
     assertThatThrownBy(() -> settings(1801, 0, false))
-        .hasMessage("allow-ttl: must be from 1 to 1800 seconds, 0 for the default, or -1 to disable");
+        .hasMessage(
+            "allow-ttl: must be from 1 to 1800 seconds, 0 for the default, or -1 to disable");
   }
 
   /// The server, whose webhook answers with `status`.

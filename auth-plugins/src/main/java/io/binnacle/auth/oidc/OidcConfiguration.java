@@ -50,12 +50,16 @@ public record OidcConfiguration(
       throw new IllegalArgumentException("config-file and issuer-url are mutually exclusive");
     }
     if (configFile.isEmpty() && (issuerUrl.isEmpty() || clientId.isEmpty())) {
-      throw new IllegalArgumentException("set either config-file, or both issuer-url and client-id");
+      throw new IllegalArgumentException(
+          "set either config-file, or both issuer-url and client-id");
     }
     for (String algorithm : signingAlgs) {
       if (!ALGORITHMS.contains(algorithm)) {
         throw new IllegalArgumentException(
-            "unsupported signing alg: \"" + algorithm + "\"; supported algorithms are " + ALGORITHMS);
+            "unsupported signing alg: \""
+                + algorithm
+                + "\"; supported algorithms are "
+                + ALGORITHMS);
       }
     }
   }

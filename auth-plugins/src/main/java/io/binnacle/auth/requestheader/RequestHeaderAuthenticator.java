@@ -66,7 +66,8 @@ final class RequestHeaderAuthenticator implements Authenticator, Lifecycle, Chec
       LOG.atWarn()
           .addKeyValue("authority", configuration.clientCaFile())
           .log(
-              "any client with a certificate from the front proxy CA can act as any user; list the allowed proxies in --requestheader-allowed-names");
+              "any client with a certificate from the front proxy CA can act as any user; list the"
+                  + " allowed proxies in --requestheader-allowed-names");
     }
   }
 

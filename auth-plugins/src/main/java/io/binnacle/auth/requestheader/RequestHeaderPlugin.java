@@ -30,7 +30,8 @@ public final class RequestHeaderPlugin implements Plugin {
     public Configuration {
       if (usernameHeaders.isEmpty()) {
         throw new IllegalArgumentException(
-            "username-headers is required, for example X-Remote-User (--requestheader-username-headers)");
+            "username-headers is required, for example X-Remote-User"
+                + " (--requestheader-username-headers)");
       }
     }
   }

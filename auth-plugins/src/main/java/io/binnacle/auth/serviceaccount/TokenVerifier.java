@@ -69,8 +69,7 @@ final class TokenVerifier {
                 "unsupported service account key algorithm: " + key.getAlgorithm());
       };
     } catch (JOSEException e) {
-      throw SpiException.misconfigured(
-          "invalid service account key: " + e.getMessage());
+      throw SpiException.misconfigured("invalid service account key: " + e.getMessage());
     }
   }
 

@@ -51,7 +51,8 @@ final class PasswordFileAuthenticator implements Authenticator, Lifecycle, Check
     LOG.atWarn()
         .addKeyValue("file", file.file())
         .log(
-            "password authentication is enabled, but passwords are sent with every request and never expire; use certificates or tokens instead");
+            "password authentication is enabled, but passwords are sent with every request and"
+                + " never expire; use certificates or tokens instead");
   }
 
   private Map<String, Account> readAccounts() throws SpiException {

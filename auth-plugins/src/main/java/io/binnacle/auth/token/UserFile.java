@@ -178,7 +178,8 @@ record UserFile(Path file, Secret secret, Consumer<String> warnings) {
     if (columns.stream().skip(GROUPS_COLUMN + 1).anyMatch(column -> !column.isEmpty())) {
       warn(
           lineNumber,
-          "has more than four columns, and the extra ones are ignored; put multiple groups in one quoted column, such as \"group1,group2\"");
+          "has more than four columns, and the extra ones are ignored; put multiple groups in one"
+              + " quoted column, such as \"group1,group2\"");
     }
     if (columns.stream()
         .anyMatch(

@@ -110,7 +110,8 @@ final class Engine {
                   LOG.atWarn()
                       .addKeyValue("reason", reason)
                       .log(
-                          "not enough disk space, so large values stay in the heap; free up space or enlarge the disk"));
+                          "not enough disk space, so large values stay in the heap; free up space"
+                              + " or enlarge the disk"));
       Recovery recovery = new Recovery(metadata, tables.leases(), largeValues);
       tables.visitRows(recovery::addStored);
       recovery.checkComplete(tablesFile);

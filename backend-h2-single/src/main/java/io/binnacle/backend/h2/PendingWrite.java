@@ -72,6 +72,8 @@ final class PendingWrite<T> {
         ? new StorageException(
             StorageException.Code.TIMEOUT, reason + " before the commit began", cause)
         : new StorageException(
-            StorageException.Code.INDETERMINATE, reason + " while the commit was in progress", cause);
+            StorageException.Code.INDETERMINATE,
+            reason + " while the commit was in progress",
+            cause);
   }
 }

@@ -156,7 +156,10 @@ class MemberCertificateTest {
     assertThat(refusal("b", "c"))
         .endsWith("its certificate belongs to member " + id("b") + ", not " + id("c"));
     assertThat(refusal("c", "b"))
-        .endsWith("its certificate has no member ID, but member " + id("b") + " has already used one with an ID");
+        .endsWith(
+            "its certificate has no member ID, but member "
+                + id("b")
+                + " has already used one with an ID");
 
     backend("c").close();
     start("c", new CertifiedNetwork(authority, "renamed", port, new Entrance.Init(), true));

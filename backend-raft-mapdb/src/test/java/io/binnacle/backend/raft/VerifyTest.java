@@ -171,7 +171,10 @@ class VerifyTest {
   void anEmptyNewestFileOfTheLogIsRefused() throws Exception {
     Path newest = files("/log_inprogress_.*").getFirst();
     Files.write(newest, new byte[0]);
-    assertThat(verify()).singleElement().asString().contains("its newest file is missing or truncated");
+    assertThat(verify())
+        .singleElement()
+        .asString()
+        .contains("its newest file is missing or truncated");
     assertThat(refused()).hasMessageContaining(newest.resolveSibling("").toString());
   }
 

@@ -26,8 +26,7 @@ public record AutoscalerSettings(
   /// @throws SpiException when the controller cannot work with these settings
   void check() throws SpiException {
     if (!horizontalPodAutoscalerSyncPeriod.isPositive()) {
-      throw SpiException.misconfigured(
-          "horizontal-pod-autoscaler-sync-period must be positive");
+      throw SpiException.misconfigured("horizontal-pod-autoscaler-sync-period must be positive");
     }
   }
 }

@@ -22,8 +22,7 @@ record Validity(Instant begin, Instant end) {
   static Validity of(Optional<Long> requested, Duration maximum, Instant now, Instant authorityEnd)
       throws SpiException {
     if (!now.isBefore(authorityEnd)) {
-      throw SpiException.misconfigured(
-          "the signing CA certificate expired at " + authorityEnd);
+      throw SpiException.misconfigured("the signing CA certificate expired at " + authorityEnd);
     }
     Duration duration = requested.map(seconds -> clamp(seconds, maximum)).orElse(maximum);
     Instant end =

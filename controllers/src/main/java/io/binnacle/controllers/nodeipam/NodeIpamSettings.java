@@ -76,7 +76,8 @@ record NodeIpamSettings(
                 + network
                 + " cannot be divided into ranges with a prefix of "
                 + prefix
-                + " bits: the node mask size must be at least the network's prefix length, and at most "
+                + " bits: the node mask size must be at least the network's prefix length, and at"
+                + " most "
                 + MAX_SUBNET_BITS
                 + " bits longer");
       }

@@ -313,7 +313,8 @@ class MovesIT {
     a.process().kill();
     String report = c.run("recover");
     String confirm = find("(--confirm \\S+)", report).replace(' ', '=');
-    assertThat(c.attempt("recover", confirm).errorLine()).contains("the member b appears to be running");
+    assertThat(c.attempt("recover", confirm).errorLine())
+        .contains("the member b appears to be running");
     b.process().kill();
     assertThat(Long.parseLong(find("index (\\d+)", b.run("recover"))))
         .isGreaterThan(Long.parseLong(find("index (\\d+)", report)));

@@ -284,7 +284,13 @@ class OperationsIT {
     Files.write(folder.resolve("flipped"), flipped);
     Files.write(folder.resolve("short"), Arrays.copyOf(good, good.length - 40));
     refused(1, "flipped: chunk 0 is damaged", "verify", "flipped", "--key-file", "key");
-    refused(1, "short: it ends within .*: the file is truncated", "verify", "short", "--key-file", "key");
+    refused(
+        1,
+        "short: it ends within .*: the file is truncated",
+        "verify",
+        "short",
+        "--key-file",
+        "key");
     refused(
         1,
         "flipped: chunk 0 is damaged",
@@ -296,13 +302,7 @@ class OperationsIT {
         "key");
     assertThat(folder.resolve("restored")).doesNotExist();
     refused(2, "b: it is encrypted; specify its key", "verify", "b");
-    refused(
-        2,
-        "b: it was encrypted with a different key",
-        "verify",
-        "b",
-        "--key-file",
-        "other");
+    refused(2, "b: it was encrypted with a different key", "verify", "b", "--key-file", "other");
     refused(2, "--key-file: none: is not a key: .*", "verify", "b", "--key-file", "none");
     refused(2, "gone: there is no such file or directory", "verify", "gone");
   }

@@ -179,7 +179,9 @@ class PeerPortIT {
   @Test
   void whoShowsNoCertificateIsRefused() throws Exception {
     assertRefused(
-        Signer.nobody(), "rejected a connection on the peer port", "Empty client certificate chain");
+        Signer.nobody(),
+        "rejected a connection on the peer port",
+        "Empty client certificate chain");
   }
 
   @Test

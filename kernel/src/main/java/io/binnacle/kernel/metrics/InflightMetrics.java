@@ -41,8 +41,7 @@ public final class InflightMetrics {
     registerHighest(
         registry,
         "apiserver_current_inqueue_requests",
-        "Maximal number of queued requests in this apiserver per request kind in last"
-            + " second.",
+        "Maximal number of queued requests in this apiserver per request kind in last" + " second.",
         waiting);
   }
 

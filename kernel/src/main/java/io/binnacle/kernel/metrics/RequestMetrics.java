@@ -112,8 +112,8 @@ public final class RequestMetrics {
     longRunning =
         registry.gauge(
             "apiserver_longrunning_requests",
-            "Gauge of all active long-running apiserver requests broken out by verb, group, version,"
-                + " resource, scope and component. Not all requests are tracked this way.",
+            "Gauge of all active long-running apiserver requests broken out by verb, group,"
+                + " version, resource, scope and component. Not all requests are tracked this way.",
             LABELS);
     terminations =
         registry.counter(

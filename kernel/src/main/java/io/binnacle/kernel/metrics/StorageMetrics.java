@@ -122,7 +122,9 @@ public final class StorageMetrics {
             "Number of objects returned for a LIST request from watch cache");
     storeLists =
         byResource(
-            registry, "apiserver_storage_list_total", "Number of LIST requests served from storage");
+            registry,
+            "apiserver_storage_list_total",
+            "Number of LIST requests served from storage");
     fetchedObjects =
         byResource(
             registry,
@@ -130,7 +132,9 @@ public final class StorageMetrics {
             "Number of objects read from storage in the course of serving a LIST request");
     initialEvents =
         byResource(
-            registry, "apiserver_init_events_total", "Counter of init events processed in watch cache broken by resource type.");
+            registry,
+            "apiserver_init_events_total",
+            "Counter of init events processed in watch cache broken by resource type.");
     terminatedWatchers =
         byResource(
             registry,
@@ -148,8 +152,11 @@ public final class StorageMetrics {
                     cache -> series.call(cache.objects(), cache.resource().qualifiedResource())),
         "resource");
     registerState(
-        registry, "apiserver_resource_objects", "Number of stored objects at the time of last check split by kind. In case of"
-                + " a fetching error, the value will be -1.", CacheState::objects);
+        registry,
+        "apiserver_resource_objects",
+        "Number of stored objects at the time of last check split by kind. In case of"
+            + " a fetching error, the value will be -1.",
+        CacheState::objects);
     registerState(
         registry,
         "apiserver_watch_cache_resource_version",

@@ -93,7 +93,8 @@ final class PluginLoader {
           () -> {
             List<Plugin> providers = services.stream().map(ServiceLoader.Provider::get).toList();
             if (providers.isEmpty()) {
-              throw new PluginException("META-INF/services has no entry for " + Plugin.class.getName());
+              throw new PluginException(
+                  "META-INF/services has no entry for " + Plugin.class.getName());
             }
             add(origin, providers);
             return providers;

@@ -17,7 +17,9 @@ public final class Suggestion {
     if (nearest.isPresent()) {
       return "; did you mean \"" + nearest.get() + "\"?";
     }
-    return known.isEmpty() ? "; this section takes no keys" : "; known: " + String.join(", ", known);
+    return known.isEmpty()
+        ? "; this section takes no keys"
+        : "; known: " + String.join(", ", known);
   }
 
   /// Returns the known name that is spelled most like `mistyped`, or else the first that contains

@@ -25,8 +25,7 @@ public final class StorageErrors {
       case TIMEOUT ->
           ApiErrors.timeout("the store did not respond in time: " + message, RETRY_SECONDS);
       case INDETERMINATE ->
-          ApiErrors.outcomeUnknown(
-              "the outcome of the request is unknown: " + message);
+          ApiErrors.outcomeUnknown("the outcome of the request is unknown: " + message);
       case SLOW_CONSUMER -> ApiErrors.expired("the watch could not keep up: " + message);
       case NO_SPACE ->
           new ApiException(

@@ -199,7 +199,8 @@ class PluginRegistryTest {
               line -> assertThat(line).isEqualTo("nospi.jar: the manifest lacks Binnacle-Spi"),
               line ->
                   assertThat(line)
-                      .isEqualTo("empty.jar: META-INF/services has no entry for io.binnacle.spi.Plugin"),
+                      .isEqualTo(
+                          "empty.jar: META-INF/services has no entry for io.binnacle.spi.Plugin"),
               line -> assertThat(line).startsWith("absent.jar: ").contains("acme.Nowhere"),
               line -> assertThat(line).startsWith("lacking.jar: ").contains("acme.Missing"));
       assertThat(make(plugins, choice("gate")).authenticate(nobody()))

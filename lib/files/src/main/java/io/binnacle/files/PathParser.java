@@ -69,6 +69,8 @@ public final class PathParser {
 
   private static IllegalArgumentException notEncodable(String text) {
     return new IllegalArgumentException(
-        "\"" + text + "\" has characters that the current locale cannot encode; set LC_ALL=C.UTF-8");
+        "\""
+            + text
+            + "\" has characters that the current locale cannot encode; set LC_ALL=C.UTF-8");
   }
 }

@@ -180,7 +180,10 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
         // Reported below.
       }
       throw failure(
-          apiService.name() + " responded with status " + response.status() + " and no JSON object");
+          apiService.name()
+              + " responded with status "
+              + response.status()
+              + " and no JSON object");
     }
   }
 

@@ -81,7 +81,9 @@ final class StoreOnlyRequests implements RequestHandler {
               : Optional.of(
                   new ApiException(
                       Status.failure(
-                          403, "Forbidden", "a store-only server accepts requests only from " + UserInfo.MASTERS)));
+                          403,
+                          "Forbidden",
+                          "a store-only server accepts requests only from " + UserInfo.MASTERS)));
     };
   }
 
@@ -114,7 +116,8 @@ final class StoreOnlyRequests implements RequestHandler {
       }
     }
     throw new ApiException(
-        Status.failure(404, "NotFound", "this server runs with --store-only and does not serve this path"));
+        Status.failure(
+            404, "NotFound", "this server runs with --store-only and does not serve this path"));
   }
 
   private Response failure(ApiException error, RawRequest request) {

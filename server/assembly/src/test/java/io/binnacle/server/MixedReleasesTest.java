@@ -94,7 +94,8 @@ class MixedReleasesTest {
     var _ = store.state.commit(new Commit(List.of(), List.of(record), Deadline.usual()));
     try (Node node = new Node(store.member("a"), directory)) {
       assertThatThrownBy(node::ready)
-          .hasMessageContaining("the store uses features that this release does not support (sails)");
+          .hasMessageContaining(
+              "the store uses features that this release does not support (sails)");
     }
   }
 

@@ -28,7 +28,8 @@ final class LostEvents {
           .addKeyValue("backend", plugin)
           .addKeyValue("reason", reason)
           .log(
-              "audit events are being lost; apiserver_audit_error_total counts them until the problem is fixed");
+              "audit events are being lost; apiserver_audit_error_total counts them until the"
+                  + " problem is fixed");
     }
   }
 

@@ -49,7 +49,8 @@ final class RecordingClient implements ControllerClient {
     if (writesEnded) {
       throw new ApiFailure(
           ErrorKind.UNAVAILABLE,
-          Status.failure(503, "ServiceUnavailable", "the controller no longer runs on this server"));
+          Status.failure(
+              503, "ServiceUnavailable", "the controller no longer runs on this server"));
     }
   }
 

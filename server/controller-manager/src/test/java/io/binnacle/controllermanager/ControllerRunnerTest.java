@@ -144,7 +144,8 @@ class ControllerRunnerTest {
     thread.interrupt();
     assertThat(thread.join(Duration.ofSeconds(60))).isTrue();
     controller.released.countDown();
-    assertThat(controller.failure.get(60, TimeUnit.SECONDS)).contains("no longer runs on this server");
+    assertThat(controller.failure.get(60, TimeUnit.SECONDS))
+        .contains("no longer runs on this server");
     assertThat(client.writes).isEmpty();
   }
 }

@@ -48,7 +48,9 @@ public final class EnvelopeMetrics {
             USE_LABELS);
     lastUses =
         registry.gauge(
-            PREFIX + "key_id_hash_last_timestamp_seconds", "The last time in seconds when a keyID was used.", USE_LABELS);
+            PREFIX + "key_id_hash_last_timestamp_seconds",
+            "The last time in seconds when a keyID was used.",
+            USE_LABELS);
     lastStatuses =
         registry.gauge(
             PREFIX + "key_id_hash_status_last_timestamp_seconds",

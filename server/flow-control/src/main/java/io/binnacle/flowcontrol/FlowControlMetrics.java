@@ -257,15 +257,13 @@ public final class FlowControlMetrics {
     register("demand_seats_smoothed", "Smoothed seat demands", LevelState::smoothed);
     register("target_seats", "Seat allocation targets", LevelState::target);
     register("current_r", "R(time of last change)", level -> level.turns().progress());
+    register("dispatch_r", "R(time of last dispatch)", level -> level.turns().latestProgress());
     register(
-        "dispatch_r",
-        "R(time of last dispatch)",
-        level -> level.turns().latestProgress());
-    register(
-        "latest_s",
-        "S(most recently dispatched request)",
-        level -> level.turns().latestTurn());
-    registerBounds("next_s_bounds", "min and max, over queues, of S(oldest waiting request in queue)", Turns::next);
+        "latest_s", "S(most recently dispatched request)", level -> level.turns().latestTurn());
+    registerBounds(
+        "next_s_bounds",
+        "min and max, over queues, of S(oldest waiting request in queue)",
+        Turns::next);
     registerBounds(
         "next_discounted_s_bounds",
         "min and max, over queues, of S(oldest waiting request in queue) - estimated work"

@@ -18,7 +18,8 @@ public final class StorageLimits {
   /// @throws StorageException `TOO_LARGE` naming the limit
   public static void check(Commit commit) throws StorageException {
     if (commit.changes().size() > COMMIT_CHANGES || commit.conditions().size() > COMMIT_CHANGES) {
-      throw tooLarge("a commit can contain at most " + COMMIT_CHANGES + " conditions and as many changes");
+      throw tooLarge(
+          "a commit can contain at most " + COMMIT_CHANGES + " conditions and as many changes");
     }
     long bytes = 0;
     for (Condition condition : commit.conditions()) {

@@ -43,7 +43,8 @@ final class ServerJar {
     if (!configuredPath.isEmpty()) {
       Path file = Path.of(configuredPath);
       if (!Files.isRegularFile(file)) {
-        throw new ControlPlaneException("the system property " + PROPERTY + ": file not found: " + file);
+        throw new ControlPlaneException(
+            "the system property " + PROPERTY + ": file not found: " + file);
       }
       return file;
     }
@@ -52,7 +53,8 @@ final class ServerJar {
             .orElseThrow(
                 () ->
                     new ControlPlaneException(
-                        "binnacle-test does not contain binnacle.jar: build it with \"mvn package\", or set its path in the system property "
+                        "binnacle-test does not contain binnacle.jar: build it with \"mvn"
+                            + " package\", or set its path in the system property "
                             + PROPERTY));
     try {
       return resource.openConnection() instanceof JarURLConnection connection

@@ -217,7 +217,8 @@ class UpgradeIT {
       a.start(newJar);
       b.joinBy(a);
       b.start(oldJar);
-      String refusal = " cannot be used until all members support it; upgrade b (first-release) first";
+      String refusal =
+          " cannot be used until all members support it; upgrade b (first-release) first";
       succeeded(a.kubectl(DEFINITION, "create", "-f", "-"));
       assertThat(a.kubectl(BOAT, "create", "--raw", BOATS, "-f", "-").err())
           .contains("the feature custom-resources" + refusal);

@@ -56,7 +56,8 @@ public final class Tables implements AutoCloseable {
       MetaTable.write(connection, MetaTable.Name.FORMAT, FORMAT);
     } else if (format != FORMAT) {
       throw new DamagedFileException(
-          file(directory), "its format version is " + format + "; this release supports version " + FORMAT);
+          file(directory),
+          "its format version is " + format + "; this release supports version " + FORMAT);
     }
   }
 

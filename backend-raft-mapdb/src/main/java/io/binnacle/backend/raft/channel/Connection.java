@@ -258,7 +258,8 @@ final class Connection {
       CompletableFuture<byte[]> pendingAnswer = pendingCalls.remove(callId);
       if (pendingAnswer != null) {
         pendingAnswer.completeExceptionally(
-            new IOException("the connection to " + peer + " was closed: " + cause.getMessage(), cause));
+            new IOException(
+                "the connection to " + peer + " was closed: " + cause.getMessage(), cause));
       }
     }
     whenClosed.run();

@@ -18,7 +18,10 @@ public final class PeerIdentityCheck {
   Optional<String> error(String member, Optional<String> certificateId) {
     if (certificateId.isEmpty()) {
       return seen.contains(member)
-          ? Optional.of("its certificate has no member ID, but member " + member + " has already used one with an ID")
+          ? Optional.of(
+              "its certificate has no member ID, but member "
+                  + member
+                  + " has already used one with an ID")
           : Optional.empty();
     }
     if (!certificateId.get().equals(member)) {

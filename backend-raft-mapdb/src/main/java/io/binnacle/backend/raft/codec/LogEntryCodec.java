@@ -67,7 +67,10 @@ public final class LogEntryCodec {
     byte version = in.readByte();
     if (version != VERSION) {
       throw new IOException(
-          "unsupported log entry version " + version + "; this release supports version " + VERSION);
+          "unsupported log entry version "
+              + version
+              + "; this release supports version "
+              + VERSION);
     }
     int count = in.readInt();
     List<Operation> operations = new ArrayList<>();

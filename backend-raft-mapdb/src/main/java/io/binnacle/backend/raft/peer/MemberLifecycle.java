@@ -49,7 +49,8 @@ record MemberLifecycle(
     } else if (!status.isOnlyVoter()) {
       throw new IOException(
           directory
-              + " belongs to a member of a cluster; start it with `binnacle server`, which connects to the other members");
+              + " belongs to a member of a cluster; start it with `binnacle server`, which connects"
+              + " to the other members");
     }
     if (status.isOnlyVoter()) {
       if (!listener.awaitLeadership(ELECTION_TIMEOUT_SECONDS)) {

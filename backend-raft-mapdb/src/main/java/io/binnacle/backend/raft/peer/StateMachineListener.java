@@ -103,7 +103,8 @@ final class StateMachineListener implements RatisStateMachine.Listener {
         .timeline()
         .close(
             new StorageException(
-                StorageException.Code.NO_LEADER, "this member installed a snapshot from the leader"));
+                StorageException.Code.NO_LEADER,
+                "this member installed a snapshot from the leader"));
     batcher.onEntriesSkipped();
     members.saveAddresses();
   }

@@ -65,7 +65,11 @@ final class StateReader {
     int version = row.getInt();
     if (version != SnapshotSection.VERSION) {
       throw new DamagedSnapshotException(
-          path, "its format version is " + version + "; this release supports version " + SnapshotSection.VERSION);
+          path,
+          "its format version is "
+              + version
+              + "; this release supports version "
+              + SnapshotSection.VERSION);
     }
     Head head =
         new Head(

@@ -92,7 +92,9 @@ final class TableReader implements AutoCloseable {
   private DamagedSnapshotException damagedTable(RuntimeException e) {
     return new DamagedSnapshotException(
         path,
-        e instanceof NoSuchElementException ? "its last row is missing" : "its table cannot be decoded",
+        e instanceof NoSuchElementException
+            ? "its last row is missing"
+            : "its table cannot be decoded",
         e);
   }
 }

@@ -47,7 +47,10 @@ final class TableWriter implements AutoCloseable {
   void put(byte[] key, byte[] value) throws IOException {
     if (key.length + value.length > MAX_ROW_BYTES) {
       throw new IOException(
-          "a row of " + (key.length + value.length) + " bytes exceeds the limit of " + MAX_ROW_BYTES);
+          "a row of "
+              + (key.length + value.length)
+              + " bytes exceeds the limit of "
+              + MAX_ROW_BYTES);
     }
     checksum.add(key, value);
     append(key, value);

@@ -97,7 +97,8 @@ final class SupportedFields {
     String type = strategy.text("type").orElse("LeastAllocated");
     boolean isByShape = type.equals("RequestedToCapacityRatio");
     if (!isByShape && !List.of("LeastAllocated", "MostAllocated").contains(type)) {
-      throw SpiException.misconfigured("the scheduler does not support the scoringStrategy \"" + type + "\"");
+      throw SpiException.misconfigured(
+          "the scheduler does not support the scoringStrategy \"" + type + "\"");
     }
     if (isByShape && strategy.objects("requestedToCapacityRatio", "shape").isEmpty()) {
       throw SpiException.misconfigured("the scoringStrategy \"" + type + "\" needs a shape");

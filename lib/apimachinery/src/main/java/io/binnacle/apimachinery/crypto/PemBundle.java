@@ -50,7 +50,9 @@ public final class PemBundle {
       }
       if (type.startsWith("ENCRYPTED ") || body.contains("ENCRYPTED")) {
         throw damaged(
-            source, line, "the key is encrypted; decrypt it with \"openssl pkey -in " + source + "\"");
+            source,
+            line,
+            "the key is encrypted; decrypt it with \"openssl pkey -in " + source + "\"");
       }
       List<PemBlock> blocks =
           PemBlock.read("-----BEGIN " + type + "-----\n" + body.strip() + "\n" + matcher.group(3));

@@ -78,7 +78,8 @@ record PluginExpression(
         yield members.build();
       }
       case CelError(String error) -> throw failure(error);
-      default -> throw failure("a result of type " + value.typeName() + " cannot be converted to JSON");
+      default ->
+          throw failure("a result of type " + value.typeName() + " cannot be converted to JSON");
     };
   }
 

@@ -73,6 +73,7 @@ public record SystemObjectUpkeep(
     LOG.atWarn()
         .addKeyValue("cause", cause)
         .log(
-            "cannot restore the system namespaces and the kubernetes Service; retrying; if this keeps failing, look for a webhook or policy that rejects them");
+            "cannot restore the system namespaces and the kubernetes Service; retrying; if this"
+                + " keeps failing, look for a webhook or policy that rejects them");
   }
 }

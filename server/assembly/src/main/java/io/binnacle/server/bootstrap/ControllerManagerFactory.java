@@ -59,8 +59,8 @@ final class ControllerManagerFactory {
     } else if (!options.byDefault().isEmpty()) {
       LOG.atWarn()
           .log(
-              "the data was written by a release without controllers, so controllers are disabled; enable them with"
-                  + " --controllers, --scheduler and --nodes");
+              "the data was written by a release without controllers, so controllers are disabled;"
+                  + " enable them with --controllers, --scheduler and --nodes");
     }
     return choices.isEmpty()
         ? Optional.empty()

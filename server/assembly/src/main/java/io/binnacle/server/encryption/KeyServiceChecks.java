@@ -25,9 +25,7 @@ final class KeyServiceChecks {
       Optional<String> problem = encryption.get().keyServiceProblem();
       problem.ifPresent(
           why ->
-              LOG.atWarn()
-                  .addKeyValue("reason", why)
-                  .log("a KMS plugin is unhealthy; retrying"));
+              LOG.atWarn().addKeyValue("reason", why).log("a KMS plugin is unhealthy; retrying"));
       Thread.sleep(problem.isPresent() ? INTERVAL_AFTER_FAILURE : INTERVAL);
       encryption.get().checkKeyServices();
     }

@@ -164,7 +164,8 @@ public final class Extensions implements AutoCloseable {
     Leadership leadership = store.leadership().orElseThrow(() -> wrongStore("is not replicated"));
     if (store.membership().isEmpty() && !leadership.cluster().equals(join.cluster())) {
       throw wrongStore(
-          "does not contain the data of the cluster that this server joined; configure it as on the other servers, or join again with an empty --data-dir");
+          "does not contain the data of the cluster that this server joined; configure it as on the"
+              + " other servers, or join again with an empty --data-dir");
     }
   }
 

@@ -91,7 +91,8 @@ public final class SharedStoreAuthority {
             file
                 + ": the server \""
                 + ofLeader.get().server()
-                + "\" uses this store with a different CA; to get its keys, start with --join and an empty --data-dir");
+                + "\" uses this store with a different CA; to get its keys, start with --join and"
+                + " an empty --data-dir");
       }
       return ofLeader.isPresent();
     } catch (StorageException e) {

@@ -97,13 +97,15 @@ public final class NewlyEnforcedObjects {
       LOG.atWarn()
           .addKeyValue("object", object)
           .log(
-              "an object that earlier releases ignored is now enforced; delete it if you do not want it");
+              "an object that earlier releases ignored is now enforced; delete it if you do not"
+                  + " want it");
     }
     for (String namespace : findNamespaces(objects)) {
       LOG.atWarn()
           .addKeyValue("namespace", namespace)
           .log(
-              "Pod Security labels that earlier releases ignored are now enforced; new pods that violate them are rejected");
+              "Pod Security labels that earlier releases ignored are now enforced; new pods that"
+                  + " violate them are rejected");
     }
     try {
       if (!Files.exists(file) || enforcesNewLabels) {

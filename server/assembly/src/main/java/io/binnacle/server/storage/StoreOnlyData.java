@@ -67,7 +67,8 @@ public final class StoreOnlyData {
         ErrorKind.CALLER,
         "--store-only: must be set: "
             + data
-            + " contains the data of a store-only server; the Kubernetes API needs another --data-dir");
+            + " contains the data of a store-only server; the Kubernetes API needs another"
+            + " --data-dir");
   }
 
   /// Whether this member of a started store has objects of the API. Needs no quorum.
@@ -84,7 +85,8 @@ public final class StoreOnlyData {
           ErrorKind.CALLER,
           "--store-only: "
               + data
-              + " contains Kubernetes objects; use --etcd-port to serve the etcd API alongside them, or use another --data-dir");
+              + " contains Kubernetes objects; use --etcd-port to serve the etcd API alongside"
+              + " them, or use another --data-dir");
     }
   }
 

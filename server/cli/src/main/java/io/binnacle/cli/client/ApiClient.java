@@ -157,7 +157,8 @@ public final class ApiClient implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw new ClientException(
           kubeconfig.server()
-              + ": the kubeconfig's credentials contain characters that are not allowed in an HTTP header",
+              + ": the kubeconfig's credentials contain characters that are not allowed in an HTTP"
+              + " header",
           e);
     }
     return request;

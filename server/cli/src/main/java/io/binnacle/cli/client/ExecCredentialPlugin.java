@@ -90,8 +90,7 @@ final class ExecCredentialPlugin {
   }
 
   private byte[] run(boolean interactive, KubeconfigEntry cluster) throws SpiException {
-    String command =
-        exec.text("command").orElseThrow(() -> exec.error("command is not set"));
+    String command = exec.text("command").orElseThrow(() -> exec.error("command is not set"));
     List<String> commandLine = new ArrayList<>();
     // A command without a slash is searched in PATH.
     boolean isPath = command.indexOf('/') >= 0 || command.indexOf(File.separatorChar) >= 0;

@@ -20,31 +20,35 @@ final class ClusterCommandTable {
   static List<CommandDefinition> maintenance() {
     return List.of(
         command(
-            "status",
-            "Show the status of a running server, its store and the cluster members.",
-            CommandSettings.CLIENT,
-            StatusCommand::status,
-            FormatFlag.PARAMETER)
+                "status",
+                "Show the status of a running server, its store and the cluster members.",
+                CommandSettings.CLIENT,
+                StatusCommand::status,
+                FormatFlag.PARAMETER)
             .withExample("Show the status of the local server", "binnacle status")
-            .withExample("Get the status of a remote server as JSON", "binnacle status --kubeconfig admin.kubeconfig -o json"),
+            .withExample(
+                "Get the status of a remote server as JSON",
+                "binnacle status --kubeconfig admin.kubeconfig -o json"),
         command(
-            "defragment",
-            "Release unused disk space in a running server's store.",
-            CommandSettings.CLIENT,
-            (configuration, _, environment) ->
-                StatusCommand.defragment(configuration, environment))
+                "defragment",
+                "Release unused disk space in a running server's store.",
+                CommandSettings.CLIENT,
+                (configuration, _, environment) ->
+                    StatusCommand.defragment(configuration, environment))
             .withExample("Defragment the local server", "binnacle defragment"),
         group(
             "secrets",
             "Manage encryption at rest.",
             List.of(
                 command(
-                    "reencrypt",
-                    "Re-encrypt all stored objects with the current key. Also removes their earlier values from the files of all servers.",
-                    CommandSettings.CLIENT,
-                    (configuration, _, environment) ->
-                        ReencryptCommand.run(configuration, environment))
-                    .withExample("Re-encrypt after a key rotation", "binnacle secrets reencrypt"))));
+                        "reencrypt",
+                        "Re-encrypt all stored objects with the current key. Also removes their"
+                            + " earlier values from the files of all servers.",
+                        CommandSettings.CLIENT,
+                        (configuration, _, environment) ->
+                            ReencryptCommand.run(configuration, environment))
+                    .withExample(
+                        "Re-encrypt after a key rotation", "binnacle secrets reencrypt"))));
   }
 
   static CommandDefinition member() {
@@ -53,42 +57,48 @@ final class ClusterCommandTable {
         "List, add and remove cluster members.",
         List.of(
             command(
-                "list",
-                "List the cluster members. Prints each member's name, role, address, applied index, lag and version. The lag is \"unreachable\" if the member does not respond.",
-                CommandSettings.CLIENT,
-                MemberCommands::list,
-                FormatFlag.PARAMETER)
+                    "list",
+                    "List the cluster members. Prints each member's name, role, address, applied"
+                        + " index, lag and version. The lag is \"unreachable\" if the member does"
+                        + " not respond.",
+                    CommandSettings.CLIENT,
+                    MemberCommands::list,
+                    FormatFlag.PARAMETER)
                 .withExample("List the members", "binnacle member list")
                 .withExample("List the members as JSON", "binnacle member list -o json"),
             command(
-                "promote",
-                "Promote a learner to a voter. The learner must have caught up with the leader.",
-                CommandSettings.CLIENT,
-                MemberCommands::promote,
-                MemberCommands.NAME)
+                    "promote",
+                    "Promote a learner to a voter. The learner must have caught up with the"
+                        + " leader.",
+                    CommandSettings.CLIENT,
+                    MemberCommands::promote,
+                    MemberCommands.NAME)
                 .withExample("Promote member d", "binnacle member promote d"),
             command(
-                "remove",
-                "Remove a member permanently.",
-                CommandSettings.CLIENT,
-                MemberCommands::remove,
-                MemberCommands.NAME)
+                    "remove",
+                    "Remove a member permanently.",
+                    CommandSettings.CLIENT,
+                    MemberCommands::remove,
+                    MemberCommands.NAME)
                 .withExample("Remove member c", "binnacle member remove c"),
             command(
-                "move-leader",
-                "Transfer leadership to another voter.",
-                CommandSettings.CLIENT,
-                MemberCommands::moveLeader,
-                MemberCommands.NAME)
+                    "move-leader",
+                    "Transfer leadership to another voter.",
+                    CommandSettings.CLIENT,
+                    MemberCommands::moveLeader,
+                    MemberCommands.NAME)
                 .withExample("Make member b the leader", "binnacle member move-leader b"),
             command(
-                "token",
-                "Create a join token for a new member. Prints the token and the hash of the cluster CA on one line: TOKEN sha256:HASH.",
-                CommandSettings.CLIENT,
-                new JoinTokenCommand(Clock.systemUTC(), new SecureRandom()),
-                JoinTokenCommand.TTL)
+                    "token",
+                    "Create a join token for a new member. Prints the token and the hash of the"
+                        + " cluster CA on one line: TOKEN sha256:HASH.",
+                    CommandSettings.CLIENT,
+                    new JoinTokenCommand(Clock.systemUTC(), new SecureRandom()),
+                    JoinTokenCommand.TTL)
                 .withExample("Create a token that is valid for an hour", "binnacle member token")
-                .withExample("Create a token that is valid for ten minutes", "binnacle member token --ttl 10m")));
+                .withExample(
+                    "Create a token that is valid for ten minutes",
+                    "binnacle member token --ttl 10m")));
   }
 
   static CommandDefinition logLevel() {
@@ -97,27 +107,29 @@ final class ClusterCommandTable {
         "Show or change the log levels of a running server.",
         List.of(
             command(
-                "list",
-                "Show the default log level and the loggers that override it.",
-                CommandSettings.CLIENT,
-                (configuration, _, environment) ->
-                    LogLevelCommands.list(configuration, environment))
+                    "list",
+                    "Show the default log level and the loggers that override it.",
+                    CommandSettings.CLIENT,
+                    (configuration, _, environment) ->
+                        LogLevelCommands.list(configuration, environment))
                 .withExample("Show the log levels", "binnacle log-level list"),
             command(
-                "set",
-                "Set the default log level, or one logger's level, until the server stops.",
-                CommandSettings.CLIENT,
-                LogLevelCommands::set,
-                LogLevelCommands.LEVEL,
-                LogLevelCommands.LOGGER)
+                    "set",
+                    "Set the default log level, or one logger's level, until the server stops.",
+                    CommandSettings.CLIENT,
+                    LogLevelCommands::set,
+                    LogLevelCommands.LEVEL,
+                    LogLevelCommands.LOGGER)
                 .withExample("Enable debug logging", "binnacle log-level set debug")
-                .withExample("Enable debug logging for Raft only", "binnacle log-level set debug --logger raft"),
+                .withExample(
+                    "Enable debug logging for Raft only",
+                    "binnacle log-level set debug --logger raft"),
             command(
-                "reset",
-                "Restore the startup log levels, or reset one logger to the default level.",
-                CommandSettings.CLIENT,
-                LogLevelCommands::reset,
-                LogLevelCommands.LOGGER)
+                    "reset",
+                    "Restore the startup log levels, or reset one logger to the default level.",
+                    CommandSettings.CLIENT,
+                    LogLevelCommands::reset,
+                    LogLevelCommands.LOGGER)
                 .withExample("Restore all levels", "binnacle log-level reset")
                 .withExample("Reset one logger", "binnacle log-level reset --logger raft")));
   }

@@ -184,9 +184,7 @@ final class CommandParser {
 
   private static ParseResult innermost(ParseResult parsed) {
     ParseResult inner = parsed;
-    while (inner.hasSubcommand()
-        && !isHelpRequested(inner)
-        && !inner.isVersionHelpRequested()) {
+    while (inner.hasSubcommand() && !isHelpRequested(inner) && !inner.isVersionHelpRequested()) {
       inner = inner.subcommand();
     }
     return inner;

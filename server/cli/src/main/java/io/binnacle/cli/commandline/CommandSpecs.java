@@ -29,10 +29,7 @@ final class CommandSpecs {
 
   static void addSettings(CommandSpec spec, CommandSettings listedSettings) {
     spec.addOption(
-        OptionSpec.builder(SettingFlags.CONFIG)
-            .paramLabel("FILE")
-            .type(String.class)
-            .build());
+        OptionSpec.builder(SettingFlags.CONFIG).paramLabel("FILE").type(String.class).build());
     for (Setting setting : Setting.values()) {
       boolean hidden = !listedSettings.lists(setting);
       spec.addOption(option(setting, hidden));
@@ -41,17 +38,10 @@ final class CommandSpecs {
   }
 
   private static void addHelp(CommandSpec spec) {
-    spec.addOption(
-        OptionSpec.builder("-h", "--help")
-            .usageHelp(true)
-            .type(boolean.class)
-            .build());
+    spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).type(boolean.class).build());
     spec.addOption(OptionSpec.builder(HELP_ALL).help(true).type(boolean.class).build());
     spec.addOption(
-        OptionSpec.builder("-V", "--version")
-            .versionHelp(true)
-            .type(boolean.class)
-            .build());
+        OptionSpec.builder("-V", "--version").versionHelp(true).type(boolean.class).build());
   }
 
   private static void addParameter(CommandSpec spec, Parameter parameter) {
@@ -79,9 +69,7 @@ final class CommandSpecs {
 
   private static OptionSpec option(Setting setting, boolean hidden) {
     OptionSpec.Builder option =
-        OptionSpec.builder(setting.flag())
-            .hidden(hidden)
-            .type(String.class);
+        OptionSpec.builder(setting.flag()).hidden(hidden).type(String.class);
     if (setting.kind() == Setting.Kind.BOOLEAN) {
       return option.arity("0..1").paramLabel("true|false").fallbackValue("true").build();
     }

@@ -35,54 +35,67 @@ final class CommandTable {
     all.addAll(tools());
     all.add(
         CommandDefinition.withoutSettings(
-            "version",
-            "Print the versions of Binnacle, the Kubernetes API, the SPI and Java.",
-            (_, _, environment) -> VersionCommand.run(environment))
+                "version",
+                "Print the versions of Binnacle, the Kubernetes API, the SPI and Java.",
+                (_, _, environment) -> VersionCommand.run(environment))
             .withExample("Print the versions", "binnacle version"));
     all.add(
         command(
-            "completion",
-            "Print a shell completion script.",
-            CommandSettings.NONE,
-            new CompletionCommand(completeParser),
-            CompletionCommand.SHELL)
-            .withExample("Enable completion in the current shell", "source <(binnacle completion bash)"));
-    return group(PROGRAM, "Binnacle is a Kubernetes control plane in one Java jar.", List.copyOf(all));
+                "completion",
+                "Print a shell completion script.",
+                CommandSettings.NONE,
+                new CompletionCommand(completeParser),
+                CompletionCommand.SHELL)
+            .withExample(
+                "Enable completion in the current shell", "source <(binnacle completion bash)"));
+    return group(
+        PROGRAM, "Binnacle is a Kubernetes control plane in one Java jar.", List.copyOf(all));
   }
 
   private static List<CommandDefinition> servers(ServerStarter starter) {
     return List.of(
         command(
-            "dev",
-            "Run a single server with controllers, a scheduler and a hollow node. This is the default command.",
-            CommandSettings.SINGLE_SERVER,
-            new DevCommand(starter))
-            .withExample("Start a local cluster that keeps its data in ./binnacle-data", "binnacle dev")
-            .withExample("Start a throwaway API server on a free port", "binnacle dev --ephemeral --secure-port 0"),
+                "dev",
+                "Run a single server with controllers, a scheduler and a hollow node. This is the"
+                    + " default command.",
+                CommandSettings.SINGLE_SERVER,
+                new DevCommand(starter))
+            .withExample(
+                "Start a local cluster that keeps its data in ./binnacle-data", "binnacle dev")
+            .withExample(
+                "Start a throwaway API server on a free port",
+                "binnacle dev --ephemeral --secure-port 0"),
         command(
-            "server",
-            "Run a member of a highly available (HA) cluster.",
-            CommandSettings.CLUSTER_NODE,
-            new ServerCommand(starter))
-            .withExample("Create a cluster", "binnacle server --name a --init --bind-address 10.0.0.1")
-            .withExample("Join it with the output of \"binnacle member token\"", "binnacle server --name b --bind-address 10.0.0.2 --join URL --token TOKEN --ca-hash HASH"));
+                "server",
+                "Run a member of a highly available (HA) cluster.",
+                CommandSettings.CLUSTER_NODE,
+                new ServerCommand(starter))
+            .withExample(
+                "Create a cluster", "binnacle server --name a --init --bind-address 10.0.0.1")
+            .withExample(
+                "Join it with the output of \"binnacle member token\"",
+                "binnacle server --name b --bind-address 10.0.0.2 --join URL --token TOKEN"
+                    + " --ca-hash HASH"));
   }
 
   private static List<CommandDefinition> tools() {
     return List.of(
         command(
-            "plugins",
-            "List the plugins and their extensions. Shows each plugin's version and source, which extensions are active, and which plugins failed to load.",
-            CommandSettings.PLUGINS,
-            (configuration, _, environment) -> PluginsCommand.run(configuration, environment))
+                "plugins",
+                "List the plugins and their extensions. Shows each plugin's version and source,"
+                    + " which extensions are active, and which plugins failed to load.",
+                CommandSettings.PLUGINS,
+                (configuration, _, environment) -> PluginsCommand.run(configuration, environment))
             .withExample("List the plugins", "binnacle plugins")
-            .withExample("Load plugins from another directory", "binnacle plugins --plugins-dir /opt/binnacle/plugins"),
+            .withExample(
+                "Load plugins from another directory",
+                "binnacle plugins --plugins-dir /opt/binnacle/plugins"),
         command(
-            "envtest-assets",
-            "Create a KUBEBUILDER_ASSETS directory that makes envtest run Binnacle.",
-            CommandSettings.NONE,
-            EnvtestAssetsCommand::run,
-            EnvtestAssetsCommand.FOLDER)
+                "envtest-assets",
+                "Create a KUBEBUILDER_ASSETS directory that makes envtest run Binnacle.",
+                CommandSettings.NONE,
+                EnvtestAssetsCommand::run,
+                EnvtestAssetsCommand.FOLDER)
             .withExample("Write the assets to bin/envtest", "binnacle envtest-assets bin/envtest"));
   }
 
@@ -92,20 +105,27 @@ final class CommandTable {
         "Print or validate the configuration.",
         List.of(
             command(
-                "print",
-                "Print the effective configuration and the source of each value.",
-                CommandSettings.ALL,
-                (configuration, _, environment) ->
-                    ConfigCommands.print(configuration, environment))
-                .withExample("Print the configuration", "binnacle config print --config binnacle.yaml")
-                .withExample("Turn flags into a configuration file", "binnacle config print --secure-port 7443 --nodes 3 > binnacle.yaml"),
+                    "print",
+                    "Print the effective configuration and the source of each value.",
+                    CommandSettings.ALL,
+                    (configuration, _, environment) ->
+                        ConfigCommands.print(configuration, environment))
+                .withExample(
+                    "Print the configuration", "binnacle config print --config binnacle.yaml")
+                .withExample(
+                    "Turn flags into a configuration file",
+                    "binnacle config print --secure-port 7443 --nodes 3 > binnacle.yaml"),
             command(
-                "check",
-                "Validate the configuration, including plugin sections, without starting a server.",
-                CommandSettings.ALL,
-                (configuration, _, environment) ->
-                    ConfigCommands.check(configuration, environment))
-                .withExample("Validate a configuration file", "binnacle config check --config binnacle.yaml")
-                .withExample("Validate it with an overriding flag", "binnacle config check --config binnacle.yaml --secure-port 7443")));
+                    "check",
+                    "Validate the configuration, including plugin sections, without starting a"
+                        + " server.",
+                    CommandSettings.ALL,
+                    (configuration, _, environment) ->
+                        ConfigCommands.check(configuration, environment))
+                .withExample(
+                    "Validate a configuration file", "binnacle config check --config binnacle.yaml")
+                .withExample(
+                    "Validate it with an overriding flag",
+                    "binnacle config check --config binnacle.yaml --secure-port 7443")));
   }
 }

@@ -14,7 +14,8 @@ import picocli.CommandLine;
 
 /// Prints the script with which a shell completes commands and flags.
 final class CompletionCommand implements Command {
-  static final Parameter SHELL = Parameter.positional("SHELL", "Shell to complete for: bash or zsh.");
+  static final Parameter SHELL =
+      Parameter.positional("SHELL", "Shell to complete for: bash or zsh.");
 
   /// picocli writes one script for both.
   private static final List<String> SHELLS = List.of("bash", "zsh");
@@ -32,7 +33,8 @@ final class CompletionCommand implements Command {
     String shell = arguments.get(SHELL.name());
     if (!SHELLS.contains(shell)) {
       throw new ConfigurationException(
-          SHELL.name(), "\"" + shell + "\" is not supported; use one of: " + String.join(", ", SHELLS));
+          SHELL.name(),
+          "\"" + shell + "\" is not supported; use one of: " + String.join(", ", SHELLS));
     }
     CommandLine root = commands.get();
     environment.out().print(AutoComplete.bash(root.getCommandName(), root));

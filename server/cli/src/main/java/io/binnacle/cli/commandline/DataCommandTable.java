@@ -22,31 +22,37 @@ final class DataCommandTable {
   static List<CommandDefinition> backups() {
     return List.of(
         command(
-            "backup",
-            "Back up a running server.",
-            CommandSettings.CLIENT,
-            BackupCommand::run,
-            Parameter.positional(BackupCommand.FILE, "Backup file to write; \"-\" means standard output."),
-            BackupKeyFlag.PARAMETER)
+                "backup",
+                "Back up a running server.",
+                CommandSettings.CLIENT,
+                BackupCommand::run,
+                Parameter.positional(
+                    BackupCommand.FILE, "Backup file to write; \"-\" means standard output."),
+                BackupKeyFlag.PARAMETER)
             .withExample("Write a backup", "binnacle backup cluster.backup")
-            .withExample("Write an encrypted backup", "binnacle backup cluster.backup --key-file backup.key"),
+            .withExample(
+                "Write an encrypted backup",
+                "binnacle backup cluster.backup --key-file backup.key"),
         command(
-            "restore",
-            "Restore a backup into an empty data directory.",
-            CommandSettings.OFFLINE_STORE,
-            RestoreCommand::run,
-            Parameter.positional(BackupCommand.FILE, "Backup file to restore."),
-            RestoreCommand.BUMP_PARAMETER,
-            BackupKeyFlag.PARAMETER)
+                "restore",
+                "Restore a backup into an empty data directory.",
+                CommandSettings.OFFLINE_STORE,
+                RestoreCommand::run,
+                Parameter.positional(BackupCommand.FILE, "Backup file to restore."),
+                RestoreCommand.BUMP_PARAMETER,
+                BackupKeyFlag.PARAMETER)
             .withExample("Restore a backup", "binnacle restore cluster.backup --data-dir restored")
-            .withExample("Restore an encrypted backup", "binnacle restore cluster.backup --data-dir restored --key-file backup.key"),
+            .withExample(
+                "Restore an encrypted backup",
+                "binnacle restore cluster.backup --data-dir restored --key-file backup.key"),
         command(
-            "verify",
-            "Check the integrity of a backup or of a stopped server's data directory.",
-            CommandSettings.OFFLINE_STORE,
-            VerifyCommand::run,
-            Parameter.positional(VerifyCommand.SUBJECT, "Backup file or data directory to verify."),
-            BackupKeyFlag.PARAMETER)
+                "verify",
+                "Check the integrity of a backup or of a stopped server's data directory.",
+                CommandSettings.OFFLINE_STORE,
+                VerifyCommand::run,
+                Parameter.positional(
+                    VerifyCommand.SUBJECT, "Backup file or data directory to verify."),
+                BackupKeyFlag.PARAMETER)
             .withExample("Verify a backup", "binnacle verify cluster.backup")
             .withExample("Verify a data directory", "binnacle verify binnacle-data"));
   }
@@ -55,38 +61,47 @@ final class DataCommandTable {
   static List<CommandDefinition> moves() {
     return List.of(
         command(
-            "migrate",
-            "Migrate a stopped server's data to another store.",
-            CommandSettings.STOPPED_STORE,
-            MigrateCommand::run,
-            MigrateCommand.TO)
+                "migrate",
+                "Migrate a stopped server's data to another store.",
+                CommandSettings.STOPPED_STORE,
+                MigrateCommand::run,
+                MigrateCommand.TO)
             .withExample("Migrate to the replicated store", "binnacle migrate --to raft-mapdb")
-            .withExample("Migrate another data directory to H2", "binnacle migrate --to h2 --data-dir /var/lib/binnacle"),
+            .withExample(
+                "Migrate another data directory to H2",
+                "binnacle migrate --to h2 --data-dir /var/lib/binnacle"),
         command(
-            "recover",
-            "Recover from permanent quorum loss. Turns one stopped member into a new cluster. Without --confirm, it only prints a report.",
-            CommandSettings.STOPPED_STORE,
-            RecoverCommand::run,
-            RecoverCommand.PARAMETERS)
+                "recover",
+                "Recover from permanent quorum loss. Turns one stopped member into a new cluster."
+                    + " Without --confirm, it only prints a report.",
+                CommandSettings.STOPPED_STORE,
+                RecoverCommand::run,
+                RecoverCommand.PARAMETERS)
             .withExample("Show the member's state and the confirmation code", "binnacle recover")
             .withExample("Recover the cluster from this member", "binnacle recover --confirm CODE"),
         command(
-            "import",
-            "Import an etcd snapshot into an empty data directory. With --store-only, all keys are imported unchanged, including those below /registry/.",
-            CommandSettings.IMPORT,
-            new ImportCommand(Clock.systemUTC(), new SecureRandom()),
-            ImportCommand.PARAMETERS)
-            .withExample("Import a kubeadm cluster with its CAs and keys", "binnacle import --etcd-snapshot snapshot.db --pki /etc/kubernetes/pki")
-            .withExample("Import an etcd that is not used by Kubernetes", "binnacle import --etcd-snapshot snapshot.db --store-only"),
+                "import",
+                "Import an etcd snapshot into an empty data directory. With --store-only, all keys"
+                    + " are imported unchanged, including those below /registry/.",
+                CommandSettings.IMPORT,
+                new ImportCommand(Clock.systemUTC(), new SecureRandom()),
+                ImportCommand.PARAMETERS)
+            .withExample(
+                "Import a kubeadm cluster with its CAs and keys",
+                "binnacle import --etcd-snapshot snapshot.db --pki /etc/kubernetes/pki")
+            .withExample(
+                "Import an etcd that is not used by Kubernetes",
+                "binnacle import --etcd-snapshot snapshot.db --store-only"),
         command(
-            "export",
-            "Export a running server or a backup as an etcd snapshot.",
-            CommandSettings.CLIENT,
-            ExportCommand::run,
-            Parameter.positional(BackupCommand.FILE, "Snapshot file to write."),
-            ExportCommand.BACKUP,
-            BackupKeyFlag.PARAMETER)
+                "export",
+                "Export a running server or a backup as an etcd snapshot.",
+                CommandSettings.CLIENT,
+                ExportCommand::run,
+                Parameter.positional(BackupCommand.FILE, "Snapshot file to write."),
+                ExportCommand.BACKUP,
+                BackupKeyFlag.PARAMETER)
             .withExample("Export the local server", "binnacle export snapshot.db")
-            .withExample("Convert a backup", "binnacle export snapshot.db --backup cluster.backup"));
+            .withExample(
+                "Convert a backup", "binnacle export snapshot.db --backup cluster.backup"));
   }
 }

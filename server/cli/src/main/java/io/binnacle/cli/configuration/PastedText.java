@@ -18,7 +18,8 @@ final class PastedText {
         return Optional.of("line " + (i + 1) + " is a Markdown code fence");
       }
       if (lines.get(i).indexOf(NO_BREAK_SPACE) >= 0) {
-        return Optional.of("line " + (i + 1) + " has a no-break space, which YAML does not treat as whitespace");
+        return Optional.of(
+            "line " + (i + 1) + " has a no-break space, which YAML does not treat as whitespace");
       }
     }
     return Optional.empty();

@@ -32,33 +32,33 @@ public enum Setting {
       Kind.PATH,
       "",
       "FILE",
-      "Serving certificate, followed by its intermediate CAs. If unset, the cluster CA issues one."),
-  TLS_PRIVATE_KEY_FILE(
-      Topic.TLS,
-      Kind.PATH,
-      "",
-      "FILE",
-      "Private key for --tls-cert-file."),
+      "Serving certificate, followed by its intermediate CAs. If unset, the cluster CA issues"
+          + " one."),
+  TLS_PRIVATE_KEY_FILE(Topic.TLS, Kind.PATH, "", "FILE", "Private key for --tls-cert-file."),
   TLS_SNI_CERT_KEY(
       Topic.TLS,
       Kind.REPEATED,
       "",
       "CERT,KEY[:NAMES]",
-      "Certificate and key for clients that request one of NAMES through SNI, such as *.example.com. NAMES defaults to the names in the certificate."),
+      "Certificate and key for clients that request one of NAMES through SNI, such as"
+          + " *.example.com. NAMES defaults to the names in the certificate."),
   STORE(
       Topic.GENERAL,
       Prominence.COMMON,
       Kind.TEXT,
       "raft-mapdb",
       "NAME",
-      "Store: raft-mapdb, h2, memory or a plugin's. If unset, a data directory keeps its existing store, and --ephemeral uses memory."),
+      "Store: raft-mapdb, h2, memory or a plugin's. If unset, a data directory keeps its existing"
+          + " store, and --ephemeral uses memory."),
   ADVERTISE_ADDRESS(
       Topic.NETWORKING,
       Prominence.COMMON,
       Kind.HOST,
       "",
       "ADDRESS",
-      "Name or address that clients and other members connect to. It appears in the certificates and the kubeconfig. Defaults to the bind address; the server command requires it with a wildcard bind address."),
+      "Name or address that clients and other members connect to. It appears in the certificates"
+          + " and the kubeconfig. Defaults to the bind address; the server command requires it with"
+          + " a wildcard bind address."),
   TLS_SAN(
       Topic.NETWORKING,
       Prominence.COMMON,
@@ -93,7 +93,8 @@ public enum Setting {
       Kind.TEXT,
       "",
       "URL",
-      "Join the cluster of the server at https://HOST:PORT. Requires --token and --ca-hash, and a store that is replicated or shared. Ignored once the data directory contains data."),
+      "Join the cluster of the server at https://HOST:PORT. Requires --token and --ca-hash, and a"
+          + " store that is replicated or shared. Ignored once the data directory contains data."),
   TOKEN(
       Topic.CLUSTER,
       Prominence.COMMON,
@@ -120,19 +121,23 @@ public enum Setting {
       Kind.BOOLEAN,
       "false",
       "",
-      "Delete all data at shutdown. Uses a temporary directory unless --data-dir is set, and rejects a directory that contains anything else. Not allowed with the server command."),
+      "Delete all data at shutdown. Uses a temporary directory unless --data-dir is set, and"
+          + " rejects a directory that contains anything else. Not allowed with the server"
+          + " command."),
   PLUGINS_DIR(
       Topic.GENERAL,
       Kind.PATH,
       "",
       "DIR",
-      "Directory to load plugins from. Defaults to plugins/ next to the jar, if it exists. Other users must not be able to modify it."),
+      "Directory to load plugins from. Defaults to plugins/ next to the jar, if it exists. Other"
+          + " users must not be able to modify it."),
   AUTHENTICATORS(
       Topic.AUTHENTICATION,
       Kind.LIST,
       "",
       "NAMES",
-      "Authenticators to try, in order. Defaults to client-certificate and service-account. Other authentication flags add their own authenticators."),
+      "Authenticators to try, in order. Defaults to client-certificate and service-account. Other"
+          + " authentication flags add their own authenticators."),
   TOKEN_AUTH_FILE(
       Topic.AUTHENTICATION,
       Kind.PATH,
@@ -168,7 +173,8 @@ public enum Setting {
       Kind.PATH,
       "",
       "FILE",
-      "AuthenticationConfiguration file for JWT issuers and anonymous access. Cannot be combined with the OIDC flags."),
+      "AuthenticationConfiguration file for JWT issuers and anonymous access. Cannot be combined"
+          + " with the OIDC flags."),
   OIDC_ISSUER_URL(
       Topic.OIDC,
       Kind.TEXT,
@@ -176,11 +182,7 @@ public enum Setting {
       "URL",
       "HTTPS URL of the OpenID Connect (OIDC) provider. Requires --oidc-client-id."),
   OIDC_CLIENT_ID(
-      Topic.OIDC,
-      Kind.TEXT,
-      "",
-      "ID",
-      "Client ID that tokens must have as their audience."),
+      Topic.OIDC, Kind.TEXT, "", "ID", "Client ID that tokens must have as their audience."),
   OIDC_CA_FILE(
       Topic.OIDC,
       Kind.PATH,
@@ -188,41 +190,20 @@ public enum Setting {
       "FILE",
       "CA bundle for the provider's certificate. Defaults to Java's trusted CAs."),
   OIDC_USERNAME_CLAIM(
-      Topic.OIDC,
-      Kind.TEXT,
-      "",
-      "CLAIM",
-      "Claim to use as the username. Defaults to \"sub\"."),
+      Topic.OIDC, Kind.TEXT, "", "CLAIM", "Claim to use as the username. Defaults to \"sub\"."),
   OIDC_USERNAME_PREFIX(
       Topic.OIDC,
       Kind.TEXT,
       "",
       "PREFIX",
-      "Prefix for usernames; \"-\" disables it. Defaults to the issuer URL followed by \"#\", or to no prefix if the username claim is \"email\"."),
-  OIDC_GROUPS_CLAIM(
-      Topic.OIDC,
-      Kind.TEXT,
-      "",
-      "CLAIM",
-      "Claim to use as the user's groups."),
-  OIDC_GROUPS_PREFIX(
-      Topic.OIDC,
-      Kind.TEXT,
-      "",
-      "PREFIX",
-      "Prefix for group names."),
+      "Prefix for usernames; \"-\" disables it. Defaults to the issuer URL followed by \"#\", or to"
+          + " no prefix if the username claim is \"email\"."),
+  OIDC_GROUPS_CLAIM(Topic.OIDC, Kind.TEXT, "", "CLAIM", "Claim to use as the user's groups."),
+  OIDC_GROUPS_PREFIX(Topic.OIDC, Kind.TEXT, "", "PREFIX", "Prefix for group names."),
   OIDC_SIGNING_ALGS(
-      Topic.OIDC,
-      Kind.LIST,
-      "",
-      "NAMES",
-      "Accepted signing algorithms. Defaults to RS256."),
+      Topic.OIDC, Kind.LIST, "", "NAMES", "Accepted signing algorithms. Defaults to RS256."),
   OIDC_REQUIRED_CLAIM(
-      Topic.OIDC,
-      Kind.REPEATED,
-      "",
-      "CLAIM=VALUE",
-      "Claim and value that tokens must contain."),
+      Topic.OIDC, Kind.REPEATED, "", "CLAIM=VALUE", "Claim and value that tokens must contain."),
   AUTHENTICATION_TOKEN_WEBHOOK_CONFIG_FILE(
       Topic.AUTHENTICATION,
       Kind.PATH,
@@ -283,7 +264,9 @@ public enum Setting {
       Kind.LIST,
       "RBAC",
       "MODES",
-      "Authorizers; new HA clusters use Node,RBAC. They run in order. Choose from Node, RBAC, ABAC, Webhook, AlwaysAllow, AlwaysDeny and those of plugins. The default is Node,RBAC only for a cluster that was created with --init."),
+      "Authorizers; new HA clusters use Node,RBAC. They run in order. Choose from Node, RBAC, ABAC,"
+          + " Webhook, AlwaysAllow, AlwaysDeny and those of plugins. The default is Node,RBAC only"
+          + " for a cluster that was created with --init."),
   AUTHORIZATION_CONFIG(
       Topic.AUTHORIZATION,
       Kind.PATH,
@@ -331,7 +314,8 @@ public enum Setting {
       Kind.PATH,
       "",
       "FILE",
-      "Audit log file; \"-\" means standard output. The target of a symlink is rotated in its own directory. A device or pipe is not rotated."),
+      "Audit log file; \"-\" means standard output. The target of a symlink is rotated in its own"
+          + " directory. A device or pipe is not rotated."),
   AUDIT_LOG_MAXSIZE(
       Topic.AUDIT,
       Kind.NUMBER,
@@ -351,11 +335,7 @@ public enum Setting {
       "DAYS",
       "How long to keep rotated log files; 0 means no limit."),
   AUDIT_LOG_COMPRESS(
-      Topic.AUDIT,
-      Kind.BOOLEAN,
-      "false",
-      "",
-      "Compress rotated log files with gzip."),
+      Topic.AUDIT, Kind.BOOLEAN, "false", "", "Compress rotated log files with gzip."),
   AUDIT_LOG_FORMAT(
       Topic.AUDIT,
       Kind.TEXT,
@@ -367,7 +347,8 @@ public enum Setting {
       Kind.TEXT,
       "blocking",
       "MODE",
-      "Delivery mode: batch (asynchronous), blocking (requests wait for their events) or blocking-strict (requests also fail if they cannot be recorded)."),
+      "Delivery mode: batch (asynchronous), blocking (requests wait for their events) or"
+          + " blocking-strict (requests also fail if they cannot be recorded)."),
   AUDIT_LOG_BATCH_BUFFER_SIZE(
       Topic.AUDIT,
       Kind.COUNT,
@@ -387,11 +368,7 @@ public enum Setting {
       "DURATION",
       "In batch mode, how long to wait for a batch to fill."),
   AUDIT_LOG_BATCH_THROTTLE_ENABLE(
-      Topic.AUDIT,
-      Kind.BOOLEAN,
-      "false",
-      "",
-      "In batch mode, limit the rate of batches."),
+      Topic.AUDIT, Kind.BOOLEAN, "false", "", "In batch mode, limit the rate of batches."),
   AUDIT_LOG_BATCH_THROTTLE_QPS(
       Topic.AUDIT,
       Kind.RATE,
@@ -411,11 +388,7 @@ public enum Setting {
       "",
       "Remove the request and response objects from oversized events."),
   AUDIT_LOG_TRUNCATE_MAX_EVENT_SIZE(
-      Topic.AUDIT,
-      Kind.COUNT,
-      "102400",
-      "BYTES",
-      "Event size above which an event is truncated."),
+      Topic.AUDIT, Kind.COUNT, "102400", "BYTES", "Event size above which an event is truncated."),
   AUDIT_LOG_TRUNCATE_MAX_BATCH_SIZE(
       Topic.AUDIT,
       Kind.COUNT,
@@ -429,11 +402,7 @@ public enum Setting {
       "VERSION",
       "API version of the events. Only audit.k8s.io/v1 is supported."),
   AUDIT_WEBHOOK_CONFIG_FILE(
-      Topic.AUDIT,
-      Kind.PATH,
-      "",
-      "FILE",
-      "Kubeconfig of the webhook that receives audit events."),
+      Topic.AUDIT, Kind.PATH, "", "FILE", "Kubeconfig of the webhook that receives audit events."),
   AUDIT_WEBHOOK_INITIAL_BACKOFF(
       Topic.AUDIT,
       Kind.DURATION,
@@ -445,7 +414,8 @@ public enum Setting {
       Kind.TEXT,
       "batch",
       "MODE",
-      "Delivery mode: batch (asynchronous), blocking (requests wait for their events) or blocking-strict (requests also fail if they cannot be recorded)."),
+      "Delivery mode: batch (asynchronous), blocking (requests wait for their events) or"
+          + " blocking-strict (requests also fail if they cannot be recorded)."),
   AUDIT_WEBHOOK_BATCH_BUFFER_SIZE(
       Topic.AUDIT,
       Kind.COUNT,
@@ -465,11 +435,7 @@ public enum Setting {
       "DURATION",
       "In batch mode, how long to wait for a batch to fill."),
   AUDIT_WEBHOOK_BATCH_THROTTLE_ENABLE(
-      Topic.AUDIT,
-      Kind.BOOLEAN,
-      "true",
-      "",
-      "In batch mode, limit the rate of batches."),
+      Topic.AUDIT, Kind.BOOLEAN, "true", "", "In batch mode, limit the rate of batches."),
   AUDIT_WEBHOOK_BATCH_THROTTLE_QPS(
       Topic.AUDIT,
       Kind.RATE,
@@ -489,11 +455,7 @@ public enum Setting {
       "",
       "Remove the request and response objects from oversized events."),
   AUDIT_WEBHOOK_TRUNCATE_MAX_EVENT_SIZE(
-      Topic.AUDIT,
-      Kind.COUNT,
-      "102400",
-      "BYTES",
-      "Event size above which an event is truncated."),
+      Topic.AUDIT, Kind.COUNT, "102400", "BYTES", "Event size above which an event is truncated."),
   AUDIT_WEBHOOK_TRUNCATE_MAX_BATCH_SIZE(
       Topic.AUDIT,
       Kind.COUNT,
@@ -506,12 +468,7 @@ public enum Setting {
       "audit.k8s.io/v1",
       "VERSION",
       "API version of the events. Only audit.k8s.io/v1 is supported."),
-  AUDIT_SINKS(
-      Topic.AUDIT,
-      Kind.LIST,
-      "",
-      "NAMES",
-      "Audit sinks from plugins to send events to."),
+  AUDIT_SINKS(Topic.AUDIT, Kind.LIST, "", "NAMES", "Audit sinks from plugins to send events to."),
   ENABLE_ADMISSION_PLUGINS(
       Topic.ADMISSION,
       Kind.LIST,
@@ -519,11 +476,7 @@ public enum Setting {
       "NAMES",
       "Admission plugins to enable in addition to the defaults."),
   DISABLE_ADMISSION_PLUGINS(
-      Topic.ADMISSION,
-      Kind.LIST,
-      "",
-      "NAMES",
-      "Default admission plugins to disable."),
+      Topic.ADMISSION, Kind.LIST, "", "NAMES", "Default admission plugins to disable."),
   ADMISSION_CONTROL_CONFIG_FILE(
       Topic.ADMISSION,
       Kind.PATH,
@@ -536,7 +489,8 @@ public enum Setting {
       Kind.LIST,
       "",
       "NAMES",
-      "Controllers to run: * (the defaults), NAME, -NAME or -* (none). NAME enables a controller and -NAME disables it. Defaults to *, or to none with --ephemeral."),
+      "Controllers to run: * (the defaults), NAME, -NAME or -* (none). NAME enables a controller"
+          + " and -NAME disables it. Defaults to *, or to none with --ephemeral."),
   SCHEDULER(
       Topic.CONTROLLERS,
       Prominence.COMMON,
@@ -550,43 +504,41 @@ public enum Setting {
       Kind.NUMBER,
       "",
       "N",
-      "Number of hollow (simulated) nodes. Defaults to 1 for dev, and to 0 for server or with --ephemeral."),
+      "Number of hollow (simulated) nodes. Defaults to 1 for dev, and to 0 for server or with"
+          + " --ephemeral."),
   MAX_REQUESTS_INFLIGHT(
-      Topic.FLOW_CONTROL,
-      Kind.NUMBER,
-      "400",
-      "N",
-      "Maximum number of concurrent read requests."),
+      Topic.FLOW_CONTROL, Kind.NUMBER, "400", "N", "Maximum number of concurrent read requests."),
   MAX_MUTATING_REQUESTS_INFLIGHT(
-      Topic.FLOW_CONTROL,
-      Kind.NUMBER,
-      "200",
-      "N",
-      "Maximum number of concurrent write requests."),
+      Topic.FLOW_CONTROL, Kind.NUMBER, "200", "N", "Maximum number of concurrent write requests."),
   ENABLE_PRIORITY_AND_FAIRNESS(
       Topic.FLOW_CONTROL,
       Kind.BOOLEAN,
       "true",
       "",
-      "Use API Priority and Fairness to share the sum of both limits among clients. If false, each limit applies separately and excess requests are rejected."),
+      "Use API Priority and Fairness to share the sum of both limits among clients. If false, each"
+          + " limit applies separately and excess requests are rejected."),
   SERVICE_CLUSTER_IP_RANGE(
       Topic.NETWORKING,
       Kind.CIDR,
       "10.96.0.0/16",
       "CIDR[,CIDR]",
-      "IPv4 range, /12 to /30, for the cluster IPs of Services. For dual-stack, append an IPv6 range of /64 to /126: 10.96.0.0/16,fd00:10:96::/112. It becomes the ServiceCIDR \"kubernetes\"; you can add more ServiceCIDRs while the cluster runs."),
+      "IPv4 range, /12 to /30, for the cluster IPs of Services. For dual-stack, append an IPv6"
+          + " range of /64 to /126: 10.96.0.0/16,fd00:10:96::/112. It becomes the ServiceCIDR"
+          + " \"kubernetes\"; you can add more ServiceCIDRs while the cluster runs."),
   SERVICE_ACCOUNT_ISSUER(
       Topic.SERVICE_ACCOUNTS,
       Kind.LIST,
       "https://kubernetes.default.svc.cluster.local",
       "URLS",
-      "Issuers of service account tokens. New tokens use the first; tokens from all of them are accepted."),
+      "Issuers of service account tokens. New tokens use the first; tokens from all of them are"
+          + " accepted."),
   SERVICE_ACCOUNT_SIGNING_KEY_FILE(
       Topic.SERVICE_ACCOUNTS,
       Kind.PATH,
       "",
       "FILE",
-      "Private key that signs service account tokens. Defaults to pki/sa.key in the data directory."),
+      "Private key that signs service account tokens. Defaults to pki/sa.key in the data"
+          + " directory."),
   SERVICE_ACCOUNT_KEY_FILE(
       Topic.SERVICE_ACCOUNTS,
       Kind.REPEATED,
@@ -610,13 +562,15 @@ public enum Setting {
       Kind.DURATION,
       "1193046h28m16s", // 2^32 seconds, the most that the API allows.
       "DURATION",
-      "Maximum lifetime of a service account token, at least 1h. Longer requests are shortened, with a warning."),
+      "Maximum lifetime of a service account token, at least 1h. Longer requests are shortened,"
+          + " with a warning."),
   SERVICE_ACCOUNT_EXTEND_TOKEN_EXPIRATION(
       Topic.SERVICE_ACCOUNTS,
       Kind.BOOLEAN,
       "true",
       "",
-      "Extend the tokens that kubelets request for Pods to one year, for clients that never reload them."),
+      "Extend the tokens that kubelets request for Pods to one year, for clients that never reload"
+          + " them."),
   SERVICE_ACCOUNT_LOOKUP(
       Topic.SERVICE_ACCOUNTS,
       Kind.BOOLEAN,
@@ -634,37 +588,39 @@ public enum Setting {
       Kind.PATH,
       "",
       "FILE",
-      "CA bundle for kubelet serving certificates. If unset, they are not verified, as in kube-apiserver."),
+      "CA bundle for kubelet serving certificates. If unset, they are not verified, as in"
+          + " kube-apiserver."),
   KUBELET_CLIENT_CERTIFICATE(
       Topic.KUBELETS,
       Kind.PATH,
       "",
       "FILE",
-      "Client certificate for connecting to kubelets. Defaults to pki/apiserver-kubelet-client.crt in the data directory, which the cluster CA issues."),
+      "Client certificate for connecting to kubelets. Defaults to pki/apiserver-kubelet-client.crt"
+          + " in the data directory, which the cluster CA issues."),
   KUBELET_CLIENT_KEY(
-      Topic.KUBELETS,
-      Kind.PATH,
-      "",
-      "FILE",
-      "Private key for --kubelet-client-certificate."),
+      Topic.KUBELETS, Kind.PATH, "", "FILE", "Private key for --kubelet-client-certificate."),
   KUBECONFIG(
       Topic.GENERAL,
       Kind.PATH,
       "",
       "FILE",
-      "Kubeconfig for connecting to the server. Defaults to admin.kubeconfig in the data directory if it exists, and otherwise to the files in KUBECONFIG. A server does not write to this file."),
+      "Kubeconfig for connecting to the server. Defaults to admin.kubeconfig in the data directory"
+          + " if it exists, and otherwise to the files in KUBECONFIG. A server does not write to"
+          + " this file."),
   STORAGE_QUOTA(
       Topic.GENERAL,
       Kind.BYTES,
       "",
       "BYTES",
-      "Size at which the store stops accepting new data, such as 8Gi. 0 means no limit. The default depends on the heap size."),
+      "Size at which the store stops accepting new data, such as 8Gi. 0 means no limit. The default"
+          + " depends on the heap size."),
   ETCD_PORT(
       Topic.ETCD,
       Kind.PORT,
       "",
       "PORT",
-      "Enable the etcd API on this port; 0 picks a free port. Disabled by default, or 2379 with --store-only. The other etcd and Consul flags require the etcd API."),
+      "Enable the etcd API on this port; 0 picks a free port. Disabled by default, or 2379 with"
+          + " --store-only. The other etcd and Consul flags require the etcd API."),
   ETCD_BIND_ADDRESS(
       Topic.ETCD,
       Kind.HOST,
@@ -676,7 +632,8 @@ public enum Setting {
       Kind.BYTES,
       "",
       "BYTES",
-      "Size at which etcd clients can no longer add data; 0 means no limit. The default depends on the heap size."),
+      "Size at which etcd clients can no longer add data; 0 means no limit. The default depends on"
+          + " the heap size."),
   ETCD_PROGRESS_INTERVAL(
       Topic.ETCD,
       Kind.DURATION,
@@ -688,25 +645,29 @@ public enum Setting {
       Kind.PORT,
       "",
       "PORT",
-      "Serve Consul blocking queries for the etcd keys on this port; 0 picks a free port. Disabled by default."),
+      "Serve Consul blocking queries for the etcd keys on this port; 0 picks a free port. Disabled"
+          + " by default."),
   STORE_ONLY(
       Topic.ETCD,
       Kind.BOOLEAN,
       "false",
       "",
-      "Serve only the etcd API, without the Kubernetes API. Flags that configure the Kubernetes API, and --storage-quota, are rejected."),
+      "Serve only the etcd API, without the Kubernetes API. Flags that configure the Kubernetes"
+          + " API, and --storage-quota, are rejected."),
   ENCRYPT_SECRETS(
       Topic.ENCRYPTION,
       Kind.BOOLEAN,
       "false",
       "",
-      "Encrypt Secrets at rest with a key that is generated in the data directory. Cannot be combined with --encryption-provider-config."),
+      "Encrypt Secrets at rest with a key that is generated in the data directory. Cannot be"
+          + " combined with --encryption-provider-config."),
   ENCRYPTION_PROVIDER_CONFIG(
       Topic.ENCRYPTION,
       Kind.PATH,
       "",
       "FILE",
-      "EncryptionConfiguration file, as for kube-apiserver. It defines which resources are encrypted at rest, and how."),
+      "EncryptionConfiguration file, as for kube-apiserver. It defines which resources are"
+          + " encrypted at rest, and how."),
   ENCRYPTION_PROVIDER_CONFIG_AUTOMATIC_RELOAD(
       Topic.ENCRYPTION,
       Kind.BOOLEAN,
@@ -721,17 +682,8 @@ public enum Setting {
       "DIR",
       "Enable scheduled backups and write them to this directory."),
   BACKUP_INTERVAL(
-      Topic.BACKUPS,
-      Kind.DURATION,
-      "6h",
-      "DURATION",
-      "Time between scheduled backups."),
-  BACKUP_KEEP(
-      Topic.BACKUPS,
-      Kind.COUNT,
-      "7",
-      "COUNT",
-      "Number of scheduled backups to keep."),
+      Topic.BACKUPS, Kind.DURATION, "6h", "DURATION", "Time between scheduled backups."),
+  BACKUP_KEEP(Topic.BACKUPS, Kind.COUNT, "7", "COUNT", "Number of scheduled backups to keep."),
   BACKUP_KEY_FILE(
       Topic.BACKUPS,
       Kind.PATH,
@@ -739,11 +691,7 @@ public enum Setting {
       "FILE",
       "Key for encrypting scheduled backups: 32 bytes, raw, base64 or hexadecimal."),
   LOG_LEVEL(
-      Topic.LOGGING,
-      Kind.LEVEL,
-      "info",
-      "LEVEL",
-      "Log level: error, warn, info, debug or trace."),
+      Topic.LOGGING, Kind.LEVEL, "info", "LEVEL", "Log level: error, warn, info, debug or trace."),
   LOGGING_FORMAT(
       Topic.LOGGING,
       Kind.LOG_FORMAT,
@@ -755,7 +703,8 @@ public enum Setting {
       Kind.PATH,
       "",
       "FILE",
-      "TracingConfiguration file for sending traces to a collector. Tracing is disabled by default.");
+      "TracingConfiguration file for sending traces to a collector. Tracing is disabled by"
+          + " default.");
 
   private final Topic topic;
   private final Prominence prominence;

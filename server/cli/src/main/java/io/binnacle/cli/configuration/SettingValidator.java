@@ -91,7 +91,8 @@ final class SettingValidator {
       case BOOLEAN -> "true or false";
       case LIST, REPEATED -> "a list";
       case CIDR ->
-          "an IPv4 range of /12 to /30 such as 10.96.0.0/16, optionally followed by an IPv6 range of /64 to /126 as in 10.96.0.0/16,fd00:10:96::/112";
+          "an IPv4 range of /12 to /30 such as 10.96.0.0/16, optionally followed by an IPv6 range"
+              + " of /64 to /126 as in 10.96.0.0/16,fd00:10:96::/112";
       case LEVEL -> "one of error, warn, info, debug, trace";
       case LOG_FORMAT -> "text or json";
       case DURATION, DURATION_FROM_ZERO -> "a duration such as 10s, 30m or 1h30m";

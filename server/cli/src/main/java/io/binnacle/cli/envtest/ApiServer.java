@@ -83,7 +83,10 @@ public final class ApiServer {
   /// Runs the server in this process, for tests that use another etcd than this folder's.
   private static void runInThisProcess(Translation translation) {
     URI etcd = translation.etcd();
-    warn(etcd + " is not the etcd from this assets directory: the objects are kept in this process instead");
+    warn(
+        etcd
+            + " is not the etcd from this assets directory: the objects are kept in this process"
+            + " instead");
     ParentProcessMonitor.start();
     List<String> flags = new ArrayList<>(List.of("dev", "--ephemeral"));
     flags.addAll(translation.arguments());

@@ -78,7 +78,8 @@ final class HealthPort implements AutoCloseable {
       }
       if (requestLine.equals(HTTP2_PREFACE)) {
         System.err.println(
-            "etcd: a client requested the etcd protocol, which this stand-in does not serve; use kube-apiserver and etcd from the same directory");
+            "etcd: a client requested the etcd protocol, which this stand-in does not serve; use"
+                + " kube-apiserver and etcd from the same directory");
         return;
       }
       client.getOutputStream().write(response(requestLine).getBytes(StandardCharsets.UTF_8));

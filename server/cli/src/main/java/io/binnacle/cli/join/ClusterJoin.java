@@ -117,7 +117,10 @@ public final class ClusterJoin {
     ObjectValue responseBody = requireAccepted(response, target);
     Map<String, String> files = texts(responseBody, "files");
     if (!AuthorityHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(authorityHash)) {
-      throw new JoinException("--join: " + target.url() + " returned a CA that differs from the one in its TLS handshake");
+      throw new JoinException(
+          "--join: "
+              + target.url()
+              + " returned a CA that differs from the one in its TLS handshake");
     }
     if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
       // Servers of earlier releases do not refuse store-only nodes.

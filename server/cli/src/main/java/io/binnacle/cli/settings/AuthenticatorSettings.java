@@ -114,7 +114,9 @@ public final class AuthenticatorSettings {
     if (named.contains(ANONYMOUS) && !configuration.isTrue(Setting.ANONYMOUS_AUTH)) {
       throw new ConfigurationException(
           configuration.sourceOf(Setting.ANONYMOUS_AUTH),
-          "cannot be false while " + configuration.sourceOf(Setting.AUTHENTICATORS) + " includes anonymous");
+          "cannot be false while "
+              + configuration.sourceOf(Setting.AUTHENTICATORS)
+              + " includes anonymous");
     }
     List<String> names = new ArrayList<>(named);
     for (String name : ORDER) {

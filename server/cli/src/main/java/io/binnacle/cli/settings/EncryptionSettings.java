@@ -21,7 +21,8 @@ public final class EncryptionSettings {
     if (file.isPresent() && encryptsSecrets) {
       throw new ConfigurationException(
           configuration.sourceOf(Setting.ENCRYPT_SECRETS),
-          "cannot be used together with --encryption-provider-config, which defines how Secrets are encrypted");
+          "cannot be used together with --encryption-provider-config, which defines how Secrets are"
+              + " encrypted");
     }
     boolean automaticReload =
         configuration.isTrue(Setting.ENCRYPTION_PROVIDER_CONFIG_AUTOMATIC_RELOAD);
@@ -34,7 +35,8 @@ public final class EncryptionSettings {
     if (keyProvider.isPresent() && encryptsSecrets) {
       throw new ConfigurationException(
           keyProvider.get().path(),
-          "cannot be used together with --encrypt-secrets; remove that flag; the Secrets that it encrypted stay readable");
+          "cannot be used together with --encrypt-secrets; remove that flag; the Secrets that it"
+              + " encrypted stay readable");
     }
     return new EncryptionOptions(file, automaticReload, encryptsSecrets, keyProvider);
   }

@@ -21,7 +21,8 @@ final class ServiceAccountTokenSettings {
     List<String> issuers = configuration.list(Setting.SERVICE_ACCOUNT_ISSUER);
     if (issuers.isEmpty()) {
       throw new ConfigurationException(
-          configuration.sourceOf(Setting.SERVICE_ACCOUNT_ISSUER), "must specify at least one issuer");
+          configuration.sourceOf(Setting.SERVICE_ACCOUNT_ISSUER),
+          "must specify at least one issuer");
     }
     Optional<String> duplicate =
         issuers.stream().filter(issuer -> Collections.frequency(issuers, issuer) > 1).findFirst();

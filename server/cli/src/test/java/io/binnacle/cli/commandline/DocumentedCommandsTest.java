@@ -76,7 +76,8 @@ class DocumentedCommandsTest {
   }
 
   private static List<String> problemsOf(List<String> call) {
-    List<String> words = List.of(CommandLineInterface.withDefaultCommand(call.toArray(String[]::new)));
+    List<String> words =
+        List.of(CommandLineInterface.withDefaultCommand(call.toArray(String[]::new)));
     CommandHelp command = AllCommands.ROOT;
     for (String word : words) {
       if (command.subcommands().isEmpty() || word.startsWith("-")) {
@@ -91,7 +92,8 @@ class DocumentedCommandsTest {
       }
       command = subcommand.get();
     }
-    if (command.definition().command().isEmpty() && words.stream().noneMatch(HELP_FLAGS::contains)) {
+    if (command.definition().command().isEmpty()
+        && words.stream().noneMatch(HELP_FLAGS::contains)) {
       return List.of("incomplete command: " + String.join(" ", call));
     }
     String path = command.path();

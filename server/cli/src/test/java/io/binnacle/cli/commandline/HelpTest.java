@@ -53,7 +53,8 @@ class HelpTest {
         assertThat(calls).as(example.line()).hasSize(1);
         Invocation invocation = parser.parse(calls.getFirst().toArray(String[]::new)).orElseThrow();
         // Fails if a flag has an invalid value.
-        Configuration _ = Configuration.of(invocation.settings().values(), Map.of(), Optional.empty());
+        Configuration _ =
+            Configuration.of(invocation.settings().values(), Map.of(), Optional.empty());
       }
     }
   }
@@ -63,7 +64,8 @@ class HelpTest {
     CommandRun help = CommandRun.of(folder, "--help-all");
     assertThat(help.status()).isZero();
     assertThat(help.out())
-        .contains(Stream.of(Setting.values()).map(each -> "  " + HelpEntry.of(each).term()).toList())
+        .contains(
+            Stream.of(Setting.values()).map(each -> "  " + HelpEntry.of(each).term()).toList())
         .containsSubsequence(Stream.of(Topic.values()).map(each -> each.title() + ":").toList());
   }
 

@@ -21,7 +21,10 @@ final class RecordJavadoc {
   RecordJavadoc() throws IOException {
     try (Stream<Path> directories = Files.walk(Checkout.root(), MODULE_DEPTH)) {
       sourceRoots =
-          directories.map(each -> each.resolve("src/main/java")).filter(Files::isDirectory).toList();
+          directories
+              .map(each -> each.resolve("src/main/java"))
+              .filter(Files::isDirectory)
+              .toList();
     }
   }
 

@@ -116,7 +116,8 @@ public record BackupHeader(
     String store = readText(data);
     String version = readText(data);
     if (encryptionKind != PLAIN && encryptionKind != ENCRYPTED) {
-      throw BackupException.damaged("this version of Binnacle does not support its encryption type");
+      throw BackupException.damaged(
+          "this version of Binnacle does not support its encryption type");
     }
     Optional<KeyCheck> keyCheck =
         encryptionKind == PLAIN ? Optional.empty() : Optional.of(KeyCheck.read(data));

@@ -71,7 +71,8 @@ public final class BackupKey {
     return BackupException.keyError(
         "is not a key: it contains "
             + (text.isEmpty() ? "nothing" : found)
-            + ", but a key has 32 bytes, raw or in base64 or hexadecimal; generate one with openssl rand -base64 32");
+            + ", but a key has 32 bytes, raw or in base64 or hexadecimal; generate one with openssl"
+            + " rand -base64 32");
   }
 
   /// Returns the text of a key file without byte order mark, white space and quotes.

@@ -232,7 +232,8 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
         throw conflict(
             "the token was already used by server \""
                 + node
-                + "\"; a token is valid for one server, so create another with \"binnacle member token\"");
+                + "\"; a token is valid for one server, so create another with \"binnacle member"
+                + " token\"");
       }
       try {
         if (store.replace(JoinTokenSecrets.bindToNode(token, join))) {

@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 public final class MemberName {
   /// The rule, as error messages state it.
   public static final String RULE =
-      "a member name must have at most 63 lowercase letters, digits and dashes, and must start and end with a letter or a digit";
+      "a member name must have at most 63 lowercase letters, digits and dashes, and must start and"
+          + " end with a letter or a digit";
 
   private static final Pattern FORM = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 

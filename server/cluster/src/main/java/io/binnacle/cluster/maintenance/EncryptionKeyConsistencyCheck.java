@@ -62,8 +62,8 @@ public final class EncryptionKeyConsistencyCheck {
       ObjectValue keys = awaitKeys(server, request, deadline);
       if (!keys.equals(own)) {
         throw conflict(
-            ("server %s encrypts %s, but server %s encrypts %s; put the same key first on all servers,"
-                    + " then run the command again")
+            ("server %s encrypts %s, but server %s encrypts %s; put the same key first on all"
+                    + " servers, then run the command again")
                 .formatted(server, describe(keys), node, describe(own)));
       }
     }

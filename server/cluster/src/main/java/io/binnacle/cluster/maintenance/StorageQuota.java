@@ -148,8 +148,7 @@ public final class StorageQuota {
           .addKeyValue("quotaBytes", quota)
           .addKeyValue("bytesInUse", usedBytes(status))
           .addKeyValue("heapBytes", heapBytes)
-          .log(
-              "the storage quota is based on the heap size; set --storage-quota to override it");
+          .log("the storage quota is based on the heap size; set --storage-quota to override it");
     }
   }
 

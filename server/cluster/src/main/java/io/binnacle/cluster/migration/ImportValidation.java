@@ -81,7 +81,6 @@ final class ImportValidation {
         return errors;
       }
     }
-    return List.of(
-        FieldError.invalid("apiVersion", apiVersion, "the CRD has no such version"));
+    return List.of(FieldError.invalid("apiVersion", apiVersion, "the CRD has no such version"));
   }
 }

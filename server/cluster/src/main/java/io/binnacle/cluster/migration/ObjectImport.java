@@ -255,7 +255,8 @@ public final class ObjectImport {
         entry.key()
             + " cannot be decrypted: "
             + reason
-            + "; --encryption-provider-config must specify the cluster's file that contains that key");
+            + "; --encryption-provider-config must specify the cluster's file that contains that"
+            + " key");
   }
 
   private void put(Entry entry, ObjectValue object) throws SpiException {

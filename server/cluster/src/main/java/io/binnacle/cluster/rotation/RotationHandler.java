@@ -95,7 +95,8 @@ public final class RotationHandler {
   private void order(RotationPhase wanted, RawRequest request) throws SpiException {
     if (store.hasUnknownServers()) {
       throw refusal(
-          "CAs cannot be rotated on a shared store, because the store does not report which servers need the new CAs");
+          "CAs cannot be rotated on a shared store, because the store does not report which servers"
+              + " need the new CAs");
     }
     RotationStore.Stored stored = store.read();
     Optional<RotationProgress> progress = RotationProgress.read(store, stored.record());
@@ -110,7 +111,8 @@ public final class RotationHandler {
           case CANCELED -> cancel(inProgress(progress));
         };
     if (!store.replace(stored, next)) {
-      throw refusal("another request has just changed the rotation; check its status and try again");
+      throw refusal(
+          "another request has just changed the rotation; check its status and try again");
     }
   }
 
@@ -120,7 +122,8 @@ public final class RotationHandler {
     }
     if (earlier.isPresent()) {
       if (!earlier.get().phase().hasEnded()) {
-        throw refusal("the previous rotation is not finished: run \"binnacle certs rotate finish\" first");
+        throw refusal(
+            "the previous rotation is not finished: run \"binnacle certs rotate finish\" first");
       }
       requireAllNodes(earlier.get(), "these servers have not finished the previous rotation");
     }
@@ -131,7 +134,9 @@ public final class RotationHandler {
     return progress
         .filter(current -> !current.phase().hasEnded())
         .orElseThrow(
-            () -> refusal("no rotation is in progress: start one with \"binnacle certs rotate start\""));
+            () ->
+                refusal(
+                    "no rotation is in progress: start one with \"binnacle certs rotate start\""));
   }
 
   private RotationRecord switchOver(RotationProgress started) {
@@ -142,12 +147,14 @@ public final class RotationHandler {
   private RotationRecord finish(RotationProgress progress, RawRequest request) {
     Duration unusedFor = unusedFor(request);
     if (progress.phase() != RotationPhase.SWITCHED) {
-      throw refusal("the old CAs still sign certificates: run \"binnacle certs rotate switch\" first");
+      throw refusal(
+          "the old CAs still sign certificates: run \"binnacle certs rotate switch\" first");
     }
     requireAllNodes(progress, "these servers do not use the new CAs yet");
     if (oldClients.isOld(request.clientCertificates())) {
       throw refusal(
-          "your client certificate was issued by the old CA and would be rejected afterward; use a server's current DATA/admin.kubeconfig");
+          "your client certificate was issued by the old CA and would be rejected afterward; use a"
+              + " server's current DATA/admin.kubeconfig");
     }
     if (unusedFor.isPositive()) {
       requireNoOldClients(progress, unusedFor);

@@ -86,9 +86,7 @@ public final class RotationParticipant {
             Thread.currentThread().isInterrupted()
                 || (e instanceof StorageException cause && cause.kind() == ErrorKind.UNAVAILABLE);
         if (!isExpected && !failure.equals(loggedFailure)) {
-          LOG.atWarn()
-              .addKeyValue("reason", failure)
-              .log("cannot apply the CA rotation; retrying");
+          LOG.atWarn().addKeyValue("reason", failure).log("cannot apply the CA rotation; retrying");
         }
         loggedFailure = failure;
       }

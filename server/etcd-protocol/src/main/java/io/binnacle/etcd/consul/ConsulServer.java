@@ -124,7 +124,9 @@ public final class ConsulServer implements AutoCloseable {
       exchange.getResponseHeaders().set("Allow", "GET");
       return Response.text(
           405,
-          exchange.getRequestMethod().equals("HEAD") ? "" : "the Consul API is read-only; use the etcd API to write keys");
+          exchange.getRequestMethod().equals("HEAD")
+              ? ""
+              : "the Consul API is read-only; use the etcd API to write keys");
     }
     try {
       KvQuery query =

@@ -187,7 +187,10 @@ public final class KeySpace {
         return outcome.completion().complete(outcome.applied());
       } catch (StorageException e) {
         // No error may say that nothing was applied.
-        throw new StorageException(StorageException.Code.INDETERMINATE, "the transaction was applied, but its result cannot be read", e);
+        throw new StorageException(
+            StorageException.Code.INDETERMINATE,
+            "the transaction was applied, but its result cannot be read",
+            e);
       }
     }
 

@@ -133,7 +133,8 @@ public final class StateCodec {
   private static UnknownFieldSet fieldsOf(Entry stored) throws InvalidProtocolBufferException {
     UnknownFieldSet fields = UnknownFieldSet.parseFrom(stored.value().unsafeArray());
     if (Messages.number(fields, FORMAT_FIELD) != FORMAT) {
-      throw new InvalidProtocolBufferException("it was written by a newer release; upgrade this server");
+      throw new InvalidProtocolBufferException(
+          "it was written by a newer release; upgrade this server");
     }
     return fields;
   }

@@ -52,14 +52,16 @@ public record ClusterService(KeySpace keySpace, ClusterMembers members, Response
             Empty.getDefaultInstance(),
             (_, _) -> {
               throw EtcdException.unimplemented(
-                  "members cannot be added through the etcd API: get a token with \"binnacle member token\", and start the new server with \"binnacle server --join\"");
+                  "members cannot be added through the etcd API: get a token with \"binnacle member"
+                      + " token\", and start the new server with \"binnacle server --join\"");
             })
         .unary(
             "MemberUpdate",
             Empty.getDefaultInstance(),
             (_, _) -> {
               throw EtcdException.unimplemented(
-                  "a member's address cannot be updated through the etcd API: remove the member, and rejoin it with the new address");
+                  "a member's address cannot be updated through the etcd API: remove the member,"
+                      + " and rejoin it with the new address");
             });
   }
 

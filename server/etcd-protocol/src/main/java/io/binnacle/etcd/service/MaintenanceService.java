@@ -87,7 +87,8 @@ public record MaintenanceService(
             "Downgrade",
             Empty.getDefaultInstance(),
             (_, _) -> {
-              throw EtcdException.unimplemented("downgrade is not supported: Binnacle does not use etcd's storage format");
+              throw EtcdException.unimplemented(
+                  "downgrade is not supported: Binnacle does not use etcd's storage format");
             });
   }
 

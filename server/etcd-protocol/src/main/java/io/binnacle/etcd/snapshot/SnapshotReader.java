@@ -65,7 +65,8 @@ public final class SnapshotReader implements AutoCloseable {
     if (hasChecksum) {
       verify(pages, file.asSlice(pages.byteSize()));
     } else if (rest != 0) {
-      throw SnapshotException.damaged("it ends within a page: it was truncated, or transferred in text mode");
+      throw SnapshotException.damaged(
+          "it ends within a page: it was truncated, or transferred in text mode");
     }
     Buckets buckets = new Buckets();
     BoltReader.read(pages, buckets::open);
@@ -281,7 +282,8 @@ public final class SnapshotReader implements AutoCloseable {
 
     private static void requireName(Bytes key, ByteString name) throws SnapshotException {
       if (!copy(name).equals(key)) {
-        throw SnapshotException.damaged("the user or role " + key + " is stored under a key that does not match its name");
+        throw SnapshotException.damaged(
+            "the user or role " + key + " is stored under a key that does not match its name");
       }
     }
 

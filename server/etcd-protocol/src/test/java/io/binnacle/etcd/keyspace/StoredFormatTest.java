@@ -85,6 +85,7 @@ class StoredFormatTest {
   @Test
   void aLaterFormatIsRefused() {
     assertThatThrownBy(() -> StateCodec.decodeState(entry(StoreKeys.STATE, "0802", 0)))
-        .hasMessage("cannot read /etcd/state: it was written by a newer release; upgrade this server");
+        .hasMessage(
+            "cannot read /etcd/state: it was written by a newer release; upgrade this server");
   }
 }

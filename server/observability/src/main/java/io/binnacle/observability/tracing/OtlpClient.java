@@ -60,7 +60,9 @@ interface OtlpClient {
                 .post(
                     url.getRawPath(), headers, request, MAX_RESPONSE_BYTES, Deadline.after(TIMEOUT))
                 .status();
-        return status / 100 == 2 ? Optional.empty() : Optional.of("the collector responded with status " + status);
+        return status / 100 == 2
+            ? Optional.empty()
+            : Optional.of("the collector responded with status " + status);
       } catch (OutboundException e) {
         return Optional.of(e.message());
       }

@@ -128,7 +128,8 @@ public final class EtcdPki {
     KeyPairFiles files = KeyPairFiles.of(output, user);
     for (Path file : List.of(files.certificate(), files.key())) {
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        throw SpiException.misconfigured(file + ": already exists; remove it, or specify another directory");
+        throw SpiException.misconfigured(
+            file + ": already exists; remove it, or specify another directory");
       }
     }
     files.write(authority.issueClient(user, organizations, life));

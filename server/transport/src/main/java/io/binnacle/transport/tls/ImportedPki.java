@@ -117,7 +117,8 @@ public final class ImportedPki {
         }
       }
     } catch (CertificateParsingException e) {
-      throw SpiException.misconfigured(file + ": cannot read its subject alternative names: " + e.getMessage());
+      throw SpiException.misconfigured(
+          file + ": cannot read its subject alternative names: " + e.getMessage());
     }
     servingNames.removeAll(Pki.servingNames(List.of()));
   }

@@ -30,7 +30,10 @@ public final class UserKubeconfig {
     KeyPairFiles authorityFiles = KeyPairFiles.of(data.resolve("pki"), Pki.AUTHORITY);
     if (!Files.exists(kubeconfig) || !authorityFiles.exist()) {
       throw SpiException.misconfigured(
-          data + " has no " + kubeconfig.getFileName() + "; the server creates it when it first starts");
+          data
+              + " has no "
+              + kubeconfig.getFileName()
+              + "; the server creates it when it first starts");
     }
     Kubeconfig.Target target =
         Kubeconfig.Target.find(Pem.read(kubeconfig))

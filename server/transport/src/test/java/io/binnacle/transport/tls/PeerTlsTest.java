@@ -275,7 +275,8 @@ class PeerTlsTest {
           StandardCopyOption.REPLACE_EXISTING);
     }
 
-    assertThatThrownBy(other::reload).hasMessageContaining("does not contain the ID of this member");
+    assertThatThrownBy(other::reload)
+        .hasMessageContaining("does not contain the ID of this member");
     assertThat(idSeenBy(member, other)).contains("b-1");
   }
 

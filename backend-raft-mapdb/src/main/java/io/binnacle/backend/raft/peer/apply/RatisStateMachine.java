@@ -143,7 +143,8 @@ public final class RatisStateMachine extends BaseStateMachine {
                 LOG.atWarn()
                     .addKeyValue("reason", reason)
                     .log(
-                        "not enough disk space, so large values stay in the heap; free up space or enlarge the disk"));
+                        "not enough disk space, so large values stay in the heap; free up space or"
+                            + " enlarge the disk"));
     store = new StoreStateMachine(StoreStateMachine.emptyState(), largeValues);
     getLifeCycle().startAndTransition(this::loadNewestSnapshot, IOException.class);
     snapshots.deleteCoveredLogFiles();

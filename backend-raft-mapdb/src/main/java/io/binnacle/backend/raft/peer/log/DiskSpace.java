@@ -21,7 +21,9 @@ public final class DiskSpace {
     if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < NEEDED_BYTES) {
       throw new StorageException(
           StorageException.Code.NO_SPACE,
-          "the disk of " + directory + " is full: startup requires "
+          "the disk of "
+              + directory
+              + " is full: startup requires "
               + (NEEDED_BYTES >> 20)
               + " MB of free space");
     }

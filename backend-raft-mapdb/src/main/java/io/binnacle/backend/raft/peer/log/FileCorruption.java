@@ -8,7 +8,8 @@ import java.nio.file.Path;
 /// @param fatal whether a start on these files would lose acknowledged data
 record FileCorruption(String message, boolean fatal) {
   private static final String ADVICE =
-      "; restore a backup into an empty directory or, in a cluster, remove this member and rejoin it with an empty data directory";
+      "; restore a backup into an empty directory or, in a cluster, remove this member and rejoin"
+          + " it with an empty data directory";
 
   static FileCorruption fatal(Path file, String damage) {
     return new FileCorruption(

@@ -82,7 +82,9 @@ public final class LogRepair {
     LOG.atWarn()
         .addKeyValue("file", file)
         .addKeyValue("term", term)
-        .log("the member's saved term is behind its log, which can happen after a power failure; raising the term");
+        .log(
+            "the member's saved term is behind its log, which can happen after a power failure;"
+                + " raising the term");
     String text = "term=" + term + "\nvotedFor=" + member + "\n";
     DurableFile.writePrivate(file, text);
   }

@@ -176,7 +176,8 @@ final class RaftLogVerifier {
       case LogFile.DamagedFile(int position) -> {
         findings.add(
             FileCorruption.fatal(
-                file.path(), "the data from byte " + position + " onward does not match what was written"));
+                file.path(),
+                "the data from byte " + position + " onward does not match what was written"));
         next = file.last().map(last -> last + 1).orElse(-1L);
       }
     }

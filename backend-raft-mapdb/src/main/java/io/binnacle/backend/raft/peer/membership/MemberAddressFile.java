@@ -32,7 +32,8 @@ public final class MemberAddressFile {
     for (String line : Files.readAllLines(file)) {
       String[] parts = line.split("\t", -1);
       if (parts.length != 3) {
-        throw new IOException(file + " has an invalid line: expected a member ID, a name and an address");
+        throw new IOException(
+            file + " has an invalid line: expected a member ID, a name and an address");
       }
       members.put(parts[0], new RegisteredMember(parts[1], parts[2]));
     }

@@ -154,7 +154,9 @@ public final class MembershipCoordinator {
     for (Map.Entry<String, RegisteredMember> entry : registry.get().members().entrySet()) {
       if (entry.getValue().name().equals(add.name()) && !entry.getKey().equals(add.id())) {
         throw refusal(
-            "a member named " + add.name() + " already exists; remove it first, or give the new member another name");
+            "a member named "
+                + add.name()
+                + " already exists; remove it first, or give the new member another name");
       }
     }
     batcher

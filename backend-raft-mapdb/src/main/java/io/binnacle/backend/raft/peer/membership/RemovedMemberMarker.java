@@ -21,7 +21,8 @@ public final class RemovedMemberMarker {
     if (exists(directory)) {
       throw new IOException(
           directory
-              + " belongs to a member that was removed from its cluster; to reuse this server, empty the data directory and join again");
+              + " belongs to a member that was removed from its cluster; to reuse this server,"
+              + " empty the data directory and join again");
     }
   }
 

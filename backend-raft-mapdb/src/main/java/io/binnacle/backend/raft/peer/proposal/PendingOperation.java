@@ -126,7 +126,8 @@ final class PendingOperation {
       if (e.getCause() instanceof StorageException failure) {
         throw failure;
       }
-      throw new StorageException(StorageException.Code.INDETERMINATE, "the write to the Raft log failed", e);
+      throw new StorageException(
+          StorageException.Code.INDETERMINATE, "the write to the Raft log failed", e);
     } catch (TimeoutException e) {
       fail(StorageException.Code.TIMEOUT, "no quorum responded before the deadline");
       return outcomeAfterWait();

@@ -150,7 +150,8 @@ public final class ProposalBatcher {
     for (PendingOperation pending : unapplied.values()) {
       if (pending.mayBeInLog()) {
         pending.fail(
-            StorageException.Code.INDETERMINATE, "this member installed a snapshot from the leader while the write was in progress");
+            StorageException.Code.INDETERMINATE,
+            "this member installed a snapshot from the leader while the write was in progress");
       }
     }
   }
@@ -186,7 +187,9 @@ public final class ProposalBatcher {
     for (PendingOperation next = first; next != null; next = nextFitting(entry, bytes)) {
       if (next.hasExpired()) {
         // Without this, a follower that forwarded the operation would never get a result.
-        next.fail(StorageException.Code.TIMEOUT, "the deadline passed while the write was queued for the Raft log");
+        next.fail(
+            StorageException.Code.TIMEOUT,
+            "the deadline passed while the write was queued for the Raft log");
       } else {
         entry.add(next);
         bytes += next.size();

@@ -63,7 +63,8 @@ public final class LeaderMonitor {
     if (polls == ELECTION_POLLS) {
       LOG.atWarn()
           .log(
-              "there is no leader: writes and consistent reads fail until a majority of the voters are running and can reach each other");
+              "there is no leader: writes and consistent reads fail until a majority of the voters"
+                  + " are running and can reach each other");
     }
   }
 

@@ -88,7 +88,9 @@ public record ReceivedSnapshotFiles(Path group) {
   }
 
   private static void delete(Path root) throws IOException {
-    LOG.atInfo().addKeyValue("file", root).log("removing the files of an interrupted snapshot transfer");
+    LOG.atInfo()
+        .addKeyValue("file", root)
+        .log("removing the files of an interrupted snapshot transfer");
     for (Path path : filesIn(root)) {
       Files.deleteIfExists(path);
     }

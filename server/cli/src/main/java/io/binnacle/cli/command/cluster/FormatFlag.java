@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
 /// The flag that chooses between text for people and JSON for scripts.
 public final class FormatFlag {
   public static final Parameter PARAMETER =
-      Parameter.flag("--output", "FORMAT", "Output format: text or json.", "text").withShortName("-o");
+      Parameter.flag("--output", "FORMAT", "Output format: text or json.", "text")
+          .withShortName("-o");
 
   private FormatFlag() {}
 

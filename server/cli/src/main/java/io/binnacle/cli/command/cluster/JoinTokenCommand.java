@@ -59,7 +59,9 @@ public final class JoinTokenCommand implements Command {
               .orElseThrow(
                   () ->
                       new StartException(
-                          ErrorKind.CALLER, "--kubeconfig: the kubeconfig has no CA certificate, which is needed for the CA hash"));
+                          ErrorKind.CALLER,
+                          "--kubeconfig: the kubeconfig has no CA certificate, which is needed for"
+                              + " the CA hash"));
       String hash = AuthorityHash.of(authority);
       environment.out().println(createToken(client, ttl) + " " + hash);
       environment.out().flush();

@@ -51,7 +51,8 @@ public final class ReencryptCommand {
               + status.text("node").orElse("")
               + " runs release "
               + status.text("version").orElse("")
-              + ", which cannot check that all servers encrypt with the same key; upgrade all servers first");
+              + ", which cannot check that all servers encrypt with the same key; upgrade all"
+              + " servers first");
     }
   }
 

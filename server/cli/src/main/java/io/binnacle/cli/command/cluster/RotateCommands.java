@@ -28,7 +28,8 @@ public final class RotateCommands {
       Parameter.flag(
           "--unused-for",
           "DURATION",
-          "Fail if a client used a certificate from the old CA within this period; 0s skips the check.",
+          "Fail if a client used a certificate from the old CA within this period; 0s skips the"
+              + " check.",
           RotationHandler.DEFAULT_UNUSED_FOR);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -76,8 +77,7 @@ public final class RotateCommands {
 
   public static int cancel(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    return order(
-        "/cancel", "all servers have removed the new CAs", configuration, environment);
+    return order("/cancel", "all servers have removed the new CAs", configuration, environment);
   }
 
   public static int status(Configuration configuration, CommandEnvironment environment)
@@ -103,8 +103,7 @@ public final class RotateCommands {
   private static ObjectValue rotation(ApiResponse response) throws SpiException {
     if (response.status() == NOT_FOUND) {
       throw new StartException(
-          ErrorKind.UNAVAILABLE,
-          "the server's release cannot rotate CAs; upgrade it first");
+          ErrorKind.UNAVAILABLE, "the server's release cannot rotate CAs; upgrade it first");
     }
     return response.object();
   }

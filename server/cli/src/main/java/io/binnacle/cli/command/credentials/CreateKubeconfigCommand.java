@@ -53,7 +53,8 @@ public final class CreateKubeconfigCommand implements Command {
       environment.warn(
           "--group: members of "
               + UserInfo.MASTERS
-              + " have unrestricted access, and only a CA rotation can revoke it before the certificate expires");
+              + " have unrestricted access, and only a CA rotation can revoke it before the"
+              + " certificate expires");
     }
     OutputFlag.write(
         UserKubeconfig.create(

@@ -38,7 +38,8 @@ public final class CreateTokenCommand implements Command {
           Parameter.flag(
               USER,
               "NAME",
-              "User to create a static token for. The token is added to --token-auth-file and does not expire.",
+              "User to create a static token for. The token is added to --token-auth-file and does"
+                  + " not expire.",
               Parameter.NO_DEFAULT),
           Parameter.repeatable(GROUP, "NAME", "Group of that user."),
           OutputFlag.PARAMETER);
@@ -62,7 +63,8 @@ public final class CreateTokenCommand implements Command {
     if (forPerson && DurationFlag.isGiven(arguments)) {
       throw new ConfigurationException(
           "--duration",
-          "static tokens do not expire; \"binnacle kubeconfig create\" creates credentials that do");
+          "static tokens do not expire; \"binnacle kubeconfig create\" creates credentials that"
+              + " do");
     }
     String token =
         forPerson

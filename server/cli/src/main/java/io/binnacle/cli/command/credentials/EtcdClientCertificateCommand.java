@@ -36,7 +36,8 @@ public final class EtcdClientCertificateCommand implements Command {
           Parameter.flag(
               OBJECTS,
               "ACCESS",
-              "Read access to Kubernetes objects: none, stored (includes all Secrets unless they are encrypted) or decoded (includes decrypted Secrets).",
+              "Read access to Kubernetes objects: none, stored (includes all Secrets unless they"
+                  + " are encrypted) or decoded (includes decrypted Secrets).",
               "none"),
           DurationFlag.of("How long the certificate is valid.", "8760h"));
 
@@ -55,7 +56,8 @@ public final class EtcdClientCertificateCommand implements Command {
           NAME, "must be at most 64 letters, digits and ._@-, and start with a letter or a digit");
     }
     if (arguments.get(OUT_DIR).isEmpty()) {
-      throw new ConfigurationException(OUT_DIR, "is required; specify the directory for the certificate and key");
+      throw new ConfigurationException(
+          OUT_DIR, "is required; specify the directory for the certificate and key");
     }
     Path output = arguments.path(OUT_DIR);
     EtcdPki.writeClient(

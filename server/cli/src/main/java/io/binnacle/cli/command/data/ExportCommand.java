@@ -29,7 +29,10 @@ import java.util.List;
 public final class ExportCommand {
   public static final Parameter BACKUP =
       Parameter.flag(
-          "--backup", "FILE", "Convert this backup instead of connecting to a server.", Parameter.NO_DEFAULT);
+          "--backup",
+          "FILE",
+          "Convert this backup instead of connecting to a server.",
+          Parameter.NO_DEFAULT);
 
   private ExportCommand() {}
 
@@ -37,7 +40,8 @@ public final class ExportCommand {
       Configuration configuration, Arguments arguments, CommandEnvironment environment)
       throws SpiException {
     if (arguments.get(BackupCommand.FILE).equals("-")) {
-      throw SpiException.misconfigured("-: cannot write a snapshot to standard output; specify a file");
+      throw SpiException.misconfigured(
+          "-: cannot write a snapshot to standard output; specify a file");
     }
     boolean convertsFile = arguments.explicitFlags().contains(BACKUP.name());
     if (!convertsFile && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {

@@ -39,11 +39,17 @@ public final class ImportCommand implements Command {
 
   public static final List<Parameter> PARAMETERS =
       List.of(
-          Parameter.flag(SNAPSHOT, "FILE", "etcd snapshot; required. You can also use member/snap/db of a stopped member, which has no checksum and may lack the last writes.", Parameter.NO_DEFAULT),
+          Parameter.flag(
+              SNAPSHOT,
+              "FILE",
+              "etcd snapshot; required. You can also use member/snap/db of a stopped member, which"
+                  + " has no checksum and may lack the last writes.",
+              Parameter.NO_DEFAULT),
           Parameter.flag(
               PKI,
               "DIR",
-              "kubeadm PKI directory with the CAs and service account keys to import. Without it, existing kubeconfigs, nodes and tokens stop working.",
+              "kubeadm PKI directory with the CAs and service account keys to import. Without it,"
+                  + " existing kubeconfigs, nodes and tokens stop working.",
               Parameter.NO_DEFAULT),
           RestoreCommand.BUMP_PARAMETER);
 
@@ -117,8 +123,8 @@ public final class ImportCommand implements Command {
     if (options.encryptsSecrets() || options.keyProvider().isPresent()) {
       // Otherwise Secrets would be stored in plain text against the operator's wish.
       throw SpiException.misconfigured(
-          "import supports only --encryption-provider-config for encryption; omit --encrypt-secrets and"
-              + " key providers. For a cluster without that file, start the server with them"
+          "import supports only --encryption-provider-config for encryption; omit --encrypt-secrets"
+              + " and key providers. For a cluster without that file, start the server with them"
               + " afterwards, and run \"secrets reencrypt\"");
     }
     try (OfflineEncryption encryption =
@@ -127,7 +133,8 @@ public final class ImportCommand implements Command {
           ObjectImport.convert(etcd.entries(), etcd.revision(), encryption.values(), clock, random);
       if (result.objects() == 0) {
         throw SpiException.misconfigured(
-            "the snapshot has no Kubernetes objects below /registry/; use --store-only to import its keys unchanged");
+            "the snapshot has no Kubernetes objects below /registry/; use --store-only to import"
+                + " its keys unchanged");
       }
       return result;
     }

@@ -94,7 +94,9 @@ final class ImportReport {
   private void printRequiredFlag(Setting setting, List<String> values) {
     printFlag(
         setting,
-        values.isEmpty() ? List.of("(same value as for kube-apiserver; not in the snapshot)") : values);
+        values.isEmpty()
+            ? List.of("(same value as for kube-apiserver; not in the snapshot)")
+            : values);
   }
 
   private void printFlag(Setting setting, List<String> values) {

@@ -85,7 +85,10 @@ public final class MigrateCommand {
     try (OfflineStore store = OfflineStore.of(data, target, plugins)) {
       if (!store.keepsRestoredData()) {
         throw SpiException.misconfigured(
-            TO.name() + " " + target.name() + ": this store is not persistent or cannot restore backups");
+            TO.name()
+                + " "
+                + target.name()
+                + ": this store is not persistent or cannot restore backups");
       }
     }
   }

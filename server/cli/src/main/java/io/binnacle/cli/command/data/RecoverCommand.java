@@ -178,8 +178,9 @@ public final class RecoverCommand {
       if (!assumedStopped.contains(other.getKey()) && acceptsConnections(other.getValue())) {
         throw new StartException(
             ErrorKind.UNAVAILABLE,
-            ("the member %s appears to be running: %s accepts connections. Stop it first, unless it has a"
-                    + " quorum and needs no recovery. If another program listens there, add %s %s")
+            ("the member %s appears to be running: %s accepts connections. Stop it first, unless it"
+                    + " has a quorum and needs no recovery. If another program listens there, add %s"
+                    + " %s")
                 .formatted(other.getKey(), other.getValue(), ASSUME_STOPPED, other.getKey()));
       }
     }

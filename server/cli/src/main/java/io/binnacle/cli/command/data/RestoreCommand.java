@@ -30,7 +30,8 @@ public final class RestoreCommand {
       Parameter.flag(
           BUMP,
           "N",
-          "Amount to add to the revision, so that it exceeds any that clients have seen and their watches relist.",
+          "Amount to add to the revision, so that it exceeds any that clients have seen and their"
+              + " watches relist.",
           "1000000000");
 
   private RestoreCommand() {}

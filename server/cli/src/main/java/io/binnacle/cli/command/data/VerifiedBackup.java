@@ -43,7 +43,9 @@ record VerifiedBackup(Path file, Optional<BackupKey> key, BackupHeader header, l
       throw e;
     } catch (SpiException e) {
       throw new StartException(
-          e.kind(), file + ": the store " + store.name() + " rejected the backup: " + e.getMessage(), e);
+          e.kind(),
+          file + ": the store " + store.name() + " rejected the backup: " + e.getMessage(),
+          e);
     }
   }
 }

@@ -45,7 +45,8 @@ public final class DevCommand implements Command {
     if (configuration.isSet(Setting.JOIN)) {
       environment.warn(
           configuration.sourceOf(Setting.JOIN)
-              + ": is ignored: \"dev\" runs a single server; use \"binnacle server\" to join a cluster");
+              + ": is ignored: \"dev\" runs a single server; use \"binnacle server\" to join a"
+              + " cluster");
     }
   }
 

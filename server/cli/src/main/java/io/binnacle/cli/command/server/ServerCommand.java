@@ -73,17 +73,21 @@ public final class ServerCommand implements Command {
       throw error(
           configuration,
           Setting.STORE,
-          "\"" + storage.name() + "\" is not replicated; --join requires a replicated or shared store");
+          "\""
+              + storage.name()
+              + "\" is not replicated; --join requires a replicated or shared store");
     }
   }
 
   /// Checks that the settings of a node are complete and consistent.
   static void check(Configuration configuration) throws ConfigurationException {
     if (configuration.isTrue(Setting.EPHEMERAL)) {
-      throw error(configuration, Setting.EPHEMERAL, "not allowed: a cluster member must keep its data");
+      throw error(
+          configuration, Setting.EPHEMERAL, "not allowed: a cluster member must keep its data");
     }
     if (!configuration.isSet(Setting.NAME)) {
-      throw error(configuration, Setting.NAME, "is required; specify this member's name in the cluster");
+      throw error(
+          configuration, Setting.NAME, "is required; specify this member's name in the cluster");
     }
     if (!MemberName.isWellFormed(configuration.text(Setting.NAME))) {
       throw error(configuration, Setting.NAME, MemberName.RULE);

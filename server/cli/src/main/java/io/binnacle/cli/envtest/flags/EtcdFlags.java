@@ -65,7 +65,8 @@ public record EtcdFlags(List<URI> clientUrls, Path dataDirectory) {
                       SpiException.misconfigured(
                           "--listen-client-urls: \""
                               + item
-                              + "\" is not http://HOST:PORT, the only form that this etcd supports")));
+                              + "\" is not http://HOST:PORT, the only form that this etcd"
+                              + " supports")));
     }
     return urls;
   }

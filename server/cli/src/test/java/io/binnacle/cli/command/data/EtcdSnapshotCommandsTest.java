@@ -263,7 +263,8 @@ class EtcdSnapshotCommandsTest {
     bytes[bytes.length / 2]++;
     Files.write(folder.resolve("snapshot.db"), bytes);
 
-    assertThat(importSample().err()).contains("snapshot.db: it is damaged: its SHA-256 checksum does not match");
+    assertThat(importSample().err())
+        .contains("snapshot.db: it is damaged: its SHA-256 checksum does not match");
     assertThat(data()).doesNotExist();
   }
 

@@ -209,7 +209,9 @@ class InterruptedCommandsTest {
       if (state.equals(oldState)) {
         assertThat(again.status()).as("%s; then %s", fault, again.err()).isZero();
       } else if (again.status() != ExitStatus.CLEAN) {
-        assertThat(again.err()).as(fault).containsAnyOf("already contains a store", "has no other members");
+        assertThat(again.err())
+            .as(fault)
+            .containsAnyOf("already contains a store", "has no other members");
       }
       assertThat(scenario.state().read(data)).as(fault).isEqualTo(newState);
     }

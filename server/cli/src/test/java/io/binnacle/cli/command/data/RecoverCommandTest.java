@@ -54,11 +54,16 @@ class RecoverCommandTest {
         CommandRun.of(folder, "migrate", dataDir("b"), "--to=h2"),
         ExitStatus.USAGE,
         "a cluster with other members (a)");
-    assertRefused(recover("a", confirm), ExitStatus.USAGE, "is not the confirmation code for this member");
-    assertRefused(recover("b", "--confirm="), ExitStatus.USAGE, "is not the confirmation code for this member");
+    assertRefused(
+        recover("a", confirm), ExitStatus.USAGE, "is not the confirmation code for this member");
+    assertRefused(
+        recover("b", "--confirm="),
+        ExitStatus.USAGE,
+        "is not the confirmation code for this member");
     assertRefused(recover("b", confirm, "--revision-bump=0"), ExitStatus.USAGE, "at least");
     try (ServerSocket _ = new ServerSocket(portOfA, 0, InetAddress.getLoopbackAddress())) {
-      assertRefused(recover("b", confirm), ExitStatus.FAILURE, "the member a appears to be running");
+      assertRefused(
+          recover("b", confirm), ExitStatus.FAILURE, "the member a appears to be running");
       assertThat(recover("b").out()).isEqualTo(report);
       assertThat(folder.resolve("b")).isDirectoryNotContaining("glob:**/{store.new,previous-*}");
 

@@ -99,7 +99,10 @@ class ConfigCommandsTest {
         new RefusedStart(
             "--store h2: filled already uses the store", "--data-dir", "filled", "--store", "h2"),
         new RefusedStart(
-            "--ephemeral: --data-dir filled contains persistent data", "--data-dir", "filled", "--ephemeral"),
+            "--ephemeral: --data-dir filled contains persistent data",
+            "--data-dir",
+            "filled",
+            "--ephemeral"),
         new RefusedStart("filled/pki/ca.crt: contains no certificate", "--data-dir", "filled"),
         new RefusedStart(
             "--service-account-max-token-expiration: must be at least",
@@ -126,9 +129,12 @@ class ConfigCommandsTest {
         new RefusedStart("--consul-port: requires --etcd-port", "--consul-port", "0"),
         new RefusedStart("--etcd-quota: requires --etcd-port", "--etcd-quota", "1Gi"),
         new RefusedStart("--etcd-port: \"high\" is not a port", "--etcd-port", "high"),
-        new RefusedStart("--etcd-port: 6443 is already used by --secure-port", "--etcd-port", "6443"),
         new RefusedStart(
-            "--consul-port: 2379 is already used by --etcd-port", "--store-only", "--consul-port=2379"),
+            "--etcd-port: 6443 is already used by --secure-port", "--etcd-port", "6443"),
+        new RefusedStart(
+            "--consul-port: 2379 is already used by --etcd-port",
+            "--store-only",
+            "--consul-port=2379"),
         new RefusedStart(
             "--storage-quota: cannot be used with --store-only: --etcd-quota",
             "--store-only",

@@ -70,14 +70,8 @@ class ServerCommandTest {
             "--advertise-address",
             "10.0.0.1:6443"),
         mistake(
-            "--join: cannot be combined with --init",
-            "--init",
-            "--name",
-            "a",
-            "--join",
-            NOWHERE),
-        mistake(
-            "--token: requires --join", "--init", "--name", "a", "--token", TOKEN),
+            "--join: cannot be combined with --init", "--init", "--name", "a", "--join", NOWHERE),
+        mistake("--token: requires --join", "--init", "--name", "a", "--token", TOKEN),
         mistake("--ca-hash: requires --join", "--name", "a", "--ca-hash", HASH),
         mistake("--learner: requires --join", "--name", "a", "--learner"),
         mistake("--token: is required with --join", "--name", "a", "--join", NOWHERE),
