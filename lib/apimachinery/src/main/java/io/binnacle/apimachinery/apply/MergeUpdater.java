@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.apply;
 
+import io.binnacle.apimachinery.apply.VersionConverter.ObjectType;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -38,7 +39,7 @@ record MergeUpdater(VersionConverter converter, ResetFields resetFields, FieldSe
       Map<ManagerId, VersionedSet> managers,
       ManagerId manager)
       throws SchemaMismatchException {
-    Map<ManagerId, VersionedSet> newManagers = withServedVersions(live, managers);
+    Map<ManagerId, VersionedSet> newManagers = inCurrentSchemas(live, apiVersion, managers);
     try {
       updateManagers(live, updated, changes, apiVersion, newManagers, manager, /* force= */ true);
     } catch (ConflictException forced) {
@@ -72,7 +73,7 @@ record MergeUpdater(VersionConverter converter, ResetFields resetFields, FieldSe
       ManagerId manager,
       boolean force)
       throws SchemaMismatchException, ConflictException {
-    Map<ManagerId, VersionedSet> newManagers = withServedVersions(live, managers);
+    Map<ManagerId, VersionedSet> newManagers = inCurrentSchemas(live, apiVersion, managers);
     TypeDef.MapDef type = live.type().typeDef();
     ObjectValue merged = MergingWalker.merge(type, live.object(), applied);
     FieldSet fields = resetFields.filter(FieldSetWalker.toFieldSet(type, applied));
@@ -90,21 +91,26 @@ record MergeUpdater(VersionConverter converter, ResetFields resetFields, FieldSe
     return new ApplyResult(result.object(), newManagers);
   }
 
-  /// Returns the managers whose version is still served.
-  private Map<ManagerId, VersionedSet> withServedVersions(
-      TypedObject live, Map<ManagerId, VersionedSet> managers) {
+  /// Returns the managers whose version is still served, with their fields adapted to the current
+  /// schema of that version.
+  ///
+  /// @param apiVersion the version of `live`
+  private Map<ManagerId, VersionedSet> inCurrentSchemas(
+      TypedObject live, String apiVersion, Map<ManagerId, VersionedSet> managers) {
     Map<ManagerId, VersionedSet> served = new LinkedHashMap<>();
-    Map<String, Boolean> servedVersions = new HashMap<>();
     managers.forEach(
-        (id, owned) -> {
-          boolean isServed =
-              servedVersions.computeIfAbsent(
-                  owned.apiVersion(), v -> converter.serves(live.object(), v));
-          if (isServed) {
-            served.put(id, owned);
-          }
-        });
+        (id, owned) ->
+            typeOf(owned.apiVersion(), live, apiVersion)
+                .map(type -> owned.with(AtomicFields.collapse(owned.fields(), type.typeDef())))
+                .ifPresent(current -> served.put(id, current)));
     return served;
+  }
+
+  private Optional<ObjectType> typeOf(String version, TypedObject live, String liveVersion) {
+    if (version.equals(liveVersion)) {
+      return Optional.of(live.type());
+    }
+    return converter.serves(live.object(), version) ? converter.typeOf(version) : Optional.empty();
   }
 
   /// Takes the changed and removed fields from the managers that owned them, except from the one

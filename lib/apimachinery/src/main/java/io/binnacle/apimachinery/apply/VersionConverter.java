@@ -1,6 +1,7 @@
 package io.binnacle.apimachinery.apply;
 
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
 /// Converts objects of a kind between its served versions, as `merge.Converter` of
@@ -16,6 +17,13 @@ public interface VersionConverter {
 
   /// Returns whether a version of the kind is served.
   boolean serves(ObjectValue object, String apiVersion);
+
+  /// Returns the type of a version without converting an object, which could call a webhook; empty
+  /// if the version is not served.
+  default Optional<ObjectType> typeOf(String apiVersion) {
+    return convert(ObjectValue.of("apiVersion", Value.of(apiVersion)), apiVersion)
+        .map(TypedObject::type);
+  }
 
   /// An object with its type (`typed.TypedValue` upstream).
   record TypedObject(ObjectValue object, ObjectType type) {}
