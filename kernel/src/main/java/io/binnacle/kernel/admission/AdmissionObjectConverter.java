@@ -211,10 +211,24 @@ public final class AdmissionObjectConverter {
     if (resource.isEmpty()) {
       return ObjectNormalizer.normalize(document, KindSchemas.of(served, request.kind()));
     }
-    NormalizedObject decoded = resource.get().decode(document);
+    NormalizedObject decoded =
+        hasAppliedNulls(resource.get(), request)
+            ? resource.get().decodeApplied(document)
+            : resource.get().decode(document);
     return new NormalizedObject(
         resource.get().normalize(resource.get().withDefaults(decoded.object())),
         resource.get().goType().isEmpty() ? List.of() : decoded.unknownFields());
+  }
+
+  /// Whether server-side apply left nulls in a custom resource. They must reach validation even if
+  /// a plugin changes the object.
+  private static boolean hasAppliedNulls(ServedResource resource, AdmissionRequest request)
+      throws IllTypedException {
+    if (resource.goType().isPresent() || request.object().isEmpty()) {
+      return false;
+    }
+    ObjectValue object = request.object().get();
+    return !resource.decode(object).object().equals(resource.decodeApplied(object).object());
   }
 
   private static SpiException failure(String code, Throwable cause) {

@@ -46,6 +46,11 @@ public interface ServedResource {
   /// @throws IllTypedException if upstream's decoder refuses a value
   NormalizedObject decode(ObjectValue document) throws IllTypedException;
 
+  /// Like [#decode], for the result of server-side apply: nulls that validation must reject stay.
+  default NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
+    return decode(document);
+  }
+
   /// Normalizes an object in which the server has set values.
   ObjectValue normalize(ObjectValue object);
 

@@ -26,6 +26,11 @@ public interface ObjectView {
     return ObjectNormalizer.normalize(document, schema());
   }
 
+  /// Decodes a shown object that server-side apply has produced.
+  default NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
+    return decode(document);
+  }
+
   /// Normalizes a shown object after the server has set values in it.
   default ObjectValue normalize(ObjectValue object) {
     try {
@@ -94,6 +99,11 @@ public interface ObjectView {
     @Override
     public NormalizedObject decode(ObjectValue document) throws IllTypedException {
       return resource.decode(document);
+    }
+
+    @Override
+    public NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
+      return resource.decodeApplied(document);
     }
 
     @Override

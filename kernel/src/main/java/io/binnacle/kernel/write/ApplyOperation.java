@@ -95,7 +95,7 @@ public final class ApplyOperation {
 
   private SubmittedObject decode(RequestTarget target, ObjectValue applied) {
     ObjectView view = target.view();
-    return switch (decoder.decodeMerged(target, applied)) {
+    return switch (decoder.decodeApplied(target, applied)) {
       case ObjectDecoder.DecodeResult.Success(SubmittedObject decoded, _) -> decoded;
       case ObjectDecoder.DecodeResult.ConversionFailure(String why) ->
           throw ApiErrors.withoutReason(why);

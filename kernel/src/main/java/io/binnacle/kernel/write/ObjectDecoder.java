@@ -238,7 +238,7 @@ public final class ObjectDecoder {
       return new DecodeResult.DecodeFailure(typeMismatch(sent, expected));
     }
     try {
-      return normalize(target, object);
+      return normalize(target, object, target.view()::decode);
     } catch (IllTypedException illTyped) {
       return new DecodeResult.DecodeFailure(String.valueOf(illTyped.getMessage()));
     }
@@ -263,12 +263,16 @@ public final class ObjectDecoder {
             .toList());
   }
 
-  /// Decodes the result of a strategic merge patch or of server-side apply, whose type is that of
-  /// the stored object.
+  /// Decodes the result of a strategic merge patch, whose type is that of the stored object.
   DecodeResult decodeMerged(RequestTarget target, ObjectValue object) {
+    return decodeMerged(target, object, target.view()::decode);
+  }
+
+  private static DecodeResult decodeMerged(
+      RequestTarget target, ObjectValue object, Decoding decoding) {
     ObjectView view = target.view();
     try {
-      return normalize(target, object);
+      return normalize(target, object, decoding);
     } catch (IllTypedException illTyped) {
       return new DecodeResult.DecodeFailure(
           UnstructuredConversionErrors.first(object, view.schema())
@@ -276,8 +280,18 @@ public final class ObjectDecoder {
     }
   }
 
+  /// Decodes the result of server-side apply, whose type is that of the stored object.
+  DecodeResult decodeApplied(RequestTarget target, ObjectValue object) {
+    return decodeMerged(target, object, target.view()::decodeApplied);
+  }
+
+  @FunctionalInterface
+  private interface Decoding {
+    NormalizedObject decode(ObjectValue document) throws IllTypedException;
+  }
+
   /// Decodes an object of the type that the path shows.
-  private static DecodeResult normalize(RequestTarget target, ObjectValue object)
+  private static DecodeResult normalize(RequestTarget target, ObjectValue object, Decoding decoding)
       throws IllTypedException {
     ObjectView view = target.view();
     // An `apiVersion` or `kind` that is not text is kept, since decoding must fail because of it.
@@ -285,7 +299,7 @@ public final class ObjectDecoder {
         object.get("apiVersion").filter(v -> !(v instanceof TextValue)).isPresent()
             || object.get("kind").filter(v -> !(v instanceof TextValue)).isPresent();
     NormalizedObject normalized =
-        view.decode(isTypeIllTyped ? object : withType(object, view.kind()));
+        decoding.decode(isTypeIllTyped ? object : withType(object, view.kind()));
     Optional<String> conversionError = conversionError(target, view, normalized.object());
     if (conversionError.isPresent()) {
       return new DecodeResult.ConversionFailure(conversionError.get());

@@ -77,8 +77,19 @@ public final class StructuralSchema {
   /// @throws IllTypedException if the metadata of the object, or of one embedded in it, has the
   ///   wrong type
   public NormalizedObject decode(ObjectValue document) throws IllTypedException {
+    return decode(document, steps);
+  }
+
+  /// Decodes the result of server-side apply. Unlike [#decode(ObjectValue)], keeps nulls, so that
+  /// validation rejects them: a null also stands for an object or list that lost its last member,
+  /// and dropping it would remove a field that a manager still owns.
+  public NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
+    return decode(document, steps.contains(Step.PRUNE) ? Set.of(Step.PRUNE) : Set.of());
+  }
+
+  private NormalizedObject decode(ObjectValue document, Set<Step> chosen) throws IllTypedException {
     try {
-      return coerce(document, Step.DECODE_METADATA);
+      return coerce(SetNumbers.normalize(document, root), chosen, Step.DECODE_METADATA);
     } catch (MalformedMetadataException malformed) {
       throw new IllTypedException(String.valueOf(malformed.getMessage()));
     }
@@ -88,7 +99,8 @@ public final class StructuralSchema {
   /// the definition had another schema.
   public ObjectValue decodeStored(ObjectValue stored) {
     try {
-      ObjectValue object = coerce(stored, Step.DROP_MALFORMED_METADATA).object();
+      ObjectValue normalized = (ObjectValue) NumberNormalizer.normalize(stored);
+      ObjectValue object = coerce(normalized, steps, Step.DROP_MALFORMED_METADATA).object();
       return withDefaults(
           object.integer("metadata", "generation").orElse(0L) == 0
               ? object.withAt(NumberValue.of(1), "metadata", "generation")
@@ -98,13 +110,11 @@ public final class StructuralSchema {
     }
   }
 
-  private NormalizedObject coerce(ObjectValue object, Step metadata)
+  private NormalizedObject coerce(ObjectValue object, Set<Step> chosen, Step metadata)
       throws IllTypedException, MalformedMetadataException {
     Set<Step> allSteps = EnumSet.of(metadata);
-    allSteps.addAll(steps);
-    Value normalized = NumberNormalizer.normalize(object);
-    return new ObjectCoercer(allSteps)
-        .decode(normalized instanceof ObjectValue result ? result : object, root);
+    allSteps.addAll(chosen);
+    return new ObjectCoercer(allSteps).decode(object, root);
   }
 
   /// Sets defaults for missing fields, and in place of nulls where the schema is not nullable.

@@ -161,6 +161,11 @@ final class CustomResource implements ServedResource {
     return schema.get().decode(document);
   }
 
+  @Override
+  public NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
+    return schema.get().decodeApplied(document);
+  }
+
   /// Returns the object unchanged: values that the server sets are normalized already.
   @Override
   public ObjectValue normalize(ObjectValue object) {
