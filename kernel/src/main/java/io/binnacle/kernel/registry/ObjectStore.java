@@ -336,7 +336,12 @@ public final class ObjectStore implements AutoCloseable {
       Function<Optional<ObjectVersion>, UpdateAction> change,
       Deadline deadline) {
     Optional<ObjectVersion> current = cache.cacheOf(resource).get(key);
-    boolean isNewest = false;
+    // The cache may not have a new object yet. Treating it as missing would send a second CREATE to
+    // admission webhooks, which can have side effects.
+    boolean isNewest = current.isEmpty();
+    if (isNewest) {
+      current = readNewest(resource, key, deadline);
+    }
     while (true) {
       UpdateAction action;
       try {

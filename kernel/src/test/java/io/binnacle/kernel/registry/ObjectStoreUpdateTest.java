@@ -234,6 +234,21 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
+  void anObjectThatTheCacheLacksIsNeverTreatedAsMissing() {
+    fixture.backend.holdFeed();
+    assertThat(text(fixture.create("a/x", "first"))).isEqualTo("first");
+    List<String> seen = new ArrayList<>();
+    update(
+        current -> {
+          seen.add(current.map(RegistryFixture::text).orElse("missing"));
+          return append(current, "+mine");
+        });
+    fixture.backend.releaseFeed();
+    assertThat(seen).containsExactly("first");
+    assertThat(stored()).isEqualTo("first+mine");
+  }
+
+  @Test
   void thatNothingIsToBeDoneMustBeTrueOfTheNewestState() {
     create("same");
     fixture.backend.holdFeed();
