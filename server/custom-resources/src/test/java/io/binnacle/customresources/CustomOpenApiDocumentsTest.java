@@ -194,6 +194,19 @@ class CustomOpenApiDocumentsTest {
   }
 
   @Test
+  void aDefinitionThatIsServedBeforeItsStatusIsStoredHasItsKind() {
+    ObjectValue accepted = widgets(7, "served ahead");
+    CachedDefinition definition = CachedDefinition.of(accepted);
+    definition.replaceSource(() -> accepted.without("status"));
+    DefinitionVersions versions = new DefinitionVersions(definition, (objects, _, _) -> objects);
+    CATALOG.replaceCustomResources(
+        List.of(new CustomResource(versions, versions.served().getFirst())));
+    assertThat(openApi("/openapi/v2").object("definitions").orElseThrow().names())
+        .contains("com.example.tools.v1.Widget", "com.example.tools.v1.WidgetList")
+        .doesNotContain("com.example.tools.v1.");
+  }
+
+  @Test
   void documentsFollowADefinition() {
     serve();
     assertThat(openApi("/openapi/v3").object("paths", "apis/" + GROUP_VERSION)).isEmpty();

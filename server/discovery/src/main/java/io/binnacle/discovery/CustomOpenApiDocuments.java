@@ -3,6 +3,7 @@ package io.binnacle.discovery;
 import io.binnacle.apis.apiextensions.DefinitionAssessment;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.catalog.StoredDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -107,7 +108,10 @@ final class CustomOpenApiDocuments {
   }
 
   private static CustomResourceOpenApi openApiOf(ServedResource resource) {
-    ObjectValue definition = resource.customResourceDefinition().orElseThrow().read();
+    StoredDefinition stored = resource.customResourceDefinition().orElseThrow();
+    // A resource is served before its accepted names are stored, so only the summary has them.
+    ObjectValue status = stored.withoutSchemas().object("status").orElse(ObjectValue.empty());
+    ObjectValue definition = stored.read().with("status", status);
     String name = resource.definition().address().version();
     ObjectValue version = ObjectValue.empty();
     for (Value item : definition.items("spec", "versions")) {
