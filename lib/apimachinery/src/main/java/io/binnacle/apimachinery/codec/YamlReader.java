@@ -48,7 +48,8 @@ public final class YamlReader {
     try {
       return toParsedDocument(Yaml.onlyDocument(yaml, JsonReader.MAX_DEPTH));
     } catch (YamlSyntaxException e) {
-      throw new MalformedException(String.valueOf(e.getMessage()));
+      String hint = PastedText.findLeftover(yaml).map(found -> "; " + found).orElse("");
+      throw new MalformedException(e.getMessage() + hint);
     }
   }
 

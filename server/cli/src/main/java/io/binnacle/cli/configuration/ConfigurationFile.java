@@ -15,7 +15,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -55,11 +54,7 @@ public record ConfigurationFile(String name, ObjectValue content) {
     try {
       return YamlReader.parseFile(yaml);
     } catch (MalformedException e) {
-      String hint =
-          PastedText.findLeftover(new String(yaml, StandardCharsets.UTF_8))
-              .map(found -> "; " + found)
-              .orElse("");
-      throw new ConfigurationException(file.toString(), e.getMessage() + hint);
+      throw new ConfigurationException(file.toString(), String.valueOf(e.getMessage()));
     }
   }
 

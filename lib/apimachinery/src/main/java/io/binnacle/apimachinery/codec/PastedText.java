@@ -1,5 +1,6 @@
-package io.binnacle.cli.configuration;
+package io.binnacle.apimachinery.codec;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,10 @@ final class PastedText {
   private PastedText() {}
 
   /// Describes the first such line; empty if there is none.
-  static Optional<String> findLeftover(String text) {
-    List<String> lines = text.lines().toList();
+  static Optional<String> findLeftover(byte[] yaml) {
+    boolean isUtf16 = yaml.length > 0 && (yaml[0] == (byte) 0xff || yaml[0] == (byte) 0xfe);
+    String text = new String(yaml, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    List<String> lines = text.replace("\uFEFF", "").lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).startsWith("```")) {
         return Optional.of("line " + (i + 1) + " is a Markdown code fence");
